@@ -1,0 +1,7 @@
+apiVersion: v2
+name: triad
+description: Kubernetes operators for etcd, Elasticsearch and Prometheus
+type: application
+version: 0.1.0
+appVersion: "0.1.0"
+keywords: [operator, etcd, elasticsearch, prometheus]

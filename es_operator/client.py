@@ -275,8 +275,9 @@ class Client:
 async def connected(addresses: Sequence[str], credentials: Credentials | None) -> AsyncIterator[Client]:
     """A client of the cluster whose nodes have these addresses; without credentials it speaks plain text."""
     # Imported here: 20 MiB and a third of a second that an operator without a running cluster need not pay.
-    from elastic_transport import AiohttpHttpNode, AsyncTransport, NodeConfig
+    from elastic_transport import AsyncTransport, NodeConfig
 
+    from es_operator.redirects import NoRedirectNode
     from es_operator.steady import Steady
 
     # A node that does not answer is nothing to log each time: the resource's status says so once. And at its most
@@ -289,7 +290,7 @@ async def connected(addresses: Sequence[str], credentials: Credentials | None) -
         NodeConfig(scheme, address, PORT, headers=headers, request_timeout=TIMEOUT, ssl_context=trusted)
         for address in addresses[:MOST_ENDPOINTS]
     ]
-    transport = AsyncTransport(nodes, node_class=AiohttpHttpNode, node_selector_class=Steady, max_retries=RETRIES)
+    transport = AsyncTransport(nodes, node_class=NoRedirectNode, node_selector_class=Steady, max_retries=RETRIES)
     try:
         yield Client(transport)
     finally:

@@ -1,4 +1,4 @@
-"""Programs that are built from pinned Go modules, once: the cache's key is everything that decides the result."""
+"""Programs that are built once from pinned Go modules, or taken prebuilt where conda-forge has them."""
 
 from __future__ import annotations
 
@@ -11,11 +11,13 @@ from dataclasses import dataclass
 from functools import cache, partial
 from pathlib import Path
 
-from .progress import Schedule
+from . import conda
+from .progress import Schedule, say
 from .settings import MODULES, cache_folder, locked
 from .shell import Trouble, run
 
 KUBERNETES_VERSION = "1.34.4"
+PREBUILT_KUBERNETES_VERSION = "1.34.3"
 PROMETHEUS_VERSION = "3.5.0"
 OLDER_PROMETHEUSES = ("2.42.0", "2.53.3", "2.55.1")
 THANOS_VERSION = "0.39.2"
@@ -33,6 +35,7 @@ class Build:
     seconds: float  # on two cores, after those before it (they share packages); for the estimates only
     package: str = "tool"  # `tool` is every tool that go.mod names
     stamps: tuple[tuple[str, str], ...] = ()
+    prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
 
     @property
     def folder(self) -> Path:
@@ -47,7 +50,9 @@ class Build:
 
     @property
     def output(self) -> Path:
-        """Where its programs are, once built."""
+        """Where its programs are, once built or downloaded."""
+        if self.prebuilt and (downloaded := conda.bin_folder(self.prebuilt)).is_dir():
+            return downloaded
         return cache_folder() / "build" / f"{self.module}-{self.key()}"
 
     def key(self) -> str:
@@ -67,7 +72,13 @@ def _kubernetes() -> Build:
     package = "k8s.io/component-base/version"
     major, minor, _ = KUBERNETES_VERSION.split(".")
     stamps = {"gitVersion": f"v{KUBERNETES_VERSION}", "gitMajor": major, "gitMinor": minor}
-    return Build("kubernetes", 250, ".", tuple((f"{package}.{name}", value) for name, value in stamps.items()))
+    return Build(
+        "kubernetes",
+        250,
+        ".",
+        stamps=tuple((f"{package}.{name}", value) for name, value in stamps.items()),
+        prebuilt=tuple(f"kubernetes-{part}={PREBUILT_KUBERNETES_VERSION}" for part in ("server", "node", "client")),
+    )
 
 
 def _stamped(module: str, seconds: float, version: str) -> Build:
@@ -85,7 +96,7 @@ BUILDS = {
         Build("etcd-3.6.8", 35),
         Build("etcd-3.6.16", 35),
         Build("etcd-3.7.3", 35),
-        Build("coredns", 85),
+        Build("coredns", 85, prebuilt=("coredns=1.8.4",)),
         _stamped("prometheus", 130, PROMETHEUS_VERSION),
         *(_stamped(f"prometheus-{version}", 130, version) for version in OLDER_PROMETHEUSES),
         _stamped("alertmanager", 40, ALERTMANAGER_VERSION),
@@ -121,10 +132,28 @@ def go_version() -> str:
 
 def build_all(wanted: Iterable[Build]) -> None:
     """Build what the cache does not have, telling how long it will still take."""
-    missing = [build for build in wanted if not build.built()]
+    missing = [build for build in wanted if not build.built() and not _download(build)]
     schedule = Schedule([(f"building {build.module}", build.seconds) for build in missing])
     for build in missing:
         schedule.run(partial(_build_unless_built, build))
+
+
+def _download(build: Build) -> bool:
+    """Try the prebuilt packages. False means that the programs have to be built from source."""
+    if not build.prebuilt:
+        return False
+    try:
+        conda.fetch(build.prebuilt)
+    except Trouble as error:
+        say(f"Building {build.module} from source, which takes minutes. {error}")
+        return False
+    return True
+
+
+def kubernetes_program(name: str) -> Path:
+    """A Kubernetes executable. The source build is a single one that has to be run through a link of that name."""
+    folder = BUILDS["kubernetes"].output
+    return folder / name if (folder / name).exists() else folder / "kubernetes"
 
 
 def _build_unless_built(build: Build) -> None:

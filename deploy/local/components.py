@@ -9,7 +9,7 @@ from pathlib import Path
 from urllib.error import URLError
 
 from . import pki
-from .builds import BUILDS, STORE
+from .builds import BUILDS, STORE, kubernetes_program
 from .processes import log_tail, running, start
 from .settings import Instance
 from .shell import Trouble
@@ -18,12 +18,11 @@ PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube
 
 
 def link_programs(instance: Instance) -> None:
-    """One executable under all its names."""
+    """Link the Kubernetes executables into the instance's bin folder."""
     folder = instance.folder / "bin"
     folder.mkdir(exist_ok=True)
-    built = BUILDS["kubernetes"].output / "kubernetes"
     for name in PROGRAMS:
-        link = folder / name
+        link, built = folder / name, kubernetes_program(name)
         if link.is_symlink() and link.readlink() == built:
             continue
         link.unlink(missing_ok=True)

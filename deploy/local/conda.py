@@ -1,21 +1,42 @@
-"""conda-forge's packages: releases of long ago, which no present compiler builds and no present Debian has."""
+"""Prebuilt programs from conda-forge."""
 
 from __future__ import annotations
 
 import shutil
+import tempfile
+from collections.abc import Sequence
 from pathlib import Path
 
+from .settings import cache_folder, locked
 from .shell import Trouble, run
 
-PROGRAMS = ("micromamba", "mamba", "conda")
+CLIENTS = ("micromamba", "mamba", "conda")
+TIMEOUT_SECONDS = 600
 
 
-def unpack(package: str, version: str, folder: Path) -> Path:
-    """Make a root folder with one package and nothing that it depends on. Raises Trouble where nothing can fetch it."""
-    installer = next(filter(None, map(shutil.which, PROGRAMS)), None)
-    if installer is None:
-        raise Trouble(f"{package} {version} comes from conda-forge: one of {', '.join(PROGRAMS)} has to be installed")
-    root = folder / "root"
-    options = ["--yes", "--no-deps", "--override-channels", "--channel", "conda-forge"]
-    run([installer, "create", *options, "--prefix", root, f"{package}={version}"], timeout=600)
-    return root
+def client() -> str | None:
+    """The path of a conda client, if one is installed."""
+    return next(filter(None, map(shutil.which, CLIENTS)), None)
+
+
+def bin_folder(packages: Sequence[str]) -> Path:
+    """Where the cache keeps the programs of these packages. It exists only after a complete download."""
+    return cache_folder() / "prebuilt" / "+".join(packages).replace("=", "-")
+
+
+def fetch(packages: Sequence[str]) -> Path:
+    """Download `name=version` packages once, without their dependencies, and return the folder of their programs."""
+    folder = bin_folder(packages)
+    with locked("conda", cache_folder() / "locks"):
+        if folder.is_dir():
+            return folder
+        installer = client()
+        if installer is None:
+            raise Trouble(f"{', '.join(packages)} comes from conda-forge: install one of {', '.join(CLIENTS)}")
+        folder.parent.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
+            prefix = Path(scratch, "prefix")
+            options = ["--yes", "--no-deps", "--override-channels", "--channel", "conda-forge"]
+            run([installer, "create", *options, "--prefix", prefix, *packages], timeout=TIMEOUT_SECONDS)
+            (prefix / "bin").rename(folder)
+    return folder

@@ -37,11 +37,11 @@ def of_debian() -> Image:
 def of_conda_forge(version: str) -> Image:
     """Static programs, beside a shell as upstream's images of that time had one."""
 
-    def entries(scratch: Path) -> Iterator[Entry]:
-        root = conda.unpack("etcd", version, scratch)
-        _check(root / "bin" / "etcd", version)
+    def entries(_: Path) -> Iterator[Entry]:
+        folder = conda.fetch([f"etcd={version}"])
+        _check(folder / "etcd", version)
         for name in PROGRAMS:
-            yield Entry(f"usr/local/bin/{name}", root / "bin" / name)
+            yield Entry(f"usr/local/bin/{name}", folder / name)
         yield Entry("var/lib/etcd")
 
     return _image(version, busybox_layer(), cached_layer(f"etcd-{version}", (version,), entries))

@@ -20,7 +20,7 @@ from .recipe import Recipe, cached_layer
 
 PAUSE = "registry.k8s.io/pause:3.10"
 BUSYBOX = "docker.io/library/busybox:1.36"
-COREDNS = "registry.k8s.io/coredns/coredns:v1.14.6"
+COREDNS = "localhost/coredns:local"  # no version: the prebuilt program and the source build differ
 S3 = "ghcr.io/versity/versitygw:v1.8.0"
 NOBODY = "65534"
 PROMETHEUS_CONFIG = b"global:\n  scrape_interval: 15s\nscrape_configs: []\n"
@@ -30,7 +30,7 @@ ALERTMANAGER_CONFIG = b"route:\n  receiver: nobody\nreceivers:\n  - name: nobody
 def _programs(build: Build, places: dict[str, str], others: tuple[Entry, ...] = ()) -> Layer:
     """The build's programs, each at its place in the image."""
     entries = (*(Entry(place, build.output / program) for place, program in places.items()), *others)
-    return cached_layer(build.module, (build.key(),), lambda _: entries)
+    return cached_layer(build.module, (build.output.name,), lambda _: entries)
 
 
 def pause() -> Image:

@@ -58,7 +58,7 @@ spec:
       dnsPolicy: Default
       containers:
       - name: coredns
-        image: registry.k8s.io/coredns/coredns:v1.14.6
+        image: localhost/coredns:local
         imagePullPolicy: IfNotPresent
         args: ["-conf", "/etc/coredns/Corefile"]
         ports:

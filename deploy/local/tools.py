@@ -1,0 +1,23 @@
+"""Pinned command-line tools for lint and tests."""
+
+from __future__ import annotations
+
+import shutil
+from pathlib import Path
+
+from . import conda
+from .builds import PREBUILT_KUBERNETES_VERSION
+
+PACKAGES = {
+    "actionlint": "actionlint=1.7.12",
+    "helm": "kubernetes-helm=4.2.0",
+    "kubectl": f"kubernetes-client={PREBUILT_KUBERNETES_VERSION}",
+    "shellcheck": "shellcheck=0.11.0",
+}
+
+
+def tool(name: str) -> Path:
+    """The pinned executable or, without a conda client, the one on the PATH. Raises Trouble if there is neither."""
+    if conda.client() is None and (installed := shutil.which(name)):
+        return Path(installed)
+    return conda.fetch([PACKAGES[name]]) / name

@@ -1,16 +1,82 @@
+# docs/helm.md describes every value.
+
+# The image of the operators and of their snapshot and restore Jobs. Build it with `make push IMAGE=...`.
 image:
   repository: ""
+  # Defaults to the chart's appVersion.
   tag: ""
+  # Takes precedence over the tag.
   digest: ""
   pullPolicy: IfNotPresent
+
+# Pull secrets of the operators, such as [{name: registry-login}].
 imagePullSecrets: []
+# Also reference these names in Jobs and in pods that pull from the mirror. The Secrets are not copied:
+# create them in each namespace that runs an application.
+imagePullSecretsForWorkloads: true
+
+# Replaces docker.io, quay.io and docker.elastic.co in application images, such as registry.example.com:5000/mirror.
+# Changing it causes a rolling restart of the applications.
 registryMirror: ""
+
+# Namespaces to watch, with a Role in each. Empty means the whole cluster, with a ClusterRole.
 watchNamespaces: []
+
+crds:
+  # Let the operators create and update their CRDs when they start. If false, install the CRDs first.
+  install: true
+
 etcd:
   enabled: true
+  replicas: 1
+  resources:
+    requests:
+      cpu: 50m
+      memory: 96Mi
+    limits:
+      memory: 512Mi
 elasticsearch:
   enabled: true
+  replicas: 1
+  resources:
+    requests:
+      cpu: 50m
+      memory: 96Mi
+    limits:
+      memory: 512Mi
 prometheus:
   enabled: true
+  replicas: 1
+  resources:
+    requests:
+      cpu: 50m
+      memory: 96Mi
+    limits:
+      memory: 512Mi
+
+# Placement of the operators' pods. The same keys under etcd, elasticsearch or prometheus replace these.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""
+
+podAnnotations: {}
+# There is no runAsUser, so the UID is the image's or the one that the platform assigns.
+podSecurityContext:
+  runAsNonRoot: true
+  seccompProfile:
+    type: RuntimeDefault
+
 userRoles:
+  # Aggregate the custom resources into the view, edit and admin ClusterRoles.
   enabled: true
+
+# These objects are skipped until their CRDs exist. After a first install, run `helm upgrade` to add them.
+monitoring:
+  podMonitors:
+    enabled: false
+  alerts:
+    enabled: false
+  # Labels by which your Prometheus selects PodMonitors and PrometheusRules.
+  labels: {}

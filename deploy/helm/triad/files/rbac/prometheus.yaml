@@ -1,0 +1,95 @@
+# The permissions of deploy/prometheus/deployment.yaml, by scope. That file gives the reason for each.
+crds:
+  - prometheuses.monitoring.coreos.com
+  - prometheusagents.monitoring.coreos.com
+  - servicemonitors.monitoring.coreos.com
+  - podmonitors.monitoring.coreos.com
+  - probes.monitoring.coreos.com
+  - scrapeconfigs.monitoring.coreos.com
+  - prometheusrules.monitoring.coreos.com
+  - alertmanagers.monitoring.coreos.com
+  - thanosrulers.monitoring.coreos.com
+  - alertmanagerconfigs.monitoring.coreos.com
+  - prometheussnapshots.data.triad.dev
+  - prometheusrestores.data.triad.dev
+clusterScoped:
+  - apiGroups: [storage.k8s.io]
+    resources: [storageclasses]
+    verbs: [get]
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get, list, watch]
+namespaced:
+  - apiGroups: [monitoring.coreos.com]
+    resources:
+      - prometheuses
+      - prometheusagents
+      - alertmanagers
+      - thanosrulers
+      - servicemonitors
+      - podmonitors
+      - probes
+      - scrapeconfigs
+      - prometheusrules
+      - alertmanagerconfigs
+    verbs: [get, list, watch]
+  - apiGroups: [monitoring.coreos.com]
+    resources:
+      - prometheuses/status
+      - prometheusagents/status
+      - alertmanagers/status
+      - thanosrulers/status
+      - servicemonitors/status
+      - podmonitors/status
+      - probes/status
+      - scrapeconfigs/status
+      - prometheusrules/status
+    verbs: [patch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheussnapshots, prometheusrestores]
+    verbs: [get, list, watch]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheussnapshots/status, prometheusrestores/status]
+    verbs: [patch]
+  - apiGroups: [monitoring.coreos.com]
+    resources: [prometheuses]
+    verbs: [create]
+  - apiGroups: [monitoring.coreos.com]
+    resources:
+      - prometheuses/finalizers
+      - prometheusagents/finalizers
+      - alertmanagers/finalizers
+      - thanosrulers/finalizers
+    verbs: [update]
+  - apiGroups: [data.triad.dev]
+    resources: [prometheussnapshots/finalizers, prometheusrestores/finalizers]
+    verbs: [update]
+  - apiGroups: [apps]
+    resources: [statefulsets]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [secrets, configmaps]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [services]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [batch]
+    resources: [jobs]
+    verbs: [get, list, watch, create, patch]
+  - apiGroups: [batch]
+    resources: [cronjobs]
+    verbs: [get, list, watch, create, patch, delete]
+  - apiGroups: [""]
+    resources: [pods]
+    verbs: [get, list, watch, patch]
+  - apiGroups: [""]
+    resources: [persistentvolumeclaims]
+    verbs: [get, list, watch, create, patch]
+  - apiGroups: [events.k8s.io]
+    resources: [events]
+    verbs: [create]
+# A Role can grant access to its own Namespace object, whose labels namespace selectors need.
+roleOnly:
+  - apiGroups: [""]
+    resources: [namespaces]
+    verbs: [get]

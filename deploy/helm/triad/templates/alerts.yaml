@@ -1,0 +1,17 @@
+{{- /* files/monitoring is a symbolic link to deploy/monitoring. `helm package` stores its content. */}}
+{{- if and .Values.monitoring.alerts.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PrometheusRule") }}
+{{- range append (include "triad.operators" . | fromYaml | keys | sortAlpha) "operators" }}
+{{- $path := printf "files/monitoring/%s.yaml" . }}
+{{- $rule := $.Files.Get $path | required (printf "monitoring.alerts.enabled needs %s. Use a packaged chart, or a checkout with symbolic links" $path) | fromYaml }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: {{ $rule.metadata.name }}
+  namespace: {{ $.Release.Namespace | quote }}
+  labels:
+    {{- include "triad.monitoringLabels" $ | nindent 4 }}
+spec:
+  {{- toYaml $rule.spec | nindent 2 }}
+{{- end }}
+{{- end }}

@@ -8,13 +8,11 @@ mistakes a resource that has not been read yet for one that is not there.
 from __future__ import annotations
 
 import asyncio
-import base64
 import importlib
 import logging
 import sys
 from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import contextmanager
-from datetime import UTC, datetime, timedelta
 from signal import SIGINT, SIGTERM
 from typing import TYPE_CHECKING, Any
 
@@ -25,6 +23,7 @@ from common.kube.config import Access
 from common.kube.errors import ApiError, NotFound
 from common.kube.objects import Meta, Object
 from common.kube.store import version_of
+from common.kube.transport import open_session
 from common.resources.decode import Malformed, decode
 from common.resources.kind import Kind
 
@@ -34,7 +33,7 @@ if TYPE_CHECKING:
 log = logging.getLogger(__name__)
 
 SWEEP_SECONDS = 600.0
-LOG_IN_SECONDS = 600.0  # a service account's token is renewed at 80 % of its hour
+LOG_IN_SECONDS = 600.0  # unused; public since 0.1.0
 _KEPT_OUT = ("kubernetes", "kubernetes_asyncio", "pykube")
 
 
@@ -137,10 +136,14 @@ async def run_kopf(
     settings.posting.enabled = False
     settings.scanning.disabled = True
     settings.watching.connect_timeout = 10.0
+    session = open_session(access)
+    del session.headers["User-Agent"]  # kopf sets its own
 
     @kopf.on.login(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
-    def _log_in(**_: Any) -> Any:
-        return _connection(kopf, access)
+    async def _log_in(**_: Any) -> Any:
+        # The session renews credentials itself. If a 401 persists, kopf refuses to take the same session again and
+        # exits, and is restarted with backoff.
+        return kopf.AiohttpSession(server=access.server, default_namespace=access.namespace, aiohttp_session=session)
 
     @kopf.on.cleanup(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
     async def _end_work(**_: Any) -> None:
@@ -151,39 +154,20 @@ async def run_kopf(
         _subscribe(kopf, registry, kind, intake)
     everywhere = None in namespaces
     others = asyncio.all_tasks()
-    tasks = await kopf.spawn_tasks(
-        registry=registry,
-        settings=settings,
-        standalone=True,
-        clusterwide=everywhere,
-        namespaces=() if everywhere else [n for n in namespaces if n is not None],
-        stop_flag=stop,
-    )
-    for signal in (SIGINT, SIGTERM):  # kopf has set its own in between; they stop kopf and tell nobody
-        asyncio.get_running_loop().add_signal_handler(signal, stop.set)
-    await kopf.run_tasks(tasks, ignored=others)
-
-
-def _connection(kopf: Any, access: Access) -> Any:
-    """kopf's own description of the access; one by a rotated token expires, so that kopf asks for it anew."""
-    access.refresh()
-    expires = datetime.now(UTC) + timedelta(seconds=LOG_IN_SECONDS) if access.token_file else None
-    return kopf.ConnectionInfo(
-        server=access.server,
-        ca_path=access.ca_file,
-        ca_data=_encoded(access.ca_data),
-        insecure=access.insecure,
-        certificate_data=_encoded(access.certificate),
-        private_key_data=_encoded(access.key),
-        token=access.token,
-        default_namespace=access.namespace,
-        proxy_url=access.proxy,
-        expiration=expires,
-    )
-
-
-def _encoded(pem: bytes | None) -> str | None:
-    return None if pem is None else base64.b64encode(pem).decode()
+    try:
+        tasks = await kopf.spawn_tasks(
+            registry=registry,
+            settings=settings,
+            standalone=True,
+            clusterwide=everywhere,
+            namespaces=() if everywhere else [n for n in namespaces if n is not None],
+            stop_flag=stop,
+        )
+        for signal in (SIGINT, SIGTERM):  # kopf has set its own in between; they stop kopf and tell nobody
+            asyncio.get_running_loop().add_signal_handler(signal, stop.set)
+        await kopf.run_tasks(tasks, ignored=others)
+    finally:
+        await session.close()
 
 
 def _subscribe(kopf: Any, registry: Any, kind: Kind, intake: Intake) -> None:

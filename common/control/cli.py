@@ -15,6 +15,7 @@ import yaml
 
 from common.control.operator import Operator
 from common.control.programs import Program
+from common.version import VERSION
 
 LEVELS = 12_000
 """The API server takes resources that are nested 10,000 deep."""
@@ -71,6 +72,7 @@ def read_deep_resources() -> None:
 def parser(operator: Operator, programs: Sequence[Program] = ()) -> argparse.ArgumentParser:
     """The commands and their options."""
     top = argparse.ArgumentParser(prog=operator.name, description=f"The {operator.name} of triad.")
+    top.add_argument("--version", action="version", version=f"%(prog)s {VERSION}")
     commands = top.add_subparsers(dest="command", required=True)
     _add_run(commands.add_parser("run", help="watch the resources and look after their clusters"), operator)
     plan = commands.add_parser("plan", help="show what would be done with the resources in some files, and why")
@@ -87,7 +89,7 @@ def parser(operator: Operator, programs: Sequence[Program] = ()) -> argparse.Arg
 
 
 def _add_run(run: argparse.ArgumentParser, operator: Operator) -> None:
-    run.add_argument("--kubeconfig", metavar="FILE", help="default: the pod's service account, else $KUBECONFIG")
+    _add_kubeconfig(run)
     where = run.add_mutually_exclusive_group()
     where.add_argument(
         "--namespace", type=_namespaces, metavar="NAME[,NAME]",
@@ -104,11 +106,18 @@ def _add_run(run: argparse.ArgumentParser, operator: Operator) -> None:
 
 def _add_why(why: argparse.ArgumentParser) -> None:
     why.add_argument("names", nargs="*", metavar="NAME", help="default: all there are")
-    why.add_argument("--kubeconfig", metavar="FILE", help="default: the pod's service account, else $KUBECONFIG")
+    _add_kubeconfig(why)
     where = why.add_mutually_exclusive_group()
     where.add_argument("-n", "--namespace", metavar="NAME", help="default: the kubeconfig's, or the pod's own")
     where.add_argument("-A", "--all-namespaces", action="store_true", help="in the whole cluster")
     why.add_argument("-o", "--output", choices=("text", "yaml", "json"), default="text")
+
+
+def _add_kubeconfig(command: argparse.ArgumentParser) -> None:
+    command.add_argument(
+        "--kubeconfig", metavar="FILE", help="default: $KUBECONFIG, then the pod's service account, then ~/.kube/config"
+    )
+    command.add_argument("--context", metavar="NAME", help="the kubeconfig context to use (default: current-context)")
 
 
 def _namespaces(text: str) -> list[str]:

@@ -47,7 +47,7 @@ async def run(operator: Operator, options: argparse.Namespace) -> int:
 
 
 async def _run(operator: Operator, options: argparse.Namespace) -> int:
-    access = access_from(options.kubeconfig)
+    access = access_from(options.kubeconfig, getattr(options, "context", None))
     home = own_namespace(access.namespace)
     namespaces: list[str | None] = [None] if options.all_namespaces else list(options.namespace or [home])
     async with AsyncExitStack() as stack:

@@ -29,7 +29,7 @@ AS_WANTED = "nothing is to be done"
 async def show_why(operator: Operator, options: argparse.Namespace) -> int:
     """Print what is seen of the named clusters, or of all there are. Returns 1 where one is missing or unreadable."""
     try:
-        access = access_from(options.kubeconfig)
+        access = access_from(options.kubeconfig, getattr(options, "context", None))
         namespace = None if options.all_namespaces else options.namespace or own_namespace(access.namespace)
         async with Client(access) as client, _seen(operator, client, namespace) as world:
             plans = {key: await look(operator, key, world) for key in _keys(world, options.names)}

@@ -11,6 +11,7 @@ from pathlib import Path
 
 import msgspec
 
+from common.kube.exec_plugin import ExecPlugin
 from common.kube.kubeconfig import Cluster, ConfigError, User, load
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
@@ -37,6 +38,8 @@ class Access(msgspec.Struct, kw_only=True):
     user: str | None = None
     """Whom to act as (impersonation)."""
     groups: tuple[str, ...] = ()
+    plugin: ExecPlugin | None = None
+    """Provides the token or the client certificate; see authenticate()."""
     _token_read: float = -TOKEN_AGE
 
     def __repr__(self) -> str:
@@ -62,12 +65,34 @@ class Access(msgspec.Struct, kw_only=True):
         self._token_read = time.monotonic()
         return self.token != before
 
+    async def authenticate(self) -> None:
+        """Update the token and the client certificate from the exec plugin, if there is one. Raises ConfigError."""
+        if self.plugin is not None:
+            credential = await self.plugin.credential()
+            self.token = credential.token
+            self.certificate = (credential.client_certificate_data or "").encode() or None
+            self.key = (credential.client_key_data or "").encode() or None
+
+    def invalidate(self) -> None:
+        """Discard cached credentials after the API server has rejected them."""
+        self.refresh()
+        if self.plugin is not None:
+            self.plugin.invalidate()
+
     def ssl_context(self) -> ssl.SSLContext | None:
         """Verified TLS with our certificate; None for a plain http server (a local proxy)."""
         if not self.server.startswith("https:"):
             return None
-        data = self.ca_data.decode() if self.ca_data is not None else None
-        context = ssl.create_default_context(cafile=self.ca_file, cadata=data)
+        # Comments between certificates can be any text, but Python accepts only ASCII.
+        data = self.ca_data.decode("ascii", "backslashreplace") if self.ca_data is not None else None
+        try:
+            context = ssl.create_default_context(cafile=self.ca_file, cadata=data)
+        except ssl.SSLError:
+            raise ConfigError(f"the certificate-authority of {self.server} must contain PEM certificates") from None
+        # Verify as kubectl does. Python 3.13's strict mode rejects CAs without key identifiers, which older EKS
+        # clusters have. Earlier versions do not accept an intermediate CA as the trust anchor.
+        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
+        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
         if self.insecure:
             context.check_hostname = False
             context.verify_mode = ssl.CERT_NONE
@@ -82,13 +107,14 @@ def access_from(
     """The access to use, in the order of controller-runtime.
 
     The given kubeconfig; $KUBECONFIG (several files may be named); the pod's service account; ~/.kube/config.
+    A service account has no contexts, so it is skipped when one is named.
     Raises ConfigError where there is none, or where it asks for what is not supported.
     """
     named = kubeconfig or environment.get("KUBECONFIG")
     if named:
         return _from_files([Path(p) for p in named.split(os.pathsep) if p], context)
     host = environment.get("KUBERNETES_SERVICE_HOST")
-    if host and (SERVICE_ACCOUNT / "token").exists():
+    if host and not context and (SERVICE_ACCOUNT / "token").exists():
         return in_cluster(host, environment.get("KUBERNETES_SERVICE_PORT", "443"))
     home = Path(environment.get("HOME", "~")).expanduser() / ".kube" / "config"
     return _from_files([home], context)
@@ -106,10 +132,15 @@ def in_cluster(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> Access:
 
 
 def _from_files(paths: list[Path], context: str | None) -> Access:
-    config = load(paths)
+    config = load(paths, context or "")
     chosen = config.contexts.get(context or config.current_context)
     if chosen is None:
-        raise ConfigError(f"no context {context or config.current_context!r} in {', '.join(map(str, paths))}")
+        name = context or config.current_context
+        problem = f"no context {name!r}" if name else "no current-context"
+        available = ", ".join(sorted(config.contexts)) or "none"
+        raise ConfigError(
+            f"{problem} in {', '.join(map(str, paths))}; select one with --context (available: {available})"
+        )
     cluster = config.clusters.get(chosen.cluster)
     if cluster is None or not cluster.server:
         raise ConfigError(f"no cluster {chosen.cluster!r} with a server in {', '.join(map(str, paths))}")
@@ -122,10 +153,11 @@ def access_of(cluster: Cluster, user: User, namespace: str) -> Access:
     if user.unsupported:
         raise ConfigError(
             f"the kubeconfig logs in by {user.unsupported}, which the operator cannot; "
-            "use a token or a client certificate (`kubectl create token`, `kubectl config view --raw --minify`)"
+            "use a token or a client certificate, or an exec plugin such as kubelogin or gke-gcloud-auth-plugin"
         )
     if bool(user.certificate) != bool(user.key):
         raise ConfigError("the kubeconfig has a client certificate without its key, or the key alone")
+    static = user.token or user.token_file or user.certificate  # kubectl prefers these to a plugin
     return Access(
         server=cluster.server.rstrip("/"),
         namespace=namespace,
@@ -139,6 +171,7 @@ def access_of(cluster: Cluster, user: User, namespace: str) -> Access:
         token_file=None if user.token_file is None else str(user.token_file),
         user=user.act_as,
         groups=user.act_as_groups,
+        plugin=ExecPlugin(user.exec, cluster) if user.exec and not static else None,
     )
 
 
@@ -147,4 +180,9 @@ def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
     with tempfile.NamedTemporaryFile(prefix="triad-") as pair:
         pair.write(certificate + b"\n" + key)
         pair.flush()
-        context.load_cert_chain(pair.name)
+        try:
+            context.load_cert_chain(pair.name)
+        except ssl.SSLError:
+            raise ConfigError(
+                "the client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
+            ) from None

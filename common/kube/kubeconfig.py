@@ -1,17 +1,24 @@
-"""kubeconfig files: read, merged (the first that names a thing wins), paths taken from the file's own folder."""
+"""Loads kubeconfig files with the official client, and follows kubectl where the two differ."""
 
 from __future__ import annotations
 
 import base64
 import binascii
-from collections.abc import Iterator, Mapping, Sequence
+import os
+import tempfile
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 import msgspec
 import yaml
 
 _LOADER: Any = getattr(yaml, "CSafeLoader", yaml.SafeLoader)
+_EXEC_VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.io/v1beta1")
+_EXEC_EXTENSION = "client.authentication.k8s.io/exec"
+
+_Entries = dict[str, tuple[Mapping[str, Any], Path]]
+"""By name: the content of an entry, and the file that defines it."""
 
 
 class ConfigError(Exception):
@@ -26,6 +33,31 @@ class Cluster(msgspec.Struct, frozen=True):
     insecure: bool = False
     server_name: str | None = None
     proxy: str | None = None
+    exec_extension: Any = None
+    """Per-cluster configuration for exec plugins."""
+
+    def __repr__(self) -> str:
+        return f"Cluster({self.server!r})"  # the proxy URL and the extension can contain credentials
+
+
+class _Variable(msgspec.Struct, frozen=True):
+    name: str
+    value: str = ""
+
+
+class ExecConfig(msgspec.Struct, frozen=True, rename="camel"):
+    """The `exec` field of a user."""
+
+    command: str
+    api_version: str
+    args: tuple[str, ...] | None = None
+    env: tuple[_Variable, ...] | None = None
+    install_hint: str | None = None
+    provide_cluster_info: bool | None = None
+    interactive_mode: Literal["Never", "IfAvailable", "Always", ""] | None = None
+
+    def __repr__(self) -> str:
+        return f"ExecConfig({self.command!r})"  # arguments and variables can contain credentials
 
 
 class User(msgspec.Struct, frozen=True):
@@ -39,6 +71,7 @@ class User(msgspec.Struct, frozen=True):
     act_as_groups: tuple[str, ...] = ()
     unsupported: str = ""
     """The way of logging in that is not supported, where it asks for one."""
+    exec: ExecConfig | None = None
 
     def __repr__(self) -> str:
         return "User(…)"  # its fields are credentials
@@ -61,59 +94,101 @@ class Kubeconfig(msgspec.Struct):
     users: dict[str, User] = {}
 
 
-def load(paths: Sequence[Path]) -> Kubeconfig:
-    """Read and merge. As with kubectl, a missing file is passed over when several are named."""
-    merged = Kubeconfig()
+def load(paths: Sequence[Path], context: str | None = None) -> Kubeconfig:
+    """Merge the files, skipping missing and empty ones. The first file to define a name or current-context wins.
+
+    With `context` ("" for the current one), only its cluster and user are read: a stale entry elsewhere is no error.
+    """
     there = [p for p in paths if p.exists()]
     if not there:
         raise ConfigError(
             f"no kubeconfig at {', '.join(map(str, paths))}; give one by --kubeconfig or KUBECONFIG, or run in a pod"
         )
-    for path in there:
-        document = _document(path)
-        merged.current_context = merged.current_context or str(document.get("current-context") or "")
-        for name, entry in _named(document, "contexts", "context"):
-            context = Context(*(str(entry.get(f) or "") for f in ("cluster", "user", "namespace")))
-            merged.contexts.setdefault(name, context)
-        for name, entry in _named(document, "clusters", "cluster"):
-            if name not in merged.clusters:
-                merged.clusters[name] = _cluster(entry, path)
-        for name, entry in _named(document, "users", "user"):
-            if name not in merged.users:
-                merged.users[name] = _user(entry, path)
-    return merged
+    files = _Files(there)
+    contexts = {
+        name: Context(*(str(entry.get(field) or "") for field in ("cluster", "user", "namespace")))
+        for name, (entry, _) in files.entries("context").items()
+    }
+    clusters, users = files.entries("cluster"), files.entries("user")
+    if context is not None:
+        chosen = contexts.get(context or files.current_context, Context())
+        clusters = {name: entry for name, entry in clusters.items() if name == chosen.cluster}
+        users = {name: entry for name, entry in users.items() if name == chosen.user}
+    return Kubeconfig(
+        files.current_context,
+        contexts,
+        {name: _cluster(*entry) for name, entry in clusters.items()},
+        {name: _user(*entry) for name, entry in users.items()},
+    )
 
 
-def _document(path: Path) -> Mapping[str, Any]:
-    try:
-        document = yaml.load(path.read_text(), Loader=_LOADER)  # noqa: S506 - a safe loader, the C one where there is one
-    except (OSError, UnicodeDecodeError) as wrong:
-        raise ConfigError(f"cannot read {path}: {wrong}") from wrong
-    except yaml.YAMLError:
-        # Not chained: the parser's message quotes the line, which may be a token.
-        raise ConfigError(f"{path} is not YAML") from None
-    if not isinstance(document, dict):
-        raise ConfigError(f"{path} is not a kubeconfig")
-    return document
+class _Files:
+    """Kubeconfig files, merged by the official client. Its errors quote whole entries, so none is passed on."""
+
+    def __init__(self, paths: Sequence[Path]) -> None:
+        # Imported here, so that an operator with a service account does not spend memory on it.
+        from kubernetes.config.kube_config import ConfigException, KubeConfigMerger
+
+        self._merger = KubeConfigMerger("")
+        self._originals: dict[str, Path] = {}
+        for path in paths:
+            try:
+                self._add(path)
+            except (OSError, UnicodeDecodeError) as error:
+                raise ConfigError(f"cannot read {path}: {error}") from None
+            except (yaml.YAMLError, ValueError):
+                raise ConfigError(f"{path} is not YAML; check it with `kubectl config view`") from None
+            except (ConfigException, AttributeError, KeyError, TypeError) as error:
+                if not str(error).endswith("file is empty"):
+                    raise _malformed(path) from None
+        # The client takes current-context from the last file, kubectl from the first that sets it.
+        current = (document.get("current-context") for document in self._merger.config_files.values())
+        self.current_context = str(next(filter(None, current), ""))
+
+    def _add(self, path: Path) -> None:
+        try:
+            self._merger.load_config(str(path))
+        except yaml.YAMLError:
+            if not path.is_file():  # a pipe cannot be read twice
+                raise
+            # The client's parser rejects tabs that kubectl and libyaml accept, as in tab-indented JSON.
+            document = yaml.load(path.read_text(), Loader=_LOADER)  # noqa: S506 - a safe loader
+            with tempfile.NamedTemporaryFile("w", prefix="triad-") as copy:
+                yaml.safe_dump(document, copy)
+                copy.flush()
+                self._originals[copy.name] = path
+                self._merger.load_config(copy.name)
+
+    def entries(self, kind: str) -> _Entries:
+        found: _Entries = {}
+        for node in self._merger.config.value[f"{kind}s"] if self._merger.config else ():
+            item, path = node.value, self._originals.get(node.path, Path(node.path))
+            if not isinstance(item, dict) or "name" not in item or not isinstance(item.get(kind) or {}, dict):
+                raise _malformed(path)
+            found[str(item["name"])] = item.get(kind) or {}, path
+        return found
 
 
-def _named(document: Mapping[str, Any], plural: str, singular: str) -> Iterator[tuple[str, Mapping[str, Any]]]:
-    for item in document.get(plural) or ():
-        yield str(item["name"]), item.get(singular) or {}
+def _malformed(path: Path) -> ConfigError:
+    return ConfigError(f"{path} is not a kubeconfig: clusters, contexts and users must be lists of named entries")
 
 
 def _cluster(entry: Mapping[str, Any], path: Path) -> Cluster:
+    extensions = [item for item in entry.get("extensions") or () if isinstance(item, dict)]
     return Cluster(
         server=str(entry.get("server") or ""),
         ca=_content(entry, "certificate-authority", path),
         insecure=entry.get("insecure-skip-tls-verify") is True,
         server_name=entry.get("tls-server-name"),
         proxy=entry.get("proxy-url"),
+        exec_extension=next(
+            (item.get("extension") for item in extensions if item.get("name") == _EXEC_EXTENSION), None
+        ),
     )
 
 
 def _user(entry: Mapping[str, Any], path: Path) -> User:
-    ways = {"exec": "an exec plugin", "auth-provider": "an auth provider", "username": "a password"}
+    ways = {"auth-provider": "an auth provider", "username": "a password"}
     token_file = entry.get("tokenFile")
     return User(
         certificate=_content(entry, "client-certificate", path),
@@ -123,7 +198,20 @@ def _user(entry: Mapping[str, Any], path: Path) -> User:
         act_as=entry.get("as"),
         act_as_groups=tuple(entry.get("as-groups") or ()),
         unsupported=next((said for field, said in ways.items() if entry.get(field)), ""),
+        exec=_exec_config(entry["exec"], path) if entry.get("exec") else None,
     )
+
+
+def _exec_config(entry: Any, path: Path) -> ExecConfig:
+    try:
+        config = msgspec.convert(entry, ExecConfig)
+    except msgspec.ValidationError as error:
+        raise ConfigError(f"correct the user's exec field in {path}: {str(error).replace('$', 'exec')}") from None
+    if config.api_version not in _EXEC_VERSIONS:
+        raise ConfigError(f"exec.apiVersion in {path} is not supported; use {' or '.join(_EXEC_VERSIONS)}")
+    if os.sep not in config.command:
+        return config  # looked up in PATH
+    return msgspec.structs.replace(config, command=str(path.absolute().parent / config.command))
 
 
 def _content(entry: Mapping[str, Any], field: str, path: Path) -> bytes | None:

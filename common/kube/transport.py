@@ -19,6 +19,7 @@ from yarl import URL
 from common.kube.config import Access
 from common.kube.errors import Invalid, Unreachable, error_of
 from common.kube.resource import LEASE, SECRET, Resource
+from common.kube.session import Session
 
 AT_ONCE = 32  # requests on their way; API Priority and Fairness queues far fewer a user
 CONNECT = 5.0  # seconds
@@ -39,23 +40,14 @@ class Transport:
         self._slots = asyncio.Semaphore(AT_ONCE)
         # A queue of slow writes must not cost a leader its lease.
         self._lease_slots = asyncio.Semaphore(1)
-        self._session: aiohttp.ClientSession | None = None
+        self._session: Session | None = None
         self.ahead = 0.0
         """Seconds that this machine's clock is ahead of the API server's, as far as the last answer proves it."""
 
     async def open(self) -> None:
-        """Get ready; no request yet."""
-        connector = aiohttp.TCPConnector(
-            limit=0, ssl=self._access.ssl_context() or True, keepalive_timeout=60, socket_factory=_socket
-        )
-        # The server would compress large answers: on a cluster's network that costs both sides more than it saves.
-        self._session = aiohttp.ClientSession(
-            connector=connector,
-            headers=_standing_headers(self._access),
-            proxy=self._access.proxy,
-            read_bufsize=1 << 18,
-            timeout=aiohttp.ClientTimeout(total=TOTAL, sock_connect=CONNECT),
-        )
+        """Get ready; no request yet. Raises ConfigError if the exec plugin fails."""
+        await self._access.authenticate()
+        self._session = open_session(self._access, lambda method: self._count(method, "401"))
 
     async def close(self) -> None:
         """Close all connections, watches too."""
@@ -88,8 +80,6 @@ class Transport:
                 if status < 400:
                     return answer
                 last = attempt == ATTEMPTS - 1
-                if status == 401 and not attempt and self._access.refresh():
-                    continue
                 if last or not (status == 429 or (status >= 500 and wait is not None)):
                     raise error_of(status, answer, secret=secret)
                 await asyncio.sleep(min(1.0 if wait is None else wait, LONGEST_WAIT) * random.uniform(1, 1.2))  # noqa: S311
@@ -100,9 +90,7 @@ class Transport:
     ) -> tuple[int, float | None, bytes]:
         asked = time.time()
         try:
-            async with self._ready.request(
-                method, url, data=payload, headers={**self._access.headers(), **headers}, server_hostname=self._name
-            ) as response:
+            async with await self._ready.request(method, url, data=payload, headers=headers) as response:
                 self.ahead = _ahead(response.headers.get("Date"), asked, time.time())
                 answer = await response.read()
         except aiohttp.ServerDisconnectedError:
@@ -121,11 +109,10 @@ class Transport:
         url = self._url(resource, namespace, None, None, query)
         limits = aiohttp.ClientTimeout(total=None, sock_connect=CONNECT, sock_read=seconds + WATCH_SLACK)
         try:
-            headers = self._access.headers() | ({"Accept": accept} if accept else {})
-            async with self._ready.get(url, headers=headers, timeout=limits, server_hostname=self._name) as response:
+            headers = {"Accept": accept} if accept else {}
+            async with await self._ready.request("GET", url, headers=headers, timeout=limits) as response:
                 self._count("WATCH", str(response.status))
                 if response.status != 200:
-                    self._access.refresh()
                     raise error_of(response.status, await response.read(), secret=about_secrets(resource))
                 rest = b""
                 async for chunk in response.content.iter_any():
@@ -136,14 +123,10 @@ class Transport:
             raise Unreachable(f"WATCH {url.path}: {str(lost) or type(lost).__name__}") from lost
 
     @property
-    def _ready(self) -> aiohttp.ClientSession:
+    def _ready(self) -> Session:
         if self._session is None:
             raise RuntimeError("the client is used outside of its `async with`")
         return self._session
-
-    @property
-    def _name(self) -> str | None:
-        return self._access.server_name
 
     def _url(
         self, resource: Resource, namespace: str | None, name: str | None, subresource: str | None,
@@ -153,6 +136,22 @@ class Transport:
         at = resource.path(_segment(namespace), _segment(name), subresource)
         words = "" if not query else "?" + "&".join(f"{k}={quote(v, safe='')}" for k, v in query.items())
         return URL(f"{self._access.server}{at}{words}", encoded=True)
+
+
+def open_session(access: Access, on_retry: Callable[[str], None] = lambda method: None) -> Session:
+    """Create an authenticating session. The caller closes it."""
+
+    def connect() -> aiohttp.ClientSession:
+        # The server would compress large answers: on a cluster's network that costs both sides more than it saves.
+        return aiohttp.ClientSession(
+            connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=60, socket_factory=_socket),
+            headers=_standing_headers(access),
+            proxy=access.proxy,
+            read_bufsize=1 << 18,
+            timeout=aiohttp.ClientTimeout(total=TOTAL, sock_connect=CONNECT),
+        )
+
+    return Session(access, connect, on_retry)
 
 
 def about_secrets(resource: Resource) -> bool:

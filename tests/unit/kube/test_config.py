@@ -1,6 +1,8 @@
 from __future__ import annotations
 
 import base64
+import json
+import traceback
 from pathlib import Path
 from typing import Any
 
@@ -63,7 +65,7 @@ def test_only_the_kubeconfig_itself_turns_verification_off(tmp_path: Path) -> No
     assert access_from(kubeconfig(tmp_path / "b", cluster={"insecure-skip-tls-verify": True})).insecure
 
 
-@pytest.mark.parametrize("user", [{"exec": {"command": "aws"}}, {"auth-provider": {"name": "gcp"}}, {"username": "u"}])
+@pytest.mark.parametrize("user", [{"auth-provider": {"name": "gcp"}}, {"username": "u"}])
 def test_ways_to_log_in_that_are_not_supported_are_named(tmp_path: Path, user: Json) -> None:
     with pytest.raises(ConfigError, match="use a token or a client certificate"):
         access_from(kubeconfig(tmp_path / "config", user=user))
@@ -110,3 +112,56 @@ def test_credentials_do_not_show_when_printed(tmp_path: Path) -> None:
     path = kubeconfig(tmp_path / "config", user={"token": "s3cret", "client-key-data": "czNjcmV0"})
     assert "s3cret" not in repr(load([Path(path)]))
     assert "s3cret" not in repr(access_from(kubeconfig(tmp_path / "other", user={"token": "s3cret"})))
+
+
+def test_empty_files_in_a_list_are_skipped(tmp_path):
+    (tmp_path / "empty").write_text("# nothing\n")
+    listed = f"{tmp_path / 'empty'}::{kubeconfig(tmp_path / 'config')}"
+    assert access_from(environment={"KUBECONFIG": listed}).namespace == "ns-here"
+    with pytest.raises(ConfigError, match=r"no current-context.*--context"):
+        access_from(str(tmp_path / "empty"))
+
+
+def test_stale_entries_of_other_contexts_are_ignored(tmp_path):
+    stale = kubeconfig(tmp_path / "a", "old", user={"exec": {"args": 1}}, cluster={"certificate-authority": "gone"})
+    assert access_from(f"{stale}:{kubeconfig(tmp_path / 'b')}", "here").namespace == "ns-here"
+
+
+def test_paths_are_relative_to_the_file_that_defines_the_entry(tmp_path):
+    (tmp_path / "users").write_text("users: [{name: here, user: {client-certificate: pem, client-key: pem}}]")
+    clusters = kubeconfig(tmp_path / "other/config", cluster={"certificate-authority": "pem"})
+    (tmp_path / "pem").write_text("user")
+    (tmp_path / "other/pem").write_text("cluster")
+    access = access_from(f"{tmp_path / 'users'}:{clusters}")
+    assert (access.certificate, access.ca_data) == (b"user", b"cluster")
+
+
+def test_json_indented_with_tabs_is_read(tmp_path):
+    path = Path(kubeconfig(tmp_path / "config", user={"tokenFile": "token"}))
+    path.write_text(json.dumps(yaml.safe_load(path.read_text()), indent="\t"))
+    assert access_from(str(path)).token_file == str(tmp_path / "token")
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "s3cret",
+        "[s3cret]",
+        "users: [s3cret]",
+        "users: [{name: a, user: s3cret}]",
+        "users: [{user: {token: s3cret}}, {name: b}]",
+    ],
+)
+def test_a_malformed_file_is_named_but_not_quoted(tmp_path, text):
+    (tmp_path / "config").write_text(text)
+    with pytest.raises(ConfigError, match="config is not a kubeconfig") as raised:
+        access_from(str(tmp_path / "config"))
+    assert "s3cret" not in "".join(traceback.format_exception(raised.value))
+
+
+def test_a_named_context_never_falls_back_to_the_service_account(tmp_path, monkeypatch):
+    monkeypatch.setattr("common.kube.config.SERVICE_ACCOUNT", tmp_path)
+    (tmp_path / "token").touch()
+    kubeconfig(tmp_path / ".kube/config")
+    environment = {"HOME": str(tmp_path), "KUBERNETES_SERVICE_HOST": "127.0.0.1"}
+    assert access_from(context="here", environment=environment).server == "https://here:6443"

@@ -160,7 +160,7 @@ class Etcd(Application):
 
 
 class Elasticsearch(Application):
-    """An Elasticsearch cluster in the resource type of 2017."""
+    """An Elasticsearch cluster, asked through its HTTP API."""
 
     title = "Elasticsearch"
     label = "elasticsearch"
@@ -173,7 +173,11 @@ class Elasticsearch(Application):
         return sum(int(spec.get(role, 0)) for role in self.roles)
 
     def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """One more data node."""
+        """One more data node, or one more node in the last node set."""
+        if "nodeSets" in spec:
+            *others, last = spec["nodeSets"]
+            count = last["count"]
+            return {"nodeSets": [*others, last | {"count": count + 1}]}, f"{count} to {count + 1} nodes"
         nodes = int(spec["data-node-replicas"])
         return {"data-node-replicas": nodes + 1}, f"{nodes} to {nodes + 1} data nodes"
 
@@ -215,6 +219,11 @@ class Prometheus(Application):
 
     title = "Prometheus"
     label = "prometheus"
+
+    @property
+    def first_pod(self) -> str:
+        """The replica that snapshots are taken of."""
+        return f"prometheus-{self.name}-0"
 
     def wanted(self, spec: Mapping[str, Any]) -> int:
         """Replicas of each shard."""

@@ -10,13 +10,12 @@ from collections.abc import Callable
 from deploy.demo import once
 from deploy.demo.applications import Etcd
 from deploy.demo.client import Client
+from deploy.demo.s3 import S3Server
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 
 EXAMPLE = ROOT / "deploy/etcd/examples/snapshots.yaml"
-BUCKET = ROOT / "deploy/demo/bucket.yaml"
-S3 = ROOT / "deploy/local/manifests/s3.yaml"
 UPGRADED = "3.6.16"
 PREFIX = "demo/orders/"
 SNAPSHOT, RESTORE = "before-the-fire", "after-the-fire"
@@ -37,12 +36,11 @@ class HardDay:
 
     def create(self) -> dict[str, float]:
         """A cluster with a schedule, a bucket for it, and a client that from now on writes."""
-        if self._cluster.get("apps/v1", "Deployment", "kube-system", "s3") is None:
-            self._cluster.apply_file(S3)
-        for file in (EXAMPLE, BUCKET):
-            self._say(f"  kubectl apply -f {file.relative_to(ROOT)}")
-            self._cluster.apply_file(file, self.etcd.namespace)
-        took = self._settle({self.title: self.etcd.state, "bucket": self._bucket_made})
+        s3 = S3Server(self._cluster, "kube-system")
+        s3.start()
+        self._say(f"  kubectl apply -f {EXAMPLE.relative_to(ROOT)}")
+        self._cluster.apply_file(EXAMPLE, self.etcd.namespace)
+        took = self._settle({self.title: self.etcd.state, "S3 server": s3.state})
         self.client.start()
         return {self.title: took[self.title]}
 
@@ -99,11 +97,6 @@ class HardDay:
         self._say(f"  acknowledged since: {self.client.acknowledged - at_fire}")
         if lost:
             raise AssertionError(f"{lost} writes that were acknowledged before the snapshot are lost")
-
-    def _bucket_made(self) -> State:
-        job = self._cluster.get("batch/v1", "Job", self.etcd.namespace, "make-bucket") or {}
-        made = job.get("status", {}).get("succeeded", 0) > 0
-        return State(made, "made" if made else "being made")
 
     def _upgraded(self) -> State:
         pods = [pod["metadata"]["name"] for pod in self.etcd.pods() if pod_is_ready(pod)]

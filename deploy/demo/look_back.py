@@ -21,7 +21,6 @@ DESTINATION = {
     "secretName": KEYS,
 }
 SERIES = 'count(last_over_time({__name__=~".+"}[1h]))'
-FIRST = "prometheus-{}-0"  # the replica that is snapshotted
 
 
 class LookBack:
@@ -60,7 +59,7 @@ class LookBack:
         cluster, namespace = self.copy.cluster, self.copy.namespace
         cluster.delete(self.copy.api_version, self.copy.kind, namespace, COPY)
         claims = [c["metadata"]["name"] for c in cluster.list_("v1", "PersistentVolumeClaim", namespace)]
-        left = [name for name in claims if name.endswith(f"-{FIRST.format(COPY)}")]
+        left = [name for name in claims if name.endswith(f"-{self.copy.first_pod}")]
         for name in left:
             cluster.delete("v1", "PersistentVolumeClaim", namespace, name)
         return State(not left and not self.copy.pods(), "makes room" if left else "nothing in the way")
@@ -81,5 +80,5 @@ class LookBack:
 
     def _series(self, prometheus: Prometheus, at: str) -> int:
         query = {"query": SERIES, "time": at}
-        answer = prometheus.ask(FIRST.format(prometheus.name), 9090, "/api/v1/query", query=query)
+        answer = prometheus.ask(prometheus.first_pod, 9090, "/api/v1/query", query=query)
         return sum(int(sample["value"][1]) for sample in answer["data"]["result"])

@@ -1,26 +1,21 @@
-"""What the demo does, in order. Each part returns the seconds that its pieces took."""
+"""The full demo. Each part returns the seconds that its pieces took."""
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Iterator
 from dataclasses import dataclass
-from functools import partial
 from pathlib import Path
 from typing import Any
 
-from rich.console import Console
-
 from deploy.demo.applications import Alertmanager, Application, Elasticsearch, Etcd, Prometheus
-from deploy.demo.board import Board
 from deploy.demo.busy_day import BusyDay
 from deploy.demo.hard_day import HardDay
 from deploy.demo.look_back import LookBack
-from deploy.demo.settle import settle
+from deploy.demo.script import Part, Script
 from deploy.demo.targets import Scraped
-from deploy.install.cluster import Cluster, manifests_of
+from deploy.install.cluster import manifests_of
+from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
-from deploy.install.operators import operators
-from deploy.install.waiting import State
 
 EXAMPLES = tuple(
     ROOT / "deploy" / example
@@ -38,13 +33,11 @@ WITNESS = ("demo/witness", "written before the resize")
 
 
 @dataclass
-class Story:
-    """One run of the demo against one cluster."""
+class Story(Script):
+    """Legacy kinds, monitoring, upgrades under load, and recovery from the loss of all volumes."""
 
-    cluster: Cluster
-    console: Console
-    patience: float
-    """Seconds that any part may take."""
+    brief: bool = False
+    """Skip Elasticsearch's snapshots, scale-down and upgrade."""
 
     def __post_init__(self) -> None:
         etcd, elasticsearch, prometheus, alertmanager = (_resource(file) for file in EXAMPLES)
@@ -60,16 +53,33 @@ class Story:
         self.busy_day = BusyDay(self.elasticsearch, self.say, self._settle)
         self.look_back = LookBack(self.prometheus, self.say, self._settle)
 
-    def install(self) -> dict[str, float]:
-        """One manifest for each operator."""
-        installations = operators()
-        for installation in installations:
-            self.say(f"  kubectl apply -f {installation.manifest.relative_to(ROOT)}")
-            installation.apply(self.cluster)
-        return self._settle({i.deployment: partial(i.state, self.cluster) for i in installations})
+    def parts(self) -> Iterator[Part]:
+        """The steps in order."""
+        yield Part("Their applications, from legacy and current manifests", "ready", self.create)
+        yield Part("Prometheus scrapes the others, and its alerts arrive", "there", self.scrape)
+        yield Part("A resize of each", "resized", self.resize)
+        yield Part("Prometheus follows the resize", "", self.follow)
+        etcd, elasticsearch = self.hard_day, self.busy_day
+        yield Part("Another etcd, with snapshots to S3; a client writes to it", "ready", etcd.create)
+        if not self.brief:
+            yield Part(
+                "Elasticsearch gets the snapshots of its example; a client indexes", "tried", elasticsearch.schedule
+            )
+        yield Part("etcd is upgraded by a minor", "upgraded", etcd.upgrade)
+        yield Part("It is snapshotted", "snapshotted", etcd.snapshot)
+        yield Part("All its pods and volumes are gone", "reported", etcd.burn)
+        yield Part("It is restored", "restored", etcd.restore)
+        yield Part("Prometheus is snapshotted while it runs", "snapshotted", self.look_back.snapshot)
+        yield Part("Another one looks back on its data", "restored", self.look_back.restore)
+        if not self.brief:
+            yield Part("Elasticsearch's snapshots have arrived", "in S3", elasticsearch.arrivals)
+            yield Part("It shrinks", "shrunk", elasticsearch.shrink)
+            yield Part("It is upgraded to another major", "upgraded", elasticsearch.upgrade)
+            yield Part("A second one is made of a snapshot", "restored", elasticsearch.copy)
 
     def create(self) -> dict[str, float]:
         """The examples, all at once."""
+        make_images(self.cluster.kubeconfig, "default")
         for file in EXAMPLES:
             self.say(f"  kubectl apply -f {file.relative_to(ROOT)}")
             self.cluster.apply_file(file)
@@ -108,13 +118,6 @@ class Story:
         if self.etcd.read(WITNESS[0]) != WITNESS[1]:
             raise AssertionError("etcd lost the key that was written before the resize")
         return took
-
-    def say(self, text: str) -> None:
-        """One line."""
-        self.console.print(text, highlight=False, markup=False, soft_wrap=True)
-
-    def _settle(self, questions: dict[str, Callable[[], State]]) -> dict[str, float]:
-        return settle(Board(self.console), questions, self.patience)
 
 
 def _resource(file: Path) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 
 from deploy.install.cluster import Cluster
+from deploy.install.images import make_images
 from deploy.install.kubeconfig import kubeconfig
 from deploy.install.operators import operators
 from deploy.install.waiting import NotInTime
@@ -13,6 +14,7 @@ from deploy.install.waiting import NotInTime
 def main() -> int:
     """Apply the manifests, then wait until each operator is available."""
     cluster = Cluster(kubeconfig())
+    make_images(cluster.kubeconfig, "operators")
     installations = operators()
     for installation in installations:
         installation.apply(cluster)

@@ -1,22 +1,33 @@
-"""Images beyond a local cluster's usual ones: it can pull none, so they are made when somebody asks for them."""
+"""Images for a cluster: the local one has them built on demand, and any other pulls them."""
 
 from __future__ import annotations
 
 import os
 import subprocess
 import sys
-from pathlib import Path
+from typing import Any
 
 from deploy.install.kubeconfig import ROOT
 from deploy.local import settings
+from deploy.local.images.operators import DEFAULT_REFERENCE
 
 
 def make_images(kubeconfig: str, *names: str) -> None:
-    """Have the cluster know these images by name; one that is not local pulls them by itself."""
-    path = Path(kubeconfig).resolve()
-    instance = next((each for each in settings.every() if each.kubeconfig.resolve() == path), None)
-    if instance is not None:
+    """Build these images and load them into the cluster, if it is a local one."""
+    if instance := settings.instance_of(kubeconfig):
         subprocess.run(
             [sys.executable, "-m", "deploy.local", "images", *names],
-            cwd=ROOT, env={**os.environ, "CLUSTER": instance.name}, check=True, stdout=subprocess.DEVNULL,
-        )  # fmt: skip
+            cwd=ROOT,
+            env={**os.environ, "CLUSTER": instance.name},
+            check=True,
+            stdout=subprocess.DEVNULL,
+        )
+
+
+def with_image(manifest: Any) -> Any:
+    """A copy of the manifest in which $IMAGE, if set, replaces the operator image, including the one for Jobs."""
+    if isinstance(manifest, dict):
+        return {key: with_image(value) for key, value in manifest.items()}
+    if isinstance(manifest, list):
+        return [with_image(item) for item in manifest]
+    return (os.environ.get("IMAGE") or manifest) if manifest == DEFAULT_REFERENCE else manifest

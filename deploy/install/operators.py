@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready, why_not_ready
+from deploy.install.images import with_image
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 
@@ -23,8 +24,9 @@ class Installation:
     selector: str
 
     def apply(self, cluster: Cluster) -> None:
-        """As `kubectl apply -f`; again is fine."""
-        cluster.apply_file(self.manifest)
+        """As `kubectl apply -f`, with $IMAGE as the image if it is set."""
+        for manifest in manifests_of(self.manifest):
+            cluster.apply(with_image(manifest))
 
     def state(self, cluster: Cluster) -> State:
         """Available in the Deployment controller's sense, for the generation that was applied."""

@@ -30,7 +30,7 @@ def look(question: Callable[[], State]) -> State:
     """Ask once; a cluster that does not answer (yet) is a state too, not an error."""
     try:
         return question()
-    except (ApiException, HTTPError, OSError) as error:
+    except (ApiException, HTTPError, OSError, StopIteration) as error:
         reason = getattr(error, "reason", None) or type(error).__name__
         return State(False, f"no answer: {reason}")
 

@@ -7,7 +7,6 @@ import errno
 import os
 import sys
 from collections.abc import Sequence
-from pathlib import Path
 
 from . import kubectl, processes, settings
 from .builds import EVERYDAY, build_all
@@ -17,6 +16,7 @@ from .images import catalogue
 from .progress import say
 from .settings import Instance
 from .shell import Trouble
+from .tools import PACKAGES, tool
 from .up import chosen_parts, make_images, up
 
 DESCRIPTION = """\
@@ -66,6 +66,7 @@ def _parser() -> argparse.ArgumentParser:
         "names", nargs="*", metavar="NAME", help=f"of: {', '.join(catalogue.RECIPES)}; without: the default ones"
     )
     commands.add_parser("kubeconfig", help="print the kubeconfig's path")
+    commands.add_parser("tool", help="print the path of a pinned tool").add_argument("name", choices=PACKAGES)
     for name, text in PASS_ON.items():
         commands.add_parser(name, help=text).add_argument("words", nargs="*", metavar="WORD")
     return parser
@@ -87,6 +88,8 @@ def _run(options: argparse.Namespace) -> int:
             build_all(EVERYDAY)
         case "images":
             print("\n".join(make_images(options.names or catalogue.chosen())))
+        case "tool":
+            print(tool(options.name))
         case "kubeconfig":
             print(_given() or _known(name).kubeconfig)
     return 0
@@ -104,11 +107,9 @@ def _pass_on(command: str, words: Sequence[str]) -> int:
 
 
 def _given() -> str | None:
-    """A cluster that the user brought along is used as it is. One of ours that was ended meanwhile is none."""
-    path = os.environ.get("KUBECONFIG")
-    if not path or (Path(path).is_relative_to(settings.state_root()) and not Path(path).exists()):
-        return None
-    say("KUBECONFIG is set: using that cluster, building none")
+    """A cluster that the user brought along is used as it is."""
+    if path := settings.given_kubeconfig():
+        say("KUBECONFIG is set: using that cluster, building none")
     return path
 
 

@@ -77,6 +77,11 @@ def socket(instance: Instance) -> Path:
     return _folder(instance) / "containerd.sock"
 
 
+def registry_hosts(instance: Instance) -> Path:
+    """The folder of `<registry>/hosts.toml` files, which containerd reads at each pull."""
+    return _folder(instance) / "certs.d"
+
+
 def _folder(instance: Instance) -> Path:
     return instance.folder / "containerd"
 
@@ -107,6 +112,9 @@ runtime_type = "io.containerd.runc.v2"
 
 [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
 SystemdCgroup = false
+
+[plugins."io.containerd.grpc.v1.cri".registry]
+config_path = "{registry_hosts(instance)}"
 
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = "{PLUGINS}"

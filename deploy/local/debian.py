@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shutil
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 
 from .progress import say
@@ -29,13 +29,11 @@ DEBIAN_KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
 NOT_FOR_IMAGES = ("usr/share/doc", "usr/share/man", "usr/share/info", "usr/share/locale", "usr/share/lintian")
 
 
-def install_for_node() -> None:
-    """Install what is absent, and nothing when nothing is."""
-    missing = sorted({package for program, package in NODE_PACKAGES.items() if not shutil.which(program)})
+def install(packages: Mapping[str, str]) -> None:
+    """Install each package whose program, the key, is absent."""
+    missing = sorted({package for program, package in packages.items() if not shutil.which(program)})
     if not missing:
         return
-    if not shutil.which("apt-get"):
-        raise Trouble(f"install these first (no apt-get here to do it): {', '.join(missing)}")
     say(f"installing Debian packages: {', '.join(missing)}")
     _apt(["apt-get", "install", "-y", "--no-install-recommends", *missing])
 

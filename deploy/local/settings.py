@@ -127,6 +127,20 @@ def every() -> list[Instance]:
     return [found for name in names if (found := find(name))]
 
 
+def instance_of(kubeconfig: str) -> Instance | None:
+    """The local instance that this kubeconfig belongs to, if any."""
+    path = Path(kubeconfig).resolve()
+    return next((instance for instance in every() if instance.kubeconfig.resolve() == path), None)
+
+
+def given_kubeconfig() -> str | None:
+    """$KUBECONFIG, unless it is left over from a local cluster that was taken down."""
+    path = os.environ.get("KUBECONFIG")
+    if not path or (Path(path).is_relative_to(state_root()) and not any(map(os.path.exists, path.split(os.pathsep)))):
+        return None
+    return path
+
+
 def lowest_free(taken: set[int], usable: Callable[[int], bool] = lambda number: True) -> int:
     """The number of a new instance."""
     for number in range(INSTANCES):

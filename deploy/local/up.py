@@ -3,14 +3,13 @@
 from __future__ import annotations
 
 import os
-import shutil
 import sys
 import time
 from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from . import addons, cgroups, components, containerd, debian, network, node, pki, settings
+from . import addons, cgroups, components, containerd, debian, machine, network, node, pki, settings
 from .builds import BUILDS, STORE, build_all
 from .down import remove
 from .images import catalogue
@@ -21,8 +20,6 @@ from .settings import Instance
 from .shell import Trouble
 
 PARTS = ("control-plane", "node")
-COMMANDS = ("ip", "nsenter", "unshare", "openssl")
-FREE_GIGABYTES = {"building": 8, "running": 2}
 
 
 def chosen_parts() -> tuple[str, ...]:
@@ -33,33 +30,16 @@ def chosen_parts() -> tuple[str, ...]:
     return PARTS if "node" in given else ("control-plane",)
 
 
-def check_machine(building: bool) -> None:
-    """What no program can put right by itself is said before anything is begun."""
-    if os.geteuid():
-        raise Trouble("the local cluster needs root: it makes namespaces, mounts and control groups of its own")
-    if missing := [command for command in COMMANDS if not shutil.which(command)]:
-        raise Trouble(f"not installed: {', '.join(missing)} (Debian: iproute2, util-linux, openssl)")
-    wanted = FREE_GIGABYTES["building" if building else "running"]
-    for folder in (settings.cache_folder(), settings.state_root()):
-        try:
-            folder.mkdir(parents=True, exist_ok=True)
-        except OSError as refused:
-            raise Trouble(f"cannot create {folder}: {refused.strerror}") from refused
-        if (free := shutil.disk_usage(folder).free / 1e9) < wanted:
-            raise Trouble(
-                f"{folder} has {free:.1f} GB left and {wanted} GB are needed; TRIAD_CACHE and TRIAD_STATE move it"
-            )
-
-
 def up(parts: Sequence[str]) -> Path:
     """Bring the instance to what was asked for; what runs already is left alone."""
+    machine.check_supported(node="node" in parts)
     begun = time.monotonic()
     recipes = catalogue.named([*catalogue.NODE, *catalogue.chosen()]) if "node" in parts else []
     builds = [BUILDS["kubernetes"], BUILDS[STORE], *catalogue.builds(recipes)]
-    check_machine(building=not all(build.built() for build in builds))
+    machine.check_disk(building=not all(build.built() for build in builds))
     build_all(dict.fromkeys(builds))
     if recipes:
-        debian.install_for_node()
+        debian.install(debian.NODE_PACKAGES)
     images = catalogue.make(recipes)
     name = settings.instance_name()
     with settings.locked(name):
@@ -74,7 +54,8 @@ def up(parts: Sequence[str]) -> Path:
 
 def make_images(names: Sequence[str]) -> list[str]:
     """Make images, and give them to the instance if it has a node; pods that start from now on have them."""
-    check_machine(building=True)
+    machine.check_supported(node=True)
+    machine.check_disk(building=True)
     images = catalogue.make(catalogue.named(names))
     name = settings.instance_name()
     with settings.locked(name):

@@ -64,7 +64,7 @@ def _settled(applications: tuple[Application, ...]) -> None:
 def test_the_demo_ends_with_a_summary(kubeconfig: str, operators: tuple[Installation, ...]) -> None:
     """With SHORT=1 without Elasticsearch's busy day."""
     ended = subprocess.run(
-        [sys.executable, "-m", "deploy.demo", *(["--brief"] if os.environ.get("SHORT") else [])],
+        [sys.executable, "-m", "deploy.demo", "--brief" if os.environ.get("SHORT") else "--full"],
         cwd=ROOT, env={**os.environ, "KUBECONFIG": kubeconfig}, capture_output=True, text=True, timeout=DEMO_SECONDS,
     )  # fmt: skip
     Path(".out").mkdir(exist_ok=True)

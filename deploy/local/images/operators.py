@@ -23,7 +23,8 @@ from .base import account_entries, certificate_entries
 from .oci import Entry, Image, Layer, folder_entries
 from .recipe import Recipe, cached_layer
 
-REFERENCE = os.environ.get("TRIAD_IMAGE") or "ghcr.io/triad-dev/triad:0.1.0"
+DEFAULT_REFERENCE = "ghcr.io/triad-dev/triad:0.1.0"
+REFERENCE = os.environ.get("TRIAD_IMAGE") or DEFAULT_REFERENCE
 """The variable is the operators' own: several checkouts may share a cluster, each with an image of its own."""
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
 PYTHON_PACKAGES = ("python3", "libstdc++6")  # gRPC and RE2 are written in C++
@@ -118,7 +119,7 @@ def _compile(folder: Path, place: str, version: str) -> None:
     if not interpreter:
         say(f"no python{version} here to compile {place} with: the operators start a little slower")
         return
-    flags = ["-q", "-q", "--invalidation-mode", "unchecked-hash", "-s", str(folder), "-p", place]
+    flags = ["-q", "-q", "-j", "0", "--invalidation-mode", "unchecked-hash", "-s", str(folder), "-p", place]
     run([interpreter, "-m", "compileall", *flags, folder])
 
 

@@ -1,8 +1,8 @@
-# Makes the buckets that the demo's snapshots go to: operators never create one.
+# Creates the buckets that the demo's snapshots go to: operators never create one.
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: make-bucket
+  name: create-buckets
 spec:
   backoffLimit: 10
   template:
@@ -14,7 +14,7 @@ spec:
         runAsUser: 65532
         seccompProfile: {type: RuntimeDefault}
       containers:
-        - name: make-bucket
+        - name: create-buckets
           image: ghcr.io/triad-dev/triad:0.1.0
           imagePullPolicy: IfNotPresent
           command:
@@ -22,17 +22,18 @@ spec:
             - -c
             - |
               import boto3
-              s3 = boto3.client("s3", endpoint_url="http://s3.kube-system.svc:7070", region_name="us-east-1",
+              s3 = boto3.client("s3", endpoint_url="http://s3:7070", region_name="us-east-1",
                                 config=boto3.session.Config(s3={"addressing_style": "path"}))
               there = [bucket["Name"] for bucket in s3.list_buckets()["Buckets"]]
               for name in ("triad", "elasticsnapshots99"):
                   if name not in there:
                       s3.create_bucket(Bucket=name)
           env:
+            - {name: AWS_EC2_METADATA_DISABLED, value: "true"}
             - name: AWS_ACCESS_KEY_ID
-              valueFrom: {secretKeyRef: {name: orders-s3, key: access-key}}
+              valueFrom: {secretKeyRef: {name: s3, key: access-key}}
             - name: AWS_SECRET_ACCESS_KEY
-              valueFrom: {secretKeyRef: {name: orders-s3, key: secret-key}}
+              valueFrom: {secretKeyRef: {name: s3, key: secret-key}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

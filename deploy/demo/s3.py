@@ -1,0 +1,48 @@
+"""An S3 server in the cluster for the demo's snapshots."""
+
+from __future__ import annotations
+
+from dataclasses import dataclass
+from typing import Any
+
+from deploy.install.cluster import Cluster, manifests_of
+from deploy.install.images import make_images, with_image
+from deploy.install.kubeconfig import ROOT
+from deploy.install.waiting import State
+
+SERVER = ROOT / "deploy/local/manifests/s3.yaml"
+BUCKETS = ROOT / "deploy/demo/manifests/buckets.yaml"
+JOB = "create-buckets"
+
+
+@dataclass(frozen=True)
+class S3Server:
+    """The server, its Secret and its buckets in one namespace."""
+
+    cluster: Cluster
+    namespace: str
+
+    @property
+    def destination(self) -> dict[str, Any]:
+        """For snapshots in the server's own namespace."""
+        endpoint = f"http://s3.{self.namespace}.svc:7070"
+        return {"bucket": "triad", "endpoint": endpoint, "region": "us-east-1", "pathStyle": True, "secretName": "s3"}
+
+    def start(self) -> None:
+        """Create what is missing."""
+        if self.cluster.get("apps/v1", "Deployment", self.namespace, "s3") is None:
+            make_images(self.cluster.kubeconfig, "versitygw")
+            for manifest in manifests_of(SERVER):
+                manifest["metadata"]["namespace"] = self.namespace
+                self.cluster.apply(manifest)
+        if self._job() is None:
+            (job,) = manifests_of(BUCKETS)
+            self.cluster.apply(with_image(job), self.namespace)
+
+    def state(self) -> State:
+        """Ready once the buckets exist."""
+        created = (self._job() or {}).get("status", {}).get("succeeded", 0) > 0
+        return State(created, "buckets created" if created else "creating buckets")
+
+    def _job(self) -> dict[str, Any] | None:
+        return self.cluster.get("batch/v1", "Job", self.namespace, JOB)

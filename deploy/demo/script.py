@@ -1,0 +1,71 @@
+"""What the short and the full demo share."""
+
+from __future__ import annotations
+
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+from functools import partial
+from typing import NamedTuple
+
+from rich.console import Console
+
+from deploy.demo.applications import Application, Prometheus
+from deploy.demo.board import Board
+from deploy.demo.settle import settle
+from deploy.install.cluster import Cluster
+from deploy.install.images import make_images
+from deploy.install.kubeconfig import ROOT
+from deploy.install.operators import operators
+from deploy.install.waiting import State
+
+
+class Part(NamedTuple):
+    """One numbered step of a demo."""
+
+    title: str
+    result: str
+    """Its word in the summary; a part without one is not listed."""
+    run: Callable[[], dict[str, float]]
+    """Returns the seconds that each of its subjects took."""
+
+
+@dataclass
+class Script(ABC):
+    """One run of a demo against one cluster."""
+
+    cluster: Cluster
+    console: Console
+    timeout_seconds: float
+    applications: tuple[Application, ...] = field(init=False, default=())
+
+    @abstractmethod
+    def parts(self) -> Iterator[Part]:
+        """The steps that follow the installation."""
+
+    def install(self) -> dict[str, float]:
+        """Apply one manifest for each operator."""
+        make_images(self.cluster.kubeconfig, "operators")
+        installations = operators()
+        for installation in installations:
+            self.say(f"  kubectl apply -f {installation.manifest.relative_to(ROOT)}")
+            installation.apply(self.cluster)
+        return self._settle({i.deployment: partial(i.state, self.cluster) for i in installations})
+
+    def hints(self) -> list[str]:
+        """Commands to try afterwards. The local Prometheus image has no web UI, so they use its HTTP API."""
+        prometheus = next(each for each in self.applications if isinstance(each, Prometheus))
+        namespace = prometheus.namespace
+        kinds = ",".join(each.typed_name.partition("/")[0] for each in self.applications)
+        return [
+            f"kubectl -n {namespace} get {kinds}",
+            f"kubectl -n {namespace} events | tail -30",
+            f"kubectl get --raw /api/v1/namespaces/{namespace}/pods/{prometheus.first_pod}:9090/proxy/api/v1/targets",
+        ]
+
+    def say(self, text: str) -> None:
+        """Print one line."""
+        self.console.print(text, highlight=False, markup=False, soft_wrap=True)
+
+    def _settle(self, checks: dict[str, Callable[[], State]]) -> dict[str, float]:
+        return settle(Board(self.console), checks, self.timeout_seconds)

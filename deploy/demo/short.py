@@ -1,0 +1,64 @@
+"""The default demo: a tour of each application in turn, in a namespace of its own."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable, Iterator
+from functools import partial
+from typing import Any
+
+from deploy.demo.s3 import S3Server
+from deploy.demo.script import Part, Script
+from deploy.demo.tour import Tour, tours
+from deploy.install.images import make_images
+from deploy.install.kubeconfig import ROOT
+from deploy.install.waiting import State
+
+NAMESPACE = "triad-demo"
+LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
+
+
+class ShortDemo(Script):
+    """On the local cluster, each image is built when its application is reached."""
+
+    def parts(self) -> Iterator[Part]:
+        """Create, scale, snapshot and restore, three times."""
+        yield Part(f"Namespace {NAMESPACE}, which each run of the demo deletes and recreates", "", self._namespace)
+        for tour in tours(self.cluster, NAMESPACE, self._settle):
+            name = tour.application.title
+            self.applications += (tour.application,)
+            for title, result, step in (
+                ("create it and store data", "ready", partial(self._create, tour)),
+                ("scale it up", "scaled", tour.scale),
+                ("take a snapshot to S3", "snapshotted", partial(self._snapshot, tour)),
+                ("restore the snapshot into a copy", "restored", tour.restore),
+            ):
+                yield Part(f"{name}: {title}", result, partial(_timed, name, step))
+
+    def _namespace(self) -> dict[str, float]:
+        find = partial(self.cluster.get, "v1", "Namespace", None, NAMESPACE)
+        if existing := find():
+            if not LABELS.items() <= existing["metadata"].get("labels", {}).items():
+                raise AssertionError(f"Namespace {NAMESPACE} was not created by the demo. Use another cluster.")
+            self.cluster.delete("v1", "Namespace", None, NAMESPACE)
+            self._settle({"previous run": lambda: State(False, "deleting") if find() else State(True, "deleted")})
+        self.cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE, "labels": LABELS}})
+        return {}
+
+    def _create(self, tour: Tour[Any]) -> None:
+        make_images(self.cluster.kubeconfig, *tour.images)
+        self.say(f"  kubectl -n {NAMESPACE} apply -f {tour.file.relative_to(ROOT)}")
+        tour.create()
+        tour.write()
+
+    def _snapshot(self, tour: Tour[Any]) -> None:
+        s3 = S3Server(self.cluster, NAMESPACE)
+        s3.start()
+        self._settle({"S3 server": s3.state})
+        tour.snapshot(s3.destination)
+
+
+def _timed(name: str, step: Callable[[], None]) -> dict[str, float]:
+    began = time.monotonic()
+    step()
+    return {name: time.monotonic() - began}

@@ -1,0 +1,90 @@
+"""Frozen CRDs and workloads of each release, which the unit tests compare the working tree with.
+
+To record a release, copy the previous release's tests/golden/pods/<version>/*.yaml, add cases for new features, and
+run `python -m tests.upgrade.baseline VERSION COMMIT`. The files of a released version never change.
+"""
+
+import argparse
+import json
+import os
+import subprocess
+import sys
+import tempfile
+
+import yaml
+
+from tests.upgrade.release import ROOT, extract
+
+CRDS, PODS = ROOT / "tests/golden/crds", ROOT / "tests/golden/pods"
+OPERATORS = ("etcd_operator", "es_operator", "prom_operator")
+RELEASED_IMAGE = "localhost/triad:released"
+# Operators compare these with the live workload to decide on a rollout or a recreation.
+ANNOTATION_PREFIX = "triad.dev/"
+# Pods adopted from prometheus-operator are replaced when these Secrets change.
+WEB_SECRETS = ("-web-config", "-cluster-tls-config")
+
+
+def read_lines(path):
+    return [json.loads(line) for line in path.read_text().splitlines()]
+
+
+def read_cases(path):
+    """The input manifests, by case name."""
+    return yaml.load(path.read_text(), yaml.CSafeLoader)
+
+
+def workloads(plan):
+    """The parts of a plan that decide what pods run and whether they are replaced, by kind and name."""
+    found = {}
+    for manifest in (step["object"] for step in plan["steps"] if step["action"] == "apply"):
+        kind, metadata = manifest["kind"], manifest["metadata"]
+        key = f"{kind}/{metadata['name']}"
+        annotations = metadata["annotations"]
+        applied_hash = annotations.pop("triad.dev/applied-hash")
+        if kind in ("StatefulSet", "Deployment", "DaemonSet"):
+            own = {name: value for name, value in annotations.items() if name.startswith(ANNOTATION_PREFIX)}
+            found[key] = {"annotations": own, "spec": manifest["spec"]}
+        elif kind in ("Job", "CronJob"):
+            found[key] = {"job": manifest["spec"]}
+        elif kind == "Secret" and key.endswith(WEB_SECRETS):
+            found[key] = {"hash": applied_hash, "data": manifest["data"]}
+    return found
+
+
+def _without_descriptions(node):
+    if isinstance(node, list):
+        return [_without_descriptions(item) for item in node]
+    if isinstance(node, dict):
+        return {k: _without_descriptions(v) for k, v in node.items() if k != "description" or not isinstance(v, str)}
+    return node
+
+
+def _write_lines(path, items):
+    path.parent.mkdir(exist_ok=True)
+    with path.open("x") as file:
+        file.writelines(json.dumps(item, separators=(",", ":"), sort_keys=True) + "\n" for item in items)
+
+
+def record(version, tree):
+    def run(*arguments, stdin=""):
+        environment = {"PATH": os.environ["PATH"], "TRIAD_IMAGE": RELEASED_IMAGE}
+        command = [sys.executable, "-m", *arguments]
+        return subprocess.check_output(command, cwd=tree, env=environment, input=stdin, text=True)
+
+    for operator in OPERATORS:
+        lines = []
+        for case, manifests in read_cases(PODS / version / f"{operator}.yaml").items():
+            plan = json.loads(run(operator, "plan", "-f", "-", "-o", "json", stdin=yaml.safe_dump_all(manifests)))
+            lines += [[case, key, value] for key, value in workloads(plan).items()]
+        _write_lines(PODS / version / f"{operator}.jsonl", lines)
+        crds = yaml.load_all(run(operator, "crds"), yaml.CSafeLoader)
+        _write_lines(CRDS / version / f"{operator}.jsonl", map(_without_descriptions, crds))
+
+
+if __name__ == "__main__":
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("version")
+    parser.add_argument("commit")
+    options = parser.parse_args()
+    with tempfile.TemporaryDirectory() as folder:
+        record(options.version, extract(options.commit, folder))

@@ -27,10 +27,10 @@ class Bucket:
         assert service is not None and secret is not None, (
             "the cluster has no S3 server (deploy/local/manifests/s3.yaml)"
         )
-        self._keys = [base64.b64decode(secret["data"][k]).decode() for k in ("access-key", "secret-key")]
+        self.keys = [base64.b64decode(secret["data"][k]).decode() for k in ("access-key", "secret-key")]
         self._client: Any = boto3.client(
             "s3", endpoint_url=f"http://{service['spec']['clusterIP']}:7070", region_name="us-east-1",
-            aws_access_key_id=self._keys[0], aws_secret_access_key=self._keys[1],
+            aws_access_key_id=self.keys[0], aws_secret_access_key=self.keys[1],
         )  # fmt: skip
 
     def create(self) -> None:
@@ -56,7 +56,7 @@ class Bucket:
 
     def in_thanos_words(self) -> str:
         """The same for an `objectStorageConfig`."""
-        access, secret = self._keys
+        access, secret = self.keys
         config = {
             "bucket": self.name, "endpoint": ENDPOINT.removeprefix("http://"), "insecure": True,
             "region": "us-east-1", "access_key": access, "secret_key": secret, "bucket_lookup_type": "path",
@@ -65,7 +65,7 @@ class Bucket:
 
     def give_access(self, cluster: Cluster, namespace: str, secret_key: str = "") -> None:
         """The Secrets, in the words of today and in those of 2018."""
-        access, right = self._keys
+        access, right = self.keys
         secret = secret_key or right
         files = f"[default]\naws_access_key_id = {access}\naws_secret_access_key = {secret}\n"
         for name, data in (

@@ -1,0 +1,67 @@
+"""What a new user is told, before anything is built, when a make target cannot work."""
+
+import os
+import platform
+import subprocess
+
+import pytest
+
+from deploy.install import preflight
+from deploy.install.cluster import manifests_of
+from deploy.install.images import with_image
+from deploy.install.kubeconfig import ROOT
+from deploy.install.operators import operators
+from deploy.local import settings
+
+
+def refusal(*arguments, **environment):
+    environment = {"PATH": os.environ["PATH"], **environment}
+    done = subprocess.run(["make", *arguments], cwd=ROOT, env=environment, capture_output=True, text=True)
+    assert done.returncode != 0
+    return done.stderr
+
+
+@pytest.mark.parametrize("target", ["install", "demo"])
+def test_own_cluster_without_an_image_is_refused_before_any_setup(target, tmp_path):
+    (tmp_path / "config").touch()
+    message = refusal(target, f"VENV={tmp_path}/venv", KUBECONFIG=str(tmp_path / "config"))
+    assert "make push IMAGE=" in message
+    assert f"make {target} IMAGE=" in message
+    assert not (tmp_path / "venv").exists()
+
+
+def test_missing_kubeconfig_is_named(tmp_path):
+    assert "names no existing file" in refusal("install", "IMAGE=triad:dev", KUBECONFIG=str(tmp_path / "absent"))
+
+
+@pytest.mark.parametrize("image", ["", "triad", "/triad:1", "https://localhost/triad", "localhost/a b"])
+def test_push_needs_a_repository(image):
+    assert "Set IMAGE to" in refusal("push", f"IMAGE={image}", BUILDER="none")
+
+
+@pytest.mark.parametrize(
+    ("system", "distribution", "uid", "needed"),
+    [("Linux", "debian", 1000, "root"), ("Linux", "ubuntu", 0, "Debian"), ("Darwin", "", 0, "Debian")],
+)
+def test_unsupported_machine_is_sent_to_kind(monkeypatch, system, distribution, uid, needed):
+    monkeypatch.delenv("KUBECONFIG", raising=False)
+    monkeypatch.setattr(platform, "system", lambda: system)
+    monkeypatch.setattr(platform, "freedesktop_os_release", lambda: {"ID": distribution})
+    monkeypatch.setattr(os, "geteuid", lambda: uid)
+    with pytest.raises(SystemExit, match=f"(?s)needs {needed}.*kind create cluster"):
+        preflight.check("demo")
+
+
+def test_kubeconfig_of_a_removed_local_cluster_is_ignored(monkeypatch, tmp_path):
+    monkeypatch.setenv("TRIAD_STATE", str(tmp_path))
+    monkeypatch.setenv("KUBECONFIG", str(tmp_path / "triad/kubeconfig"))
+    assert settings.given_kubeconfig() is None
+
+
+@pytest.mark.parametrize("operator", operators(), ids=lambda operator: operator.deployment)
+def test_image_is_used_for_the_operator_and_its_jobs(monkeypatch, operator):
+    monkeypatch.setenv("IMAGE", "registry.example.com/triad:1")
+    (deployment,) = (manifest for manifest in manifests_of(operator.manifest) if manifest["kind"] == "Deployment")
+    (container,) = with_image(deployment)["spec"]["template"]["spec"]["containers"]
+    assert container["image"] == "registry.example.com/triad:1"
+    assert {"name": "TRIAD_IMAGE", "value": container["image"]} in container["env"]

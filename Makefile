@@ -7,20 +7,25 @@ SHELL := bash
 
 VENV := .venv
 BIN := $(VENV)/bin
-LOCK := $(shell sha256sum requirements/dev.lock | cut -c1-16)
+LOCK := $(firstword $(shell cksum requirements/dev.lock))
 INSTALLED := $(VENV)/.installed-$(LOCK)
 OUT := .out
+TOOL := $(PYTHON3) -m deploy.local tool
 # The cluster without nodes that integration tests and benchmarks use beside the full one.
 INTEGRATION := triad-it
 BENCH := triad-bench
 PARITY := triad-parity
+# The cluster with a node for tests that install the operators themselves.
+FRESH := triad-fresh
 ARGS ?=
 DURATION ?= 600
 # End-to-end tests of etcd that run side by side; most of their time is waiting.
 E2E_WORKERS ?= 3
 # Which of the end-to-end tests: the demo and what all three operators promise, those that share the cluster, and those that
 # need it for themselves.
-E2E ?= promises together alone
+E2E ?= $(if $(TESTS),,promises) together alone
+# End-to-end test files or folders; all by default.
+TESTS ?=
 PROMISES := tests/e2e/test_all_three.py
 # Integration tests that run side by side, for the same reason. Those of the core have the API server for themselves; the
 # loop's come first, as they count all writes: what is left of others keeps Kubernetes' own controllers busy.
@@ -28,6 +33,7 @@ WORKERS ?= 4
 LOOP := tests/integration/control
 APPLICATIONS := $(addprefix tests/integration/,es etcd prom snapshot)
 CORE := $(addprefix tests/integration/,kube resources faults/test_core.py faults/test_kubelet.py)
+INSTALLATION := $(addprefix tests/integration/,chart tenancy)
 # They keep many processes busy, so they are a part of their own.
 FAULTS := $(addprefix tests/integration/faults/test_,etcd.py elasticsearch.py jobs.py)
 FAULT_WORKERS ?= 2
@@ -60,11 +66,13 @@ $(INSTALLED):
 	@touch $@
 
 .PHONY: lint
-lint: venv ## ruff, mypy (strict), import-linter, file lengths
+lint: venv ## ruff, mypy (strict, source only), import-linter, actionlint, shellcheck, file lengths
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports --no-cache
+	"$$($(TOOL) actionlint)" -verbose -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" .github/workflows/*.yaml
+	"$$($(TOOL) shellcheck)" .ci/run deploy/push.sh
 	@long=$$(find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -exec awk 'END {if (NR > 400) print FILENAME ": " NR " lines, 400 at most"}' {} \;); \
 	if [ -n "$$long" ]; then echo "$$long" >&2; exit 1; fi
 
@@ -107,7 +115,7 @@ endef
 
 .PHONY: integration
 integration: venv ## Integration tests: a real API server without nodes
-	@$(call on_control_plane,$(INTEGRATION),$(call in_turn,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE)))
+	@$(call on_control_plane,$(INTEGRATION),$(call in_turn,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION)))
 
 .PHONY: faults
 faults: venv ## Operators cut off from the API server after each write, and by random faults; FAULT_SEEDS= of them, FAULT_SEED= one
@@ -124,17 +132,49 @@ parity-record: venv ## Write down anew what prometheus-operator makes of tests/p
 .PHONY: test
 test: unit integration ## Unit and integration tests, with all set-up
 
+.PHONY: push
+push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILDER)
+	@bash deploy/push.sh
+
+.PHONY: preflight-install preflight-demo
+preflight-install preflight-demo: preflight-%:
+	@$(PYTHON3) -m deploy.install.preflight $*
+
 .PHONY: install
-install: venv ## The three operators, by their manifests, onto the cluster
+install: preflight-install venv ## Apply the three operators' manifests; your own cluster needs IMAGE
 	$(BIN)/python -m deploy.install
 
 .PHONY: demo
-demo: venv ## A cluster, the operators, their applications resized, upgraded, burnt and restored while you watch; ARGS=--brief
+demo: preflight-demo venv ## Create, scale, snapshot and restore each application; ARGS=--full adds upgrades and disasters
 	@$(BIN)/python -m deploy.demo $(ARGS)
+
+# Runs pytest on a new local cluster, whatever KUBECONFIG says, and removes it. $(1): its images, $(2): the tests.
+define on_fresh_cluster
+unset KUBECONFIG IMAGE PARTS; export CLUSTER=$(FRESH); \
+$(PYTHON3) -m deploy.local down; trap '$(PYTHON3) -m deploy.local down' EXIT; \
+KUBECONFIG=$$(IMAGES='$(1)' $(PYTHON3) -m deploy.local up); export KUBECONFIG; \
+$(BIN)/python -m pytest --capture=no $(2) $(ARGS)
+endef
+
+.PHONY: smoke
+smoke: venv ## Test the default demo on a new local cluster
+	@$(call on_fresh_cluster,none,tests/smoke)
+
+.PHONY: install-test
+install-test: venv ## Follow docs/installation.md on a new local cluster, with a registry
+	@$(call on_fresh_cluster,versitygw,tests/installation)
+
+.PHONY: upgrade-test
+upgrade-test: venv ## Upgrade the operators from release 0.1.0 to the working tree on a new local cluster
+	@$(call on_fresh_cluster,default,tests/upgrade)
+
+.PHONY: release-check
+release-check: venv ## All tests that CI does not run; SLICE="name ..." selects slices (docs/testing.md)
+	@$(BIN)/python -m tests.stages release $(SLICE)
 
 .PHONY: e2e
 e2e: venv ## End-to-end tests with the real applications: the demo, etcd's side by side, then what needs the cluster for itself (SHORT=1)
-	@$(call in_turn,$(if $(filter promises,$(E2E)),run $(PROMISES);) $(if $(filter together,$(E2E)),run tests/e2e -m "not alone" -n $(E2E_WORKERS) --dist worksteal;) $(if $(filter alone,$(E2E)),run tests/e2e -m alone --ignore=$(PROMISES);) true)
+	@$(call in_turn,$(if $(filter promises,$(E2E)),run $(PROMISES);) $(if $(filter together,$(E2E)),run $(or $(TESTS),tests/e2e) -m "not alone" -n $(E2E_WORKERS) --dist worksteal;) $(if $(filter alone,$(E2E)),run $(or $(TESTS),tests/e2e) -m alone --ignore=$(PROMISES);) true)
 
 .PHONY: chaos
 chaos: venv ## Ten times the SEEDS of the simulated world, then the storms

@@ -4,12 +4,14 @@ No time limit for examples, since a busy machine is not a failure. The same exam
 change is held up by what another one brought; FUZZ=1 takes new ones."""
 
 import os
+from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
 
-from tests import ending
-from tests.told import teller
+from tests.stages import report
+
+os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
 
 settings.register_profile(
     "triad",
@@ -22,7 +24,6 @@ settings.load_profile("triad")
 
 
 def pytest_configure(config: pytest.Config) -> None:
-    """Let the run be written down, and end in time, where somebody wants it."""
-    config.pluginmanager.register(ending)
-    if (plugin := teller(config)) is not None:
-        config.pluginmanager.register(plugin)
+    """Record the outcomes for the stage runner."""
+    if file := os.environ.get(report.VARIABLE):
+        config.pluginmanager.register(report.Recorder(Path(file)))

@@ -14,7 +14,7 @@ import pytest
 
 from tests.faults.vocabulary import Lag, On, Rule, Stale, stop_after
 from tests.integration.faults.etcds import BEFORE, NEWEST, OLDER
-from tests.integration.faults.plays import ALONE, LINES, STORM, Course, Life, Made, cut_off_while_created
+from tests.integration.faults.plays import LINES, STORM, Course, Life, Made, cut_off_while_created
 
 pytestmark = pytest.mark.timeout(900)
 
@@ -29,11 +29,7 @@ async def test_a_create_is_cut_off_after_each_write(made: Made) -> None:
     [
         ({"size": 3, "version": NEWEST}, ({"size": 5}, {"size": 3})),
         ({"size": 3, "version": BEFORE}, ({"version": NEWEST}, {"version": BEFORE})),
-        pytest.param(
-            {"size": 3, "version": OLDER},
-            ({"version": NEWEST}, {"version": OLDER}),
-            marks=pytest.mark.skipif(not ALONE, reason="test_jobs.py plays it every day, with a snapshot before"),
-        ),
+        ({"size": 3, "version": OLDER}, ({"version": NEWEST}, {"version": OLDER})),
     ],
     ids=["resize", "upgrade", "minor"],
 )

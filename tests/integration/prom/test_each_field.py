@@ -1,68 +1,16 @@
-"""Whichever field one resource adds, each release of Prometheus takes the whole configuration: promtool judges."""
-
-from __future__ import annotations
-
-import subprocess
-from pathlib import Path
-from typing import Any
+"""The default Prometheus accepts the configuration for each field. Older ones are tested in ../prom_releases."""
 
 import pytest
 
-from deploy.local.builds import BUILDS, OLDER_PROMETHEUSES, PROMETHEUS_VERSION, build_all
-from prom_operator.api.monitors import PodMonitorSpec, ProbeSpec, ServiceMonitorSpec
-from prom_operator.api.scrape_configs import ScrapeConfigSpec
-from prom_operator.api.v1 import PrometheusSpec
-from tests.integration.prom.grown import grown
-from tests.parity.cases import API, COMMON, VERSION_OF, Case, Manifest
-from tests.parity.ours import written
+from deploy.local.builds import PROMETHEUS_VERSION
+from tests.integration.prom.each_field import assert_monitor_fields_accepted, assert_server_fields_accepted
 
-pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, promtool is built first
-
-MONITORS = {
-    "ServiceMonitor": ServiceMonitorSpec, "PodMonitor": PodMonitorSpec, "Probe": ProbeSpec,
-    "ScrapeConfig": ScrapeConfigSpec,
-}  # fmt: skip
-RELEASES = (PROMETHEUS_VERSION, *(v for v in OLDER_PROMETHEUSES if BUILDS[f"prometheus-{v}"].built()))
-"""The older ones take minutes to build: they judge where another test had them built."""
+pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
 
-def manifest(kind: str, name: str, spec: dict[str, Any]) -> Manifest:
-    metadata = {"name": name, "namespace": "n"}
-    return {"apiVersion": f"{API}/{VERSION_OF.get(kind, 'v1')}", "kind": kind, "metadata": metadata, "spec": spec}
+def test_of_monitors(tmp_path):
+    assert_monitor_fields_accepted(PROMETHEUS_VERSION, tmp_path)
 
 
-def configuration(version: str, spec: dict[str, Any], *monitors: Manifest) -> str:
-    server = manifest("Prometheus", "p", {**spec, "version": f"v{version}"})
-    (output,) = written(Case("n", "", (("Prometheus", "p"),), (server, *monitors))).values()
-    return output.configuration
-
-
-def check(version: str, folder: Path, texts: dict[str, str]) -> None:
-    build = BUILDS["prometheus" if version == PROMETHEUS_VERSION else f"prometheus-{version}"]
-    build_all([build])
-    for name, text in texts.items():
-        (folder / name).write_text(text, encoding="utf-8")
-    command = [str(build.output / "promtool"), "check", "config", "--syntax-only", *texts]
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
-    wrong = [line for line in (done.stdout + done.stderr).splitlines() if "SUCCESS" not in line and line.strip()]
-    assert done.returncode == 0, "\n".join(wrong)
-
-
-@pytest.mark.parametrize("version", RELEASES)
-def test_of_monitors(version: str, tmp_path: Path) -> None:
-    """All in one file, where one that is wrong costs all others."""
-    monitors = [
-        manifest(kind, field, spec) for kind, type_ in MONITORS.items() for field, spec in grown(kind, type_).items()
-    ]
-    text = configuration(version, COMMON["Prometheus"], *monitors)
-    assert text.count("job_name:") > len(monitors) / 2, "too many are left out to tell much"
-    check(version, tmp_path, {"all": text})
-
-
-@pytest.mark.parametrize("version", RELEASES)
-def test_of_a_prometheus(version: str, tmp_path: Path) -> None:
-    specs = grown("Prometheus", PrometheusSpec)
-    texts = {field: configuration(version, spec) for field, spec in specs.items()}
-    taken = {field: text for field, text in texts.items() if text}
-    assert len(taken) > len(specs) / 2, "too many are refused to tell much"
-    check(version, tmp_path, taken)
+def test_of_a_prometheus(tmp_path):
+    assert_server_fields_accepted(PROMETHEUS_VERSION, tmp_path)

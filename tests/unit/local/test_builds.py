@@ -56,6 +56,28 @@ def test_a_build_that_failed_is_not_taken_for_one(modules: Path, monkeypatch: py
     assert list((modules.parent / "cache" / "build").iterdir()) == []
 
 
+@pytest.mark.parametrize(
+    ("conda_script", "origin"),
+    [
+        ('mkdir -p "$8/bin"; echo prebuilt >"$8/bin/thing"', "prebuilt"),
+        ('mkdir -p "$8/bin"; exit 1', "source"),
+        (None, "source"),
+    ],
+    ids=["conda works", "conda fails", "no conda"],
+)
+def test_source_build_is_the_fallback_for_a_prebuilt_program(modules, monkeypatch, tmp_path, conda_script, origin):
+    """conda and the compiler are fakes that only write the program."""
+    client = tmp_path / "conda"
+    client.write_text(f"#!/bin/sh\n{conda_script}")
+    client.chmod(0o755)
+    monkeypatch.setenv("TRIAD_CACHE", str(tmp_path / "cache"))
+    monkeypatch.setattr(builds.conda, "client", lambda: str(client) if conda_script else None)
+    monkeypatch.setattr(builds, "run", lambda command, **_: Path(command[-2], "thing").write_text("source"))
+    build = Build("thing", 1, prebuilt=("thing=1",))
+    build_all([build])
+    assert (build.output / "thing").read_text().strip() == origin
+
+
 def test_every_build_has_its_pinned_module() -> None:
     for build in BUILDS.values():
         assert (build.folder / "go.mod").is_file(), build.module

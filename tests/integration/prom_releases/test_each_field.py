@@ -1,0 +1,16 @@
+"""Older Prometheus releases accept the configuration for each field. Each release takes minutes to build."""
+
+import pytest
+
+from deploy.local.builds import OLDER_PROMETHEUSES
+from tests.integration.prom.each_field import assert_monitor_fields_accepted, assert_server_fields_accepted
+
+pytestmark = [pytest.mark.timeout(1500), pytest.mark.parametrize("version", OLDER_PROMETHEUSES)]
+
+
+def test_of_monitors(version, tmp_path):
+    assert_monitor_fields_accepted(version, tmp_path)
+
+
+def test_of_a_prometheus(version, tmp_path):
+    assert_server_fields_accepted(version, tmp_path)

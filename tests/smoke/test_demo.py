@@ -1,0 +1,48 @@
+"""The default demo as a user runs it: all three applications are created, scaled, snapshotted and restored."""
+
+import json
+import re
+import subprocess
+import sys
+
+import pytest
+
+from deploy.install.kubeconfig import ROOT
+
+pytestmark = pytest.mark.timeout(1700)
+
+
+@pytest.fixture(scope="module")
+def output():
+    lines = []
+    with subprocess.Popen([sys.executable, "-m", "deploy.demo"], cwd=ROOT, stdout=subprocess.PIPE, text=True) as demo:
+        try:
+            for line in demo.stdout:
+                print(line, end="", flush=True)
+                lines.append(line)
+            assert demo.wait() == 0, "".join(lines).partition("FAILED")[2]
+        finally:
+            demo.kill()
+    return "".join(lines)
+
+
+@pytest.mark.parametrize(
+    ("application", "restored_data"),
+    [
+        ("etcd", "50 of 50 keys in config-copy"),
+        ("Elasticsearch", "50 of 50 documents in search-copy"),
+        ("Prometheus", r" ([1-9]\d*) of \1 scrapes in metrics-copy"),
+    ],
+    ids=["etcd", "elasticsearch", "prometheus"],
+)
+def test_life_cycle_keeps_the_data(output, application, restored_data):
+    steps = re.findall(rf"^ +{application} +(\w+)", output.partition("Summary")[2], re.M)
+    assert steps == ["ready", "scaled", "snapshotted", "restored"]
+    assert re.search(restored_data, output)
+
+
+def test_closing_hints_work(output):
+    hints = "\n".join(re.findall(r"^  (.*)", output.partition("Look around:")[2], re.M))
+    printed = subprocess.check_output(["bash", "-eo", "pipefail", "-c", hints], text=True)
+    targets = json.loads(printed.splitlines()[-1])["data"]["activeTargets"]
+    assert {"config-0", "prometheus-metrics-0"} <= {t["labels"]["pod"] for t in targets if t["health"] == "up"}

@@ -1,0 +1,77 @@
+"""Which tests run where. Every test file belongs to exactly one CI stage or release slice."""
+
+from deploy.local.builds import OLDER_PROMETHEUSES
+from tests.stages.runner import Stage
+
+OLDER_PROMETHEUS_BUILDS = tuple(f"prometheus-{version}" for version in OLDER_PROMETHEUSES)
+
+
+def _files(folder: str, subjects: str) -> tuple[str, ...]:
+    return tuple(f"tests/{folder}/test_{subject}.py" for subject in subjects.split())
+
+
+def _e2e(name: str, folder: str, subjects: str, builds: tuple[str, ...] = ()) -> Stage:
+    files = _files(f"e2e/{folder}", subjects)
+    return Stage(name, f"make e2e TESTS='{' '.join(files)}'", files, builds=builds)
+
+
+def _simulations(name: str, seeds: int, *applications: str) -> Stage:
+    output = tuple(f"^{application}: {seeds} seeds of 100 steps .*; 0 broke" for application in applications)
+    return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
+
+
+INTEGRATION_FOLDERS = ("chart", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
+
+CI = (
+    Stage(
+        "lint",
+        "make lint",
+        output=(
+            "^All checks passed",
+            r"^\d+ files already formatted",
+            "^Success: no issues found",
+            r"^Contracts: \d+ kept, 0 broken",
+            "Found 0 errors in 2 files",
+        ),
+    ),
+    Stage(
+        "test",
+        "make --keep-going test",
+        tests=(
+            "tests/unit",
+            "tests/world",
+            *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
+            *_files("integration/faults", "core kubelet"),
+        ),
+    ),
+    _simulations("simulations", 500, "etcd", "es"),
+    Stage("smoke", "make smoke", ("tests/smoke",)),
+)
+
+RELEASE = (
+    Stage("installation", "make install-test", ("tests/installation",)),
+    Stage("upgrade", "make upgrade-test", ("tests/upgrade",)),
+    Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three")),
+    _e2e("etcd-clusters", "etcd", "etcd coreos_cases healing maintenance forward"),
+    _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth"),
+    _e2e("etcd-upgrades", "etcd", "upgrade old_releases figures"),
+    _e2e("es-clusters", "es", "clusters extras"),
+    _e2e("es-backup-security", "es", "snapshots security"),
+    _e2e("es-upgrades", "es", "upgrade"),
+    _e2e("es-load", "es", "figures"),
+    _e2e("opensearch", "es", "opensearch"),
+    _e2e("prom-servers", "prom", "prom agent alertmanager snapshots"),
+    _e2e("prom-stack", "prom", "thanos kube_prometheus", ("thanos", "node-exporter", "kube-state-metrics")),
+    _e2e("prom-upgrades", "prom", "upgrade", OLDER_PROMETHEUS_BUILDS),
+    Stage(
+        "prom-releases",
+        ".venv/bin/python -m pytest tests/integration/prom_releases",
+        ("tests/integration/prom_releases",),
+        builds=OLDER_PROMETHEUS_BUILDS,
+    ),
+    Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), ("prometheus-operator",)),
+    Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
+    _simulations("etcd-simulations", 5000, "etcd"),
+    _simulations("es-simulations", 5000, "es"),
+    *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
+)

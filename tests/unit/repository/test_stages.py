@@ -1,0 +1,99 @@
+"""A stage passes only if all of it ran and passed. These tests run real commands and a real pytest."""
+
+import os
+import shlex
+import sys
+
+import pytest
+
+from deploy.local.builds import BUILDS
+from deploy.local.settings import TREE
+from tests.stages.catalog import CI, RELEASE
+from tests.stages.runner import SHOWN_PROBLEMS, Result, Stage, run
+
+PYTEST = f"{shlex.quote(sys.executable)} -m pytest -q -p tests.conftest"
+ENVIRONMENT = {"PATH": os.environ["PATH"], "PYTHONPATH": str(TREE), "PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"}
+
+
+@pytest.fixture
+def run_tests(tmp_path):
+    def run_tests(source="def test_b(): pass", command=PYTEST):
+        (tmp_path / "pytest.ini").touch()
+        (tmp_path / "test_a.py").write_text("def test_a(): pass")
+        (tmp_path / "test_b.py").write_text(f"import os, pytest\n{source}")
+        return run(Stage("stage", command, (".",)), tmp_path, ENVIRONMENT)
+
+    return run_tests
+
+
+@pytest.mark.parametrize("command", [f"{PYTEST} -p xdist.plugin -n 1", f"{PYTEST} -k test_a && {PYTEST} -k test_b"])
+def test_stage_passes_when_every_test_passed(run_tests, command):
+    result = run_tests(command=command)
+    assert (result.problems, result.tests_passed) == ([], 2)
+
+
+@pytest.mark.parametrize(
+    ("source", "problem"),
+    [
+        ("def test_b(): assert False, 'two\\nlines'", "failed: test_b.py::test_b AssertionError: two lines"),
+        ("def test_b(): pytest.skip('no time')", "skipped: test_b.py::test_b"),
+        ("pytest.importorskip('not_installed')", "skipped: test_b.py"),
+        ("import not_installed", "failed: test_b.py"),
+        ("def test_b(): os._exit(0)", "did not finish: test_b.py::test_b"),
+    ],
+)
+def test_stage_fails_when_a_test_did_not_pass_despite_exit_code_0(run_tests, source, problem):
+    assert run_tests(source, f"{PYTEST} || true").problems[0].startswith(problem)
+
+
+@pytest.mark.parametrize(
+    ("command", "missing"),
+    [
+        ("true", ["test_a.py", "test_b.py"]),
+        (f"{PYTEST} test_a.py", ["test_b.py"]),
+        (f"{PYTEST} -p xdist.plugin -n 1 -k test_a", ["test_b.py::test_b"]),
+    ],
+)
+def test_stage_fails_when_tests_did_not_run(run_tests, command, missing):
+    assert run_tests(command=command).problems == [f"did not run: {name}" for name in missing]
+
+
+def test_passing_retry_does_not_clear_a_failure(run_tests):
+    (problem,) = run_tests("def test_b(): assert os.getenv('RETRY')", f"{PYTEST} || RETRY=1 {PYTEST}").problems
+    assert problem.startswith("failed: test_b.py::test_b")
+
+
+def test_record_of_an_earlier_run_is_no_evidence(run_tests):
+    assert run_tests().problems == []
+    assert run_tests(command="true").problems
+
+
+@pytest.mark.parametrize(
+    ("command", "problems"),
+    [("echo done", []), ("echo done; exit 3", ["exit code 3"]), ("true", ["missing from the output: ^done"])],
+)
+def test_stage_without_pytest_needs_its_output_and_exit_code(tmp_path, command, problems):
+    assert run(Stage("stage", command, output=("^done",)), tmp_path, ENVIRONMENT).problems == problems
+
+
+def test_stage_that_hangs_is_stopped(tmp_path):
+    stage = Stage("stage", "sleep 600", timeout_seconds=0.2)
+    assert run(stage, tmp_path, ENVIRONMENT).problems == ["timed out after 0.2 s"]
+
+
+def test_summary_of_many_failures_is_short():
+    lines = Result(["failed"] * (SHOWN_PROBLEMS + 5)).summary("stage").splitlines()
+    assert "FAILED" in lines[0]
+    assert lines[SHOWN_PROBLEMS + 1 :] == ["    and 5 more"]
+
+
+def test_every_test_file_is_in_exactly_one_stage():
+    assigned = sorted(file for stage in (*CI, *RELEASE) for file in stage.test_files(TREE))
+    assert assigned == sorted(str(file.relative_to(TREE)) for file in TREE.glob("tests/**/test_*.py"))
+
+
+@pytest.mark.parametrize("stage", [*CI, *RELEASE], ids=lambda stage: stage.name)
+def test_stage_demands_evidence_and_is_documented(stage):
+    assert stage.tests or stage.output
+    assert set(stage.builds) <= set(BUILDS)
+    assert f"`{stage.name}`" in (TREE / "docs/testing.md").read_text()

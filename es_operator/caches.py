@@ -144,13 +144,14 @@ def _around(
     key: Key, meta: kube.Meta, hub: ElasticsearchClusterSpec, world: World, former: tuple[str, ...]
 ) -> Surroundings:
     if world.offline:
-        return Surroundings(offline=True)
-    secrets = world.store(SECRET)
+        return Surroundings(offline=True, registry=world.registry)
+    secrets, nodes, drivers, classes = map(world.store, (SECRET, NODE, CSI_DRIVER, STORAGE_CLASS))
     return Surroundings(
-        zones=frozenset(filter(None, (zone_of(n) for n in world.store(NODE).all()))),
+        registry=world.registry,
+        zones=None if nodes.unknown else frozenset(filter(None, map(zone_of, nodes))),
         secure_settings=_versions(key, hub.secure_settings, world),
-        csi_drivers=frozenset(d.metadata.name for d in world.store(CSI_DRIVER).all()),
-        storage_classes=frozenset(c.metadata.name for c in world.store(STORAGE_CLASS).all()),
+        csi_drivers=None if drivers.unknown else frozenset(d.metadata.name for d in drivers),
+        storage_classes=None if classes.unknown else frozenset(c.metadata.name for c in classes),
         missing_secrets=tuple(s for s in secrets_for_pods(hub) if secrets.get(key.namespace, s) is None),
         former=former,
         kept_volumes=any(c.metadata.creation_timestamp < meta.creation_timestamp for c in world.owned(key, CLAIM)),

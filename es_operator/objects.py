@@ -40,6 +40,8 @@ USER, GROUP = 1000, 0  # of the official images: elasticsearch, in the group roo
 MASTERS_KEY, UUID_KEY, VERSION_KEY, IMAGE_KEY = "initial-master-nodes", "cluster-uuid", "version", "image"
 GIVEN_UP_KEY = "given-up-masters"
 VERSION_ANNOTATION = "triad.dev/version"
+IMAGE_ANNOTATION = "triad.dev/original-image"
+"""The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
 WHEN_SCALED_DOWN = "triad.dev/when-scaled-down"
 """Annotation of StatefulSets: what is to become of the volume of a node that was drained, also once nobody wants it."""
 
@@ -127,6 +129,8 @@ def workloads(seen: Observation, now: Release) -> Iterator[dict[str, Any]]:
             continue
         labels, made_of = _pod_labels(seen, group), _of(seen, group, now)
         notes = {VERSION_ANNOTATION: str(made_of.version), **written(seen.tls.terms, ANNOTATION)}
+        if seen.around.registry.image(made_of.image) != made_of.image:
+            notes[IMAGE_ANNOTATION] = made_of.image
         if group.workload == "StatefulSet":
             notes[WHEN_SCALED_DOWN] = group.node_set.storage.when_scaled_down
         common = {

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.control.operator import Operator, owner_key
 from common.control.roles import Role, Roles
+from common.kube import fallbacks
 from common.kube.informer import Watch
 from common.kube.objects import Body, Claim, Deployment, Job, Object, Pod, StatefulSet
 from common.kube.resource import (
@@ -56,9 +57,9 @@ OPERATOR = Operator(
         Watch(CLAIM, Claim, OURS, owner_key),
         Watch(JOB, Job, OURS, owner_key),
         Watch(CRON_JOB, Body, OURS, owner_key),
-        Watch(STORAGE_CLASS, Body),
-        Watch(CSI_DRIVER, Object, only_metadata=True),
-        Watch(NODE, Object, only_metadata=True),
+        Watch(STORAGE_CLASS, Body, fallback=fallbacks.unknown),
+        Watch(CSI_DRIVER, Object, only_metadata=True, fallback=fallbacks.unknown),
+        Watch(NODE, Object, only_metadata=True, fallback=fallbacks.unknown),
         Watch(SECRET, Object, key_of=owner_key, only_metadata=True),
     ),
     observe=ROLES.observe,

@@ -11,7 +11,7 @@ from common.kube import objects as kube
 from common.workload import told
 from es_operator.last_words import LONGEST, last_words
 from es_operator.layout import GROUP_LABEL, TOLD
-from es_operator.objects import VERSION_ANNOTATION, WHEN_SCALED_DOWN
+from es_operator.objects import IMAGE_ANNOTATION, VERSION_ANNOTATION, WHEN_SCALED_DOWN
 from es_operator.observation import Pod, Workload
 from es_operator.tls import terms
 from es_operator.versions import tag_of, version_of
@@ -92,7 +92,7 @@ def deployment(found: kube.Deployment) -> Workload:
 
 def _made_of(meta: kube.Meta, template: _PodTemplate) -> dict[str, Any]:
     """What a template says: version, image, settings and terms. Older operators left the version to the image's tag."""
-    image = _image(template.spec)
+    image = meta.annotations.get(IMAGE_ANNOTATION) or _image(template.spec)
     return {
         "version": version_of(meta.annotations.get(VERSION_ANNOTATION, "")) or version_of(tag_of(image)),
         "image": image,

@@ -4,16 +4,19 @@ from __future__ import annotations
 
 from msgspec import Struct, field
 
+from common.workload.registry import Registry
+
 
 class Surroundings(Struct, frozen=True, kw_only=True):
     """What is seen of the Kubernetes around the cluster."""
 
     offline: bool = False
     """True under `plan`: nothing is known of it."""
-    zones: frozenset[str] = frozenset()
-    """Zones that a machine is labelled with."""
-    csi_drivers: frozenset[str] = frozenset()
-    storage_classes: frozenset[str] = frozenset()
+    registry: Registry = Registry()
+    zones: frozenset[str] | None = frozenset()
+    """Zones that a machine is labelled with. This and the next two are None if the operator may not list the kind."""
+    csi_drivers: frozenset[str] | None = frozenset()
+    storage_classes: frozenset[str] | None = frozenset()
     rigid_classes: frozenset[str] = frozenset()
     """Classes of volumes that are too small which do not let them grow."""
     missing_secrets: tuple[str, ...] = ()

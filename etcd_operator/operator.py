@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from common.control.operator import Operator, owner_key
 from common.control.roles import Role, Roles
+from common.kube import fallbacks
 from common.kube.informer import Watch
 from common.kube.objects import Body, Claim, Job, Object, Pod, StatefulSet
 from common.kube.resource import (
+    CERTIFICATE,
     CLAIM,
     CONFIG_MAP,
     CRD,
@@ -16,6 +19,7 @@ from common.kube.resource import (
     DISRUPTION_BUDGET,
     JOB,
     POD,
+    POD_MONITOR,
     SECRET,
     SERVICE,
     STATEFUL_SET,
@@ -67,7 +71,7 @@ OPERATOR = Operator(
         Watch(JOB, Job, OURS, owner_key),
         Watch(CRON_JOB, Body, OURS, owner_key),
         Watch(SECRET, Object, key_of=owner_key, only_metadata=True),
-        Watch(CRD, Object, only_metadata=True),
+        Watch(CRD, Object, only_metadata=True, fallback=partial(fallbacks.discovered_crds, (POD_MONITOR, CERTIFICATE))),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,

@@ -70,7 +70,8 @@ def stateful_sets(seen: Observation, built: Built) -> Iterator[Manifest]:
     owned = _common(seen)
     for shard in range(seen.shard_count):
         selector = seen.names.pod_selector(seen.name, shard)
-        template = pods.template(seen, shard, config_secrets(seen, built), rule_maps, assets, built.answers)
+        pod = pods.template(seen, shard, config_secrets(seen, built), rule_maps, assets, built.answers)
+        template = seen.registry.pod_template(pod)
         yield TEMPLATES.render(
             "stateful_set",
             object=seen.names.stateful_set(seen.name, shard),

@@ -8,6 +8,7 @@ from typing import Any
 
 from common.control.operator import Key, Operator, World, owner_key
 from common.control.roles import Role, Roles
+from common.kube import fallbacks
 from common.kube.informer import Watch
 from common.kube.objects import Body, Claim, Job, Object, Pod, StatefulSet
 from common.kube.resource import (
@@ -88,7 +89,7 @@ WATCHES: tuple[Watch[Any], ...] = (
     Watch(SCRAPE_CONFIG, SeenScrapeConfig, key_of=_namespace),
     Watch(PROMETHEUS_RULE, SeenPrometheusRule, key_of=_namespace),
     Watch(V1ALPHA1.resource, SeenAlertmanagerConfig, key_of=_namespace),
-    Watch(NAMESPACE, Object, only_metadata=True),
+    Watch(NAMESPACE, Object, only_metadata=True, fallback=fallbacks.watched_namespaces),
     Watch(REFERRED_SECRET, Referred, label_selector=_OTHERS, only_metadata=True),
     Watch(REFERRED_CONFIG_MAP, Referred, label_selector=_OTHERS, only_metadata=True),
 )

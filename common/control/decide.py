@@ -7,9 +7,10 @@ from collections.abc import Awaitable, Callable
 import msgspec
 
 from common.control.operator import Key, Operator, World
-from common.control.plan import Condition, Plan, Reason, Refused, together
+from common.control.plan import Action, Apply, Condition, Delete, Plan, Reason, Refused, together
 from common.resources.kind import CustomResource
 from common.resources.problem import Unacceptable
+from common.workload.registry import Registry
 
 
 async def at_once() -> None:
@@ -32,7 +33,7 @@ async def decide(
         _refuse_name_taken(key, world)
         seen = await operator.observe(key, resource, world)
         await turn()
-        return operator.analyze(seen)
+        return _with_registry(operator.analyze(seen), world.registry)
     except Refused as refused:
         return refusal(refused.reason, refused.look_again)
     except Unacceptable as unacceptable:
@@ -52,6 +53,25 @@ def refused_but(refused: Refused, *rest: Plan | None) -> Plan:
         raise refused
     beside = together([*plans, Plan(look_again=refused.look_again)])
     return msgspec.structs.replace(refusal(refused.reason), steps=beside.steps, look_again=beside.look_again)
+
+
+def _with_registry(plan: Plan, registry: Registry) -> Plan:
+    """Apply the mirror and the pull secrets to every pod template of the plan.
+
+    A builder whose result is hashed or serialized during analysis has to apply them itself.
+    """
+    if not (registry.mirror or registry.pull_secrets):
+        return plan
+    steps = tuple(msgspec.structs.replace(step, action=_rewritten(step.action, registry)) for step in plan.steps)
+    return msgspec.structs.replace(plan, steps=steps)
+
+
+def _rewritten(action: Action, registry: Registry) -> Action:
+    if isinstance(action, Apply):
+        return msgspec.structs.replace(action, object=registry.manifest(action.object))
+    if isinstance(action, Delete) and action.successor is not None:
+        return msgspec.structs.replace(action, successor=registry.manifest(action.successor))
+    return action
 
 
 def _refuse_undecodable(resource: CustomResource) -> None:

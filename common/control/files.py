@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import hashlib
+import os
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import datetime
@@ -19,6 +20,7 @@ from common.kube.informer import Watch
 from common.kube.objects import Object
 from common.resources.decode import Malformed, decode, readable
 from common.resources.kind import Kind
+from common.workload.registry import Registry
 from common.workload.yaml_loader import Loader
 
 _CREATED = "2024-01-01T00:00:00Z"  # for objects whose file does not say: as if they were made in one moment
@@ -30,6 +32,10 @@ def world_of(operator: Operator, paths: Sequence[str]) -> tuple[World, list[Key]
     Raises Refused for a file that cannot be read or is not made of Kubernetes objects.
     """
     world = World(operator.kinds, operator.watches, clock=time.time, offline=True)
+    try:
+        world.registry = Registry.from_environment(os.environ)
+    except ValueError as error:
+        raise Refused("EnvironmentInvalid", str(error)) from None
     own = {(k.resource.api_version, k.resource.kind): k for k in operator.kinds}
     watched = _watched(operator)
     keys: list[Key] = []

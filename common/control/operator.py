@@ -16,6 +16,7 @@ from common.kube.secrets import SecretValues
 from common.kube.store import Store
 from common.resources.kind import CustomResource, Kind
 from common.workload import names
+from common.workload.registry import Registry
 
 
 class Key(NamedTuple):
@@ -52,6 +53,8 @@ class World:
         """Reads those Secrets without which the application cannot be asked; None where there is no cluster."""
         self.lookup: Lookup | None = None
         """Reads single objects that are not worth a watch; None where there is no cluster."""
+        self.registry = Registry()
+        """The registry mirror and pull secrets that the operator is configured with."""
         self._clock = clock
 
     @property

@@ -81,6 +81,14 @@ class Client:
         found = await self.get(resource, namespace, name)
         return None if found is None else msgspec.json.decode(found, type=type_)
 
+    async def serves(self, resource: Resource) -> bool:
+        """Whether API discovery lists the resource. Every authenticated user may ask."""
+        try:
+            found = await self._transport.request("GET", msgspec.structs.replace(resource, plural=""), None)
+        except NotFound:
+            return False
+        return any(listed["name"] == resource.plural for listed in msgspec.json.decode(found)["resources"])
+
     async def list_(
         self, resource: Resource, namespace: str | None, type_: type[T], label_selector: str = "",
         only_metadata: bool = False,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
-from collections.abc import Callable, Hashable, Sequence
+from collections.abc import Awaitable, Callable, Hashable, Sequence
 from contextlib import aclosing
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
@@ -14,7 +14,7 @@ import msgspec
 
 from common.kube.client import Client
 from common.kube.codec import Bookmark, Codec, Event, codec_of
-from common.kube.errors import ApiError, Gone, TooManyRequests, Unreachable
+from common.kube.errors import ApiError, Forbidden, Gone, TooManyRequests, Unreachable
 from common.kube.resource import Resource
 from common.kube.store import HasMeta, Store
 
@@ -44,6 +44,11 @@ class Watch(Generic[T]):
     """Ask for metadata alone (PartialObjectMetadata): so Secrets' values never come here."""
     decode: Callable[[msgspec.Raw | bytes], T] | None = None
     """How to decode where the view is no Struct that msgspec can build by itself."""
+    fallback: Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]] | None = None
+    """Polled while an operator that is limited to some namespaces may not list this cluster-scoped kind.
+
+    It gets those namespaces, and returns the objects that matter, or None if they are unknown.
+    """
 
 
 class Informer(Generic[T]):
@@ -64,8 +69,10 @@ class Informer(Generic[T]):
         self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_of(watch.view)
         self.store.decode = self._codec.decode
         self._namespaces = tuple(dict.fromkeys(namespaces)) if watch.resource.namespaced else (None,)
+        self._scope = [namespace for namespace in namespaces if namespace is not None]
         self._unlisted = set(self._namespaces)
         self._position: dict[str | None, str] = dict.fromkeys(self._namespaces, "")
+        self._polling = False
         self._task: asyncio.Task[None] | None = None
 
     @property
@@ -100,8 +107,9 @@ class Informer(Generic[T]):
             since = clock()
             try:
                 if not self._position[namespace]:
-                    await self._list(namespace)
-                await self._take_changes(namespace)
+                    await self._list_or_fall_back(namespace)
+                if not self._polling:
+                    await self._take_changes(namespace)
                 if clock() - since >= HEALTHY:
                     pauses.reset()
                     continue
@@ -119,6 +127,30 @@ class Informer(Generic[T]):
             if clock() - since >= HEALTHY:
                 pauses.reset()
             await pauses.next()
+
+    async def _list_or_fall_back(self, namespace: str | None) -> None:
+        try:
+            await self._list(namespace)
+        except Forbidden:
+            if self.watch.fallback is None or not self._scope:
+                raise
+            self._replace(await self.watch.fallback(self._client, self._scope))
+            if not self._polling:
+                log.info("No permission to list this kind; continuing without a watch", extra=self._where(namespace))
+            self._polling = True
+            self.synced.set()
+        else:
+            self._polling = self.store.unknown = False
+
+    def _replace(self, polled: Sequence[T] | None) -> None:
+        self.store.unknown = polled is None
+        by_name = {found.metadata.name: found for found in polled or ()}
+        for known in self.store.all():
+            if known.metadata.name not in by_name:
+                self.store.discard("", known.metadata.name)
+        for name, found in by_name.items():
+            if found != self.store.get("", name):
+                self.store.put(found)
 
     async def _list(self, namespace: str | None) -> None:
         watch = self.watch

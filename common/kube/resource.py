@@ -28,7 +28,8 @@ class Resource(msgspec.Struct, frozen=True):
         parts = [root]
         if self.namespaced and namespace is not None:
             parts += ["namespaces", namespace]
-        parts.append(self.plural)
+        if self.plural:  # without one, this is the discovery document of the group version
+            parts.append(self.plural)
         if name is not None:
             parts.append(name)
         if subresource is not None:

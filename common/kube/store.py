@@ -50,6 +50,8 @@ class Store(Generic[T]):
         self.on_change: list[Callable[[T | None, T | None], None]] = []
         self.decode: Callable[[msgspec.Raw | bytes], T] | None = None
         """How an answer of the API server becomes an object of this store; the informer that fills it sets this."""
+        self.unknown = False
+        """True while the operator may not read this kind: an object that is not in the store may still exist."""
         self._key_of = key_of
         self._objects: dict[tuple[str, str], T] = {}
         self._index: dict[Hashable, dict[tuple[str, str], T]] = {}

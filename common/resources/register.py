@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
+import os
 from collections.abc import Mapping, Sequence
 from typing import Any
 
@@ -18,13 +19,14 @@ from common.kube.codec import Bookmark
 from common.kube.compare import differs, stamped
 from common.kube.errors import Forbidden, Gone
 from common.kube.objects import Body
-from common.kube.resource import CRD
+from common.kube.resource import CRD, Resource
 from common.resources.compatibility import shrinks
 from common.resources.crd import MANAGED_BY, OURS, REVISION
 
 log = logging.getLogger(__name__)
 
 ESTABLISH_SECONDS = 60.0  # an API server needs well under one; this bounds a start on one that is overloaded
+INSTALL_VARIABLE = "TRIAD_INSTALL_CRDS"
 
 Crd = Mapping[str, Any]
 
@@ -69,8 +71,14 @@ class LiveCrd(Body, kw_only=True):
 async def register(client: Client, crds: Sequence[Crd], field_manager: str) -> None:
     """Make the CRDs so, and return when the API server serves all of them.
 
-    Raises RegistrationError or an ApiError.
+    With TRIAD_INSTALL_CRDS=false they are only checked. Raises RegistrationError or an ApiError.
     """
+    install = os.environ.get(INSTALL_VARIABLE) or "true"
+    if install not in ("true", "false"):
+        raise RegistrationError(f"{INSTALL_VARIABLE} is {install!r}. Set it to true or false")
+    if install == "false":
+        await _check_installed(client, crds)
+        return
     waited_for: set[str] = set()
     try:
         async with asyncio.timeout(ESTABLISH_SECONDS):
@@ -80,6 +88,23 @@ async def register(client: Client, crds: Sequence[Crd], field_manager: str) -> N
     except TimeoutError:
         which = ", ".join(sorted(waited_for)) or "none was even applied"
         raise RegistrationError(f"CRDs not established within {ESTABLISH_SECONDS:.0f} s: {which}") from None
+
+
+async def _check_installed(client: Client, crds: Sequence[Crd]) -> None:
+    """Check through API discovery, which needs no permission on CRDs."""
+    missing = [crd["metadata"]["name"] for crd in crds if not await client.serves(_stored_version(crd))]
+    if missing:
+        raise RegistrationError(
+            f"These CRDs are not installed: {', '.join(missing)}. Pipe the output of this operator's `crds` command "
+            "into `kubectl apply --server-side -f -`, or let the operator install them "
+            f"(Helm value crds.install=true, or {INSTALL_VARIABLE}=true)"
+        )
+
+
+def _stored_version(crd: Crd) -> Resource:
+    spec = crd["spec"]
+    version = next(version["name"] for version in spec["versions"] if version["storage"])
+    return Resource(spec["group"], version, spec["names"]["kind"], spec["names"]["plural"])
 
 
 async def _make_so(client: Client, crd: Crd, field_manager: str) -> str | None:

@@ -11,7 +11,7 @@ from es_operator.observation import EXCLUDED, Observation
 from es_operator.rules.disks import at_their_limit
 from es_operator.rules.outcome import listed
 from es_operator.rules.security_conditions import security_remarks
-from es_operator.rules.storage import missing_driver, missing_zones
+from es_operator.rules.storage import missing_driver, missing_zones, storage_unknown
 from es_operator.rules.upgrade import release
 from es_operator.rules.volumes import cannot_grow
 from es_operator.versions import oldest_tested, product
@@ -98,6 +98,15 @@ def storage(seen: Observation) -> Condition | None:
     driver = missing_driver(seen)
     if not seen.layout.zone_classes:
         return _of_another_class(seen)
+    if driver is None and storage_unknown(seen):
+        classes = sorted({group.storage_class for group in seen.layout.groups if group.storage_class})
+        return Condition(
+            "StorageAsAsked",
+            "Unknown",
+            "StorageClassesNotReadable",
+            "The operator may not list StorageClasses or CSIDrivers, so it creates no StorageClass. "
+            f"Ask a cluster administrator to create these if they do not exist: {', '.join(classes)}",
+        )
     if driver is None:
         return None
     return Condition(

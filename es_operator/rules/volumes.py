@@ -101,7 +101,7 @@ def _next(seen: Observation, live: Workload) -> str:
     """What will be applied when it has gone."""
     after = msgspec.structs.replace(seen, workloads=tuple(w for w in seen.workloads if w is not live))
     made = next(m for m in workloads(after, release(seen)) if m["metadata"]["name"] == live.name)
-    return msgspec.json.encode(made, order="sorted").decode()
+    return msgspec.json.encode(seen.around.registry.manifest(made), order="sorted").decode()
 
 
 def cannot_grow(seen: Observation) -> Claim | None:

@@ -118,6 +118,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
             operators_image(),
             owner_reference(resource.kind.resource, resource.metadata),
             spec.pod_template,
+            world.registry,
         ),
         version=_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
         waits_for=first.by_hand if first is not None and first.by_hand != key.name else "",

@@ -12,6 +12,7 @@ from common.snapshot.spec import DrilledSchedule
 from common.workload import names
 from common.workload.jobs import drill_name
 from common.workload.owner import owner_reference
+from common.workload.registry import Registry
 from common.workload.security import container_security, pod_security
 from common.workload.templates import Templates
 from etcd_operator.objects import CLAIM, OPERATOR, USER, image_of
@@ -41,13 +42,14 @@ class Place:
 
     def __init__(
         self, kind: str, namespace: str, cluster: str, image: str, owner: Mapping[str, Any],
-        pod_template: Mapping[str, Any],
+        pod_template: Mapping[str, Any], registry: Registry | None = None,
     ) -> None:  # fmt: skip
         self.kind = kind
         self.namespace = namespace
         self.cluster = cluster
         self.image = image
         self.owner = owner
+        self.registry = registry or Registry()
         theirs = pod_template.get("spec")
         self.theirs: Mapping[str, Any] = theirs if isinstance(theirs, Mapping) else {}
 
@@ -55,7 +57,8 @@ class Place:
 def place_of(seen: Observation) -> Place:
     """The cluster's own."""
     owner = owner_reference(seen.resource, seen.meta)
-    return Place(seen.key.kind, seen.key.namespace, seen.key.name, seen.restores.image, owner, seen.spec.pod_template)
+    key, restores = seen.key, seen.restores
+    return Place(key.kind, key.namespace, key.name, restores.image, owner, seen.spec.pod_template, restores.registry)
 
 
 def choosing_job(seen: Observation, wish: Wish, source: Source) -> Manifest:
@@ -197,7 +200,7 @@ def _job(place: Place, id_: str, part: Part, *, by_hand: str = "", member: str =
         labels=labels,
         owner=place.owner,
         kept=_KEPT_SECONDS if part == "choose" else _KEPT_ON_A_CLAIM_SECONDS,
-        template=_pod(place, labels, **pod),
+        template=place.registry.pod_template(_pod(place, labels, **pod)),  # `begin` compares the Job's hash
     )
 
 

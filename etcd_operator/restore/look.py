@@ -56,6 +56,7 @@ def restores_of(
             if not a.learner
         ),
         image=operators_image(),
+        registry=world.registry,
         stopped=_stopped(stateful_set),
         taken=taken,
         drills=DrillsSeen(

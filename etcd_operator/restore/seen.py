@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from common.control.snapshots.drills import DrillsSeen
 from common.snapshot.spec import Destination
+from common.workload.registry import Registry
 from etcd_operator.restore.outcome import Outcome
 
 Part = Literal["choose", "rebuild", "tidy", "drill"]
@@ -89,6 +90,7 @@ class RestoreSeen(Struct, frozen=True, kw_only=True):
     survivors: tuple[Survivor, ...] = ()
     image: str = ""
     """The operators' image."""
+    registry: Registry = Registry()
     stopped: bool = False
     """The StatefulSet's controller says that there are no pods, and that none are wanted."""
     taken: Mapping[str, tuple[Destination, str]] = {}

@@ -52,7 +52,8 @@ def stateful_set(seen: Observation, built: Built) -> Manifest:
     assert seen.version is not None  # noqa: S101 - refused before
     spec, owned = seen.spec, _common(seen)
     assets = [names.assets_secret(seen.name, n) for n in range(len(built.assets))]
-    template = pods.template(seen.meta.namespace, seen.name, spec, seen.version, assets, built.answers, built.gossip)
+    pod = pods.template(seen.meta.namespace, seen.name, spec, seen.version, assets, built.answers, built.gossip)
+    template = seen.registry.pod_template(pod)
     return TEMPLATES.render(
         "stateful_set",
         object=names.prefixed(seen.name),

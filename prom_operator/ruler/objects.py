@@ -51,7 +51,7 @@ def governing_service(seen: Observation) -> Iterator[Manifest]:
 
 def stateful_set(seen: Observation, built: Built) -> Manifest:
     """The rulers."""
-    spec, owned, template = seen.spec, _common(seen), pods.template(seen, built)
+    spec, owned, template = seen.spec, _common(seen), seen.registry.pod_template(pods.template(seen, built))
     return TEMPLATES.render(
         "stateful_set",
         object=names.prefixed(seen.name),

@@ -71,6 +71,7 @@ def servers(
         "now": world.now,
         "created": seconds(resource.metadata.creation_timestamp),
         "namespace_ends": ends(key.namespace, world),
+        "registry": world.registry,
         "values": known,
         "unread": unread,
         "shards": tuple(shards(key, world)),

@@ -11,6 +11,7 @@ from common.control.operator import Key
 from common.control.plan import Condition
 from common.kube.objects import Meta
 from common.workload.claims import VolumeClaim
+from common.workload.registry import Registry
 from common.workload.told import Told
 from prom_operator.configuration.references import Reference, Value
 from prom_operator.servers.inherited import Inherited
@@ -96,6 +97,8 @@ class ServersSeen(Struct, frozen=True, kw_only=True, dict=True):
     """Seconds since the epoch."""
     created: float = 0.0
     """When the resource was created; seconds since the epoch."""
+    registry: Registry = Registry()
+    """Applied before a pod template is hashed, so that a new mirror reaches one shard at a time."""
     namespace_ends: bool = False
     """Its namespace is being deleted: nothing can be created in it."""
     values: Mapping[Reference, Value] = {}

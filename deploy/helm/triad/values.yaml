@@ -69,7 +69,7 @@ podSecurityContext:
     type: RuntimeDefault
 
 userRoles:
-  # Aggregate the custom resources into the view, edit and admin ClusterRoles.
+  # Aggregate the custom resources into the view, edit and admin ClusterRoles, with admission policies.
   enabled: true
 
 # These objects are skipped until their CRDs exist. After a first install, run `helm upgrade` to add them.

@@ -1,0 +1,385 @@
+# Generated from the Helm chart by `python -m tests.integration.tenancy.chart`. Do not edit.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.certificates
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [data.triad.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [etcdclusters, etcdrestores]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: sameCertificates
+      expression: |-
+        variables.spec.?tls == variables.oldSpec.?tls &&
+        variables.spec.?clusterDomain == variables.oldSpec.?clusterDomain &&
+        dyn(object).spec.?clusterName == dyn(oldObject).?spec.?clusterName
+  validations:
+    - expression: |-
+        !variables.spec.?tls.?issuerRef.hasValue() || variables.sameCertificates ||
+        authorizer.group('cert-manager.io').resource('certificates').namespace(request.namespace)
+        .check('create').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.path + 'tls.issuerRef: the operator would request certificates for you. Remove the field and use
+        tls.mode Own, or ask for permission to create certificates.cert-manager.io in this namespace.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.storage-classes
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [enterprises.upmc.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [elasticsearchclusters]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: createsClasses
+      expression: |-
+        !(variables.spec.?storage[?'storage-class-provisioner'].orValue(null) in [dyn(null), dyn('')]) &&
+        variables.spec.?storage[?'storage-class'].orValue(null) in [dyn(null), dyn('')]
+    - name: noNewClass
+      expression: |-
+        (variables.spec.?zones.orValue(null) == null ? [] : variables.spec.zones).all(zone,
+          variables.spec.?storage == variables.oldSpec.?storage &&
+          zone in (variables.oldSpec.?zones.orValue(null) == null ? [] : variables.oldSpec.zones))
+  validations:
+    - expression: |-
+        !variables.createsClasses || variables.noNewClass ||
+        authorizer.group('storage.k8s.io').resource('storageclasses').check('create').allowed()
+      reason: Forbidden
+      message: >-
+        spec.storage.storage-class-provisioner: the operator would create a StorageClass for each zone. Name an
+        existing class in spec.storage.storage-class, or ask for permission to create StorageClasses.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.select-namespaces
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [data.triad.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [prometheusrestores]
+      - apiGroups: [monitoring.coreos.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [prometheuses, prometheusagents, alertmanagers, thanosrulers]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    # A namespace selector and its object selector decide together what is copied. Without either, nothing is.
+    - name: changed
+      expression: |-
+        ['serviceMonitor', 'podMonitor', 'probe', 'scrapeConfig', 'rule', 'alertmanagerConfig']
+        .map(kind, [kind + 'NamespaceSelector', kind + 'Selector'])
+        .filter(pair,
+          pair.all(field, variables.spec[?field].orValue(null) != null) &&
+          pair.exists(field, variables.spec[?field] != variables.oldSpec[?field]))
+        .map(pair, pair[0])
+    - name: fields
+      expression: |-
+        variables.changed.filter(field,
+          variables.spec[field].?matchLabels[?'kubernetes.io/metadata.name'].orValue('') != request.namespace &&
+          !(variables.spec[field].?matchExpressions.orValue(null) == null ? [] : variables.spec[field].matchExpressions)
+            .exists(term, term.key == 'kubernetes.io/metadata.name' && term.operator == 'In' &&
+              term.?values.orValue(null) == [request.namespace]))
+    # The template was checked when the restore was written. Only an operator writes a restore's status.
+    # This is a variable because the cost limit allows two authorization checks in one expression.
+    - name: restoredByOperator
+      expression: |-
+        request.operation == 'CREATE' && request.kind.kind == 'Prometheus' &&
+        authorizer.group('data.triad.dev').resource('prometheusrestores').subresource('status')
+        .namespace(request.namespace).check('patch').allowed()
+  validations:
+    - expression: |-
+        size(variables.fields) == 0 || variables.restoredByOperator ||
+        authorizer.group('').resource('secrets').check('get').allowed() ||
+        authorizer.requestResource.check('select-namespaces').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.fields.map(field, variables.path + string(field)).join(', ') +
+        ': the operator would copy Secrets or rules from other namespaces. Remove the field to select in this
+        namespace only, or ask for a RoleBinding to ClusterRole triad.select-namespaces.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.scrape-namespaces
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [monitoring.coreos.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [servicemonitors, podmonitors, probes, scrapeconfigs]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: fields
+      expression: |-
+        [
+          variables.spec.?namespaceSelector.?any.orValue(null) == true ||
+          (variables.spec.?namespaceSelector.?matchNames.orValue(null) == null ? [] : variables.spec.namespaceSelector.matchNames)
+            .exists(name, name != request.namespace)
+            ? 'namespaceSelector' : '',
+          variables.spec.?targets.?ingress.?namespaceSelector.?any.orValue(null) == true ||
+          (variables.spec.?targets.?ingress.?namespaceSelector.?matchNames.orValue(null) == null ? [] : variables.spec.targets.ingress.namespaceSelector.matchNames)
+            .exists(name, name != request.namespace)
+            ? 'targets.ingress.namespaceSelector' : '',
+          (variables.spec.?kubernetesSDConfigs.orValue(null) == null ? [] : variables.spec.kubernetesSDConfigs)
+            .exists(item, item.?apiServer.orValue(null) in [dyn(null), dyn('')] && (
+              item.role.lowerAscii() == 'node' || item.?namespaces.?ownNamespace.orValue(null) == true ||
+              item.?namespaces.?names.orValue(null) != [request.namespace]))
+            ? 'kubernetesSDConfigs[].namespaces' : '',
+        ].filter(field, field != '')
+  validations:
+    - expression: |-
+        size(variables.fields) == 0 ||
+        authorizer.group('').resource('pods').check('list').allowed() ||
+        authorizer.requestResource.check('scrape-namespaces').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.fields.map(field, variables.path + string(field)).join(', ') +
+        ': a shared Prometheus would discover nodes or targets in other namespaces for you. Name only this
+        namespace, or ask for a RoleBinding to ClusterRole triad.scrape-namespaces.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.use-server-credentials
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [monitoring.coreos.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [servicemonitors, scrapeconfigs, alertmanagerconfigs]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: fields
+      expression: |-
+        [
+          (variables.spec.?endpoints.orValue(null) == null ? [] : variables.spec.endpoints)
+            .exists(item, !(item.?bearerTokenFile.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'endpoints[].bearerTokenFile' : '',
+          (variables.spec.?endpoints.orValue(null) == null ? [] : variables.spec.endpoints)
+            .exists(item, !(item.?tlsConfig.?caFile.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'endpoints[].tlsConfig.caFile' : '',
+          (variables.spec.?endpoints.orValue(null) == null ? [] : variables.spec.endpoints)
+            .exists(item, !(item.?tlsConfig.?certFile.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'endpoints[].tlsConfig.certFile' : '',
+          (variables.spec.?endpoints.orValue(null) == null ? [] : variables.spec.endpoints)
+            .exists(item, !(item.?tlsConfig.?keyFile.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'endpoints[].tlsConfig.keyFile' : '',
+          (variables.spec.?receivers.orValue(null) == null ? [] : variables.spec.receivers)
+            .exists(item, (item.?pushoverConfigs.orValue(null) == null ? [] : item.pushoverConfigs)
+            .exists(item, !(item.?tokenFile.orValue(null) in [dyn(null), dyn(''), dyn([])])))
+            ? 'receivers[].pushoverConfigs[].tokenFile' : '',
+          (variables.spec.?receivers.orValue(null) == null ? [] : variables.spec.receivers)
+            .exists(item, (item.?pushoverConfigs.orValue(null) == null ? [] : item.pushoverConfigs)
+            .exists(item, !(item.?userKeyFile.orValue(null) in [dyn(null), dyn(''), dyn([])])))
+            ? 'receivers[].pushoverConfigs[].userKeyFile' : '',
+          (variables.spec.?receivers.orValue(null) == null ? [] : variables.spec.receivers)
+            .exists(item, (item.?telegramConfigs.orValue(null) == null ? [] : item.telegramConfigs)
+            .exists(item, !(item.?botTokenFile.orValue(null) in [dyn(null), dyn(''), dyn([])])))
+            ? 'receivers[].telegramConfigs[].botTokenFile' : '',
+          !(variables.spec.?fileSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'fileSDConfigs' : '',
+          !(variables.spec.?dockerSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'dockerSDConfigs' : '',
+          !(variables.spec.?dockerSwarmSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'dockerSwarmSDConfigs' : '',
+          !(variables.spec.?consulSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'consulSDConfigs' : '',
+          !(variables.spec.?nomadSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'nomadSDConfigs' : '',
+          !(variables.spec.?azureSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'azureSDConfigs' : '',
+          !(variables.spec.?ec2SDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'ec2SDConfigs' : '',
+          !(variables.spec.?gceSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'gceSDConfigs' : '',
+          !(variables.spec.?lightSailSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'lightSailSDConfigs' : '',
+          !(variables.spec.?openstackSDConfigs.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'openstackSDConfigs' : '',
+        ].filter(field, field != '')
+  validations:
+    - expression: |-
+        size(variables.fields) == 0 ||
+        authorizer.group('').resource('secrets').check('get').allowed() ||
+        authorizer.requestResource.check('use-server-credentials').allowed()
+      reason: Forbidden
+      messageExpression: >-
+        variables.fields.map(field, variables.path + string(field)).join(', ') +
+        ': a shared server could use its own files or identity for you. Remove the field (credentials can come from
+        a Secret), or ask for a RoleBinding to ClusterRole triad.use-server-credentials.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: triad.inline-tokens
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [data.triad.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [prometheusrestores]
+      - apiGroups: [monitoring.coreos.com]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [prometheuses, prometheusagents, thanosrulers]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: fields
+      expression: |-
+        [
+          !(variables.spec.?apiserverConfig.?bearerToken.orValue(null) in [dyn(null), dyn(''), dyn([])])
+            ? 'apiserverConfig.bearerToken' : '',
+          (variables.spec.?remoteRead.orValue(null) == null ? [] : variables.spec.remoteRead)
+            .exists(item, !(item.?bearerToken.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'remoteRead[].bearerToken' : '',
+          (variables.spec.?remoteWrite.orValue(null) == null ? [] : variables.spec.remoteWrite)
+            .exists(item, !(item.?bearerToken.orValue(null) in [dyn(null), dyn(''), dyn([])]))
+            ? 'remoteWrite[].bearerToken' : '',
+        ].filter(field, field != '')
+  validations:
+    - expression: size(variables.fields) == 0
+      messageExpression: >-
+        variables.fields.map(field, variables.path + string(field)).join(', ') +
+        ': everyone with the view role can read this token. Refer to a Secret in authorization.credentials instead.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.certificates
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.certificates
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.storage-classes
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.storage-classes
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.select-namespaces
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.select-namespaces
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.scrape-namespaces
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.scrape-namespaces
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.use-server-credentials
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.use-server-credentials
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.inline-tokens
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.inline-tokens
+  validationActions: [Warn]

@@ -278,9 +278,16 @@ class Objects:
         seen = self._seen
         urls = [peer_url(seen, i) for i in range(len(one.members))]
         return with_restore(
-            pod, one, name=seen.key.name, image=self._image, operators_image=seen.restores.image,
+            pod, one, name=seen.key.name, image=self._image, operators_image=self._restore_image(),
             version=self._version, urls=urls, own_url=urls[0].replace(seen.pod_name(0), "$(POD_NAME)", 1),
         )  # fmt: skip
+
+    def _restore_image(self) -> str:
+        """A finished restore keeps its image, or every operator upgrade would replace the ephemeral members."""
+        live = self._seen.stateful_set
+        if self._record.recovery.restoring is None and live is not None and live.restore_image:
+            return live.restore_image
+        return self._seen.restores.image
 
 
 def covers(present: Any, wanted: Any) -> bool:

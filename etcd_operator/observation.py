@@ -125,6 +125,8 @@ class SetSeen(Struct, frozen=True, kw_only=True):
     version: Version | None = None
     """Version of etcd in its template, as the operator noted it."""
     image: str = ""
+    restore_image: str = ""
+    """The operator image that its restore init containers run, if it has any."""
     claim_spec: dict[str, Any] | None = None
     """Of its claim template; None for one whose members use an emptyDir."""
     asked: dict[str, Any] | None = None

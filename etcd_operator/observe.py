@@ -38,6 +38,7 @@ from etcd_operator.objects import APPLICATION, CLAIM_NOTE, IMAGE_NOTE, VERSION_N
 from etcd_operator.objects import CLAIM as CLAIM_NAME
 from etcd_operator.observation import MOST_MEMBERS, ClaimSeen, Member, Observation, PodSeen, SetSeen, Volume
 from etcd_operator.references import secrets_for_snapshots, secrets_of
+from etcd_operator.restore.containers import restore_image
 from etcd_operator.restore.look import restores_of
 from etcd_operator.restore.progress import Restoration
 from etcd_operator.snapshots.look import WORDS
@@ -280,6 +281,7 @@ def _set_seen(found: StatefulSet | None) -> SetSeen | None:
         replicas=spec.get("replicas", 1),
         version=parse(notes.get(VERSION_NOTE, "")),
         image=notes.get(IMAGE_NOTE, ""),
+        restore_image=restore_image(spec.get("template", {})),
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_asked(notes.get(CLAIM_NOTE, "")),
         settled=_template_seen(found),

@@ -89,7 +89,13 @@ class Registry(Struct, frozen=True, kw_only=True):
         return {**value, path[0]: self._rewrite_at(value[path[0]], path[1:])}
 
     def _provides(self, image: str) -> bool:
-        return image == self.operator_image or (bool(self.mirror) and image.startswith(f"{self.mirror}/"))
+        """Any version of the operator image counts, because a pod template can outlive an operator upgrade."""
+        mirrored = bool(self.mirror) and image.startswith(f"{self.mirror}/")
+        return mirrored or _repository(image) == _repository(self.operator_image)
+
+
+def _repository(image: str) -> str:
+    return re.sub(r":[^:/]*$", "", image.partition("@")[0])
 
 
 def _is_host(component: str) -> bool:

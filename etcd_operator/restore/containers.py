@@ -38,3 +38,9 @@ def with_restore(
         if added.get(field):
             spec[field] = [*spec.get(field, []), *added[field]]
     return {**pod, "spec": spec}
+
+
+def restore_image(pod: dict[str, Any]) -> str:
+    """The operator image that `with_restore` put into a pod template, or an empty string."""
+    containers = pod.get("spec", {}).get("initContainers") or ()
+    return next((container["image"] for container in containers if container["name"] == "restore-fetch"), "")

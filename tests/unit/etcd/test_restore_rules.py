@@ -299,6 +299,20 @@ def test_a_member_in_an_empty_dir_is_not_restarted_for_the_template() -> None:
     assert [c["name"] for c in spec["initContainers"]] == ["restore-fetch", "restore", "restore-swap"]
 
 
+@pytest.mark.parametrize(("finished", "image"), [(True, "triad:old"), (False, "triad:new")])
+def test_new_operator_image_reaches_only_a_restore_in_progress(finished, image):
+    replace = msgspec.structs.replace
+    seen = under_way(cluster("abc", ephemeral=True, known=finished), "Restoring", served_since=float(finished))
+    seen = replace(
+        seen,
+        record=replace(seen.record, recovery=written_by(analyze(seen))),
+        stateful_set=replace(seen.stateful_set, restore_image="triad:old"),
+        restores=replace(seen.restores, image="triad:new"),
+    )
+    fetch, _, swap = applied(seen, "StatefulSet")["spec"]["template"]["spec"]["initContainers"]
+    assert fetch["image"] == swap["image"] == image
+
+
 def test_the_restore_leaves_the_template_of_empty_dirs_for_good_with_another_version() -> None:
     """Its pods need the Secret of the bucket for as long, and would not start without it."""
     after = written_by(analyze(under_way(cluster("abc", ephemeral=True), "Restoring", served_since=1.0)))

@@ -77,3 +77,13 @@ def test_settings_come_from_the_environment():
 def test_invalid_setting_is_named_with_an_example(variable, value):
     with pytest.raises(ValueError, match=f"{variable} .* such as"):
         Registry.from_environment({variable: value})
+
+
+@pytest.mark.parametrize("upgraded", ["quay.io/team/triad:2", "quay.io/team/triad@sha256:abc"])
+def test_template_with_the_previous_operator_image_is_unchanged_by_an_upgrade(upgraded):
+    template = {"spec": {"initContainers": [{"image": "quay.io/team/triad:1"}]}}
+    before, after = (
+        Registry(mirror="mirror.example.com", pull_secrets=("login",), operator_image=image).pod_template(template)
+        for image in ("quay.io/team/triad:1", upgraded)
+    )
+    assert after == before

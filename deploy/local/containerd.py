@@ -78,7 +78,7 @@ def socket(instance: Instance) -> Path:
 
 
 def registry_hosts(instance: Instance) -> Path:
-    """The folder of `<registry>/hosts.toml` files, which containerd reads at each pull."""
+    """The folder of `<registry>/ca.crt` and `hosts.toml` files, which containerd reads at each pull."""
     return _folder(instance) / "certs.d"
 
 

@@ -1,16 +1,20 @@
 """What docs/installation.md assumes that the reader has: a cluster, a registry, a bucket and the tools."""
 
 import os
+import shutil
+import ssl
 import subprocess
 import urllib.request
 
 import pytest
+import yaml
 
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from deploy.local import containerd, debian, settings
 from deploy.local.images.base import certificate_entries
-from deploy.local.images.oci import Entry, Image, folder_entries, write_archive, write_layer
+from deploy.local.images.oci import Entry, folder_entries, write_layer
+from deploy.local.shell import run
 from deploy.local.tools import tool
 from tests.e2e.bucket import Bucket
 from tests.ports import free_port
@@ -40,21 +44,31 @@ def bucket(cluster):
 
 
 @pytest.fixture(scope="session")
-def registry(instance, tmp_path_factory):
-    """The address of a real registry, with plain HTTP, on this machine's end of the link to the cluster."""
+def certificate(instance, tmp_path_factory):
+    """The registry's self-signed certificate. Its key is next to it."""
+    folder = tmp_path_factory.mktemp("tls")
+    command = "openssl req -x509 -newkey rsa:2048 -noenc -subj /CN=registry -keyout tls.key -out tls.crt -addext"
+    run([*command.split(), f"subjectAltName=IP:{instance.host_address}"], cwd=folder)
+    return folder / "tls.crt"
+
+
+@pytest.fixture(scope="session")
+def registry(instance, certificate, tmp_path_factory):
+    """The address of a real registry on this machine's end of the link to the cluster."""
     folder = tmp_path_factory.mktemp("registry")
     root = debian.unpack(["docker-registry"], folder)  # installing the package would start a system service
     address = f"{instance.host_address}:{free_port()}"
+    http = {"addr": address, "tls": {"certificate": str(certificate), "key": str(certificate.with_suffix(".key"))}}
+    storage = {"filesystem": {"rootdirectory": str(folder / "data")}}
     config = folder / "config.yaml"
-    config.write_text(
-        f"version: 0.1\nhttp: {{addr: '{address}'}}\nstorage: {{filesystem: {{rootdirectory: '{folder}/data'}}}}\n"
-    )
-    hosts = containerd.registry_hosts(instance) / address / "hosts.toml"
-    hosts.parent.mkdir(parents=True)
-    hosts.write_text(f'server = "http://{address}"\n[host."http://{address}"]\n')
+    config.write_text(yaml.safe_dump({"version": 0.1, "http": http, "storage": storage}))
+    trusted = containerd.registry_hosts(instance) / address
+    trusted.mkdir(parents=True)
+    shutil.copy(certificate, trusted / "ca.crt")
 
     def serving():
-        with urllib.request.urlopen(f"http://{address}/v2/", timeout=5) as response:
+        context = ssl.create_default_context(cafile=certificate)
+        with urllib.request.urlopen(f"https://{address}/v2/", timeout=5, context=context) as response:
             return State(response.status == 200, response.reason)
 
     with (
@@ -69,11 +83,10 @@ def registry(instance, tmp_path_factory):
 
 
 @pytest.fixture(scope="session")
-def workstation(registry, tmp_path_factory):
+def workstation(registry, certificate, tmp_path_factory):
     """The environment of a machine with helm, kubectl and buildah, no Docker engine, and a base image."""
     debian.install({"buildah": "buildah"})
     folder = tmp_path_factory.mktemp("workstation")
-    (folder / "registries.conf").write_text(f'[[registry]]\nlocation = "{registry}"\ninsecure = true\n')
     (folder / "storage.conf").write_text(
         f'[storage]\ndriver = "overlay"\ngraphroot = "{folder}/images"\nrunroot = "{folder}/run"\n'
         '[storage.options.overlay]\nskip_mount_home = "true"\n'
@@ -82,21 +95,26 @@ def workstation(registry, tmp_path_factory):
         "PATH": os.pathsep.join([str(tool("helm").parent), str(tool("kubectl").parent), os.environ["PATH"]]),
         "KUBECACHEDIR": str(folder / "kubectl"),
         "DOCKER_HOST": f"unix://{folder}/absent.sock",
-        "CONTAINERS_REGISTRIES_CONF": str(folder / "registries.conf"),
+        "SSL_CERT_FILE": str(certificate),
         "CONTAINERS_STORAGE_CONF": str(folder / "storage.conf"),
         "BUILDAH_ISOLATION": "chroot",
         "BASE_IMAGE": f"{registry}/python:debian",
     }
-    _push_base_image(folder, environment)
-    return environment
+    try:
+        _push_base_image(folder, environment)
+        yield environment
+    finally:
+        run(["buildah", "rm", "--all"], env=environment)  # a failed build leaves mounts in this test's storage
 
 
 def _push_base_image(folder, environment):
     """Debian's Python stands in for the official Python image, so that the test needs no public registry."""
     root = debian.unpack(BASE_PACKAGES, folder / "base")
     entries = [*folder_entries(root, ""), *certificate_entries(), Entry("tmp", mode=0o1777)]
-    image = Image(("localhost/base:latest",), (write_layer(entries, folder / "layer.tar"),))
-    with (folder / "base.tar").open("wb") as archive:
-        write_archive([image], archive)
-    command = 'buildah push -q "$(buildah pull -q oci-archive:base.tar)" "docker://$BASE_IMAGE"'
-    subprocess.run(["bash", "-c", command], cwd=folder, env=environment, check=True)
+    write_layer(entries, folder / "base.tar")
+    command = """
+        container=$(buildah from scratch)
+        buildah add --quiet "$container" base.tar /
+        buildah push --quiet "$(buildah commit --quiet --rm "$container")" "docker://$BASE_IMAGE"
+    """
+    run(["bash", "-ec", command], cwd=folder, env=environment)

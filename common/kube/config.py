@@ -13,6 +13,7 @@ import msgspec
 
 from common.kube.exec_plugin import ExecPlugin
 from common.kube.kubeconfig import Cluster, ConfigError, User, load
+from common.kube.tls import verify_like_kubectl
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 TOKEN_AGE = 60.0  # seconds between reads of a token file, as in client-go; the kubelet renews it at 80 % of its life
@@ -89,10 +90,7 @@ class Access(msgspec.Struct, kw_only=True):
             context = ssl.create_default_context(cafile=self.ca_file, cadata=data)
         except ssl.SSLError:
             raise ConfigError(f"the certificate-authority of {self.server} must contain PEM certificates") from None
-        # Verify as kubectl does. Python 3.13's strict mode rejects CAs without key identifiers, which older EKS
-        # clusters have. Earlier versions do not accept an intermediate CA as the trust anchor.
-        context.verify_flags &= ~ssl.VERIFY_X509_STRICT
-        context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
+        verify_like_kubectl(context)
         if self.insecure:
             context.check_hostname = False
             context.verify_mode = ssl.CERT_NONE

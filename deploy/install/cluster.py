@@ -11,6 +11,9 @@ from urllib.parse import quote, urlencode
 import yaml
 from kubernetes.client.exceptions import ApiException
 from kubernetes.config import new_client_from_config
+from urllib3.util import create_urllib3_context
+
+from common.kube.tls import verify_like_kubectl
 
 Manifest = Mapping[str, Any]
 FIELD_MANAGER = "triad-install"
@@ -23,6 +26,9 @@ class Cluster:
     def __init__(self, kubeconfig: str) -> None:
         self.kubeconfig = kubeconfig
         self._client = new_client_from_config(config_file=kubeconfig)
+        pool = self._client.rest_client.pool_manager.connection_pool_kw
+        if pool["ca_certs"]:
+            pool["ssl_context"] = verify_like_kubectl(create_urllib3_context(cert_reqs=pool["cert_reqs"]))
         self._served: dict[tuple[str, str], tuple[str, bool]] = {}
 
     def close(self) -> None:

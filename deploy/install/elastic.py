@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
+from common.kube.tls import verify_like_kubectl
 from deploy.install.cluster import Cluster
 
 PORT = 9200
@@ -33,7 +34,7 @@ class Login:
 
     def context(self) -> ssl.SSLContext:
         """For connections by a name that the certificate is good for."""
-        return ssl.create_default_context(cadata=self.authorities)
+        return verify_like_kubectl(ssl.create_default_context(cadata=self.authorities))
 
     def options(self, user: str = "elastic", password: str = "") -> dict[str, Any]:
         """For the official client, which is given an address."""

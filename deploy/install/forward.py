@@ -18,6 +18,8 @@ from kubernetes.client import CoreV1Api
 from kubernetes.config import new_client_from_config
 from kubernetes.stream import portforward
 
+from common.kube.tls import verify_like_kubectl
+
 
 class Forwarded(HTTPConnection):
     """A connection to one port of one pod, kept until `close`."""
@@ -56,7 +58,7 @@ class Forwarded(HTTPConnection):
 def context_of(secret: Mapping[str, Any]) -> ssl.SSLContext:
     """Trust and identity from a Secret with ca.crt, tls.crt and tls.key."""
     data = {name: base64.b64decode(value) for name, value in secret["data"].items()}
-    context = ssl.create_default_context(cadata=data["ca.crt"].decode())
+    context = verify_like_kubectl(ssl.create_default_context(cadata=data["ca.crt"].decode()))
     with tempfile.NamedTemporaryFile() as pair:  # the standard library reads keys from files alone
         pair.write(data["tls.crt"] + b"\n" + data["tls.key"])
         pair.flush()

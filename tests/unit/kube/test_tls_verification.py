@@ -1,12 +1,17 @@
 """The API server's certificate is verified as kubectl verifies it, on every Python version."""
 
+import asyncio
 import ssl
+from contextlib import closing
 from datetime import UTC, datetime, timedelta
+from functools import partial
 
 import pytest
+import urllib3.connection
 from cryptography import x509
 from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
+from urllib3.exceptions import HTTPError
 
 from common.kube.client import Client
 from common.kube.config import Access
@@ -14,6 +19,7 @@ from common.kube.errors import Unreachable
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import CONFIG_MAP
 from common.pki.pair import Pair
+from deploy.install.cluster import Cluster
 from tests.unit.control.test_loop import box
 from tests.unit.kube.apiserver import until
 from tests.unit.kube.authentication import CA, SecureApi, kopf_watching
@@ -44,14 +50,16 @@ def legacy_certificate(name, issuer=None, *, ca):
 @pytest.fixture(autouse=True)
 def strict_by_default(monkeypatch):
     """Give every Python version the default of 3.13."""
-    create = ssl.create_default_context
 
-    def strict(*arguments, **options):
+    def strict(create, *arguments, **options):
         context = create(*arguments, **options)
         context.verify_flags |= ssl.VERIFY_X509_STRICT
         return context
 
-    monkeypatch.setattr(ssl, "create_default_context", strict)
+    monkeypatch.setattr(ssl, "create_default_context", partial(strict, ssl.create_default_context))
+    monkeypatch.setattr(
+        urllib3.connection, "create_urllib3_context", partial(strict, urllib3.util.create_urllib3_context)
+    )
 
 
 @pytest.fixture(params=[None, CA], ids=["root", "intermediate"])
@@ -86,3 +94,17 @@ async def test_a_wrong_name_or_ca_is_rejected(api, tmp_path, cluster):
 def test_a_ca_that_is_not_pem_is_explained():
     with pytest.raises(ConfigError, match=r"certificate-authority .* PEM"):
         Access(server="https://127.0.0.1", ca_data=b"\xff").ssl_context()
+
+
+@pytest.mark.filterwarnings("ignore::urllib3.exceptions.InsecureRequestWarning")
+@pytest.mark.parametrize("insecure", [False, True])
+async def test_make_install_accepts_a_legacy_ca(api, tmp_path, insecure):
+    api.access(USER, **{"insecure-skip-tls-verify": insecure})
+    with closing(Cluster(str(tmp_path / "config"))) as cluster:
+        assert b"v1" in await asyncio.to_thread(cluster.request, "GET", "/api")
+
+
+async def test_make_install_rejects_a_wrong_name(api, tmp_path):
+    api.access(USER, **{"tls-server-name": "other.test"})
+    with closing(Cluster(str(tmp_path / "config"))) as cluster, pytest.raises(HTTPError, match="mismatch"):
+        await asyncio.to_thread(cluster.request, "GET", "/api")

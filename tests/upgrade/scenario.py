@@ -1,0 +1,156 @@
+"""Applications that the previous release creates and the working tree takes over."""
+
+import json
+import os
+import subprocess
+import sys
+from dataclasses import replace
+from datetime import UTC, datetime
+from functools import partial
+
+import yaml
+
+from deploy.demo import once
+from deploy.demo.tour import SNAPSHOT, TIMEOUT_SECONDS, tours
+from deploy.install.cluster import manifests_of
+from deploy.install.operators import operators
+from deploy.install.waiting import State, eventually
+from deploy.local import settings
+from tests.upgrade.release import ROOT
+
+# Neither is the default tag, under which the cluster already has an image of the working tree.
+OLD_IMAGE, NEW_IMAGE = "localhost/triad:previous-release", "localhost/triad:working-tree"
+NEVER_DUE = f"0 0 1 {(datetime.now(UTC).month + 5) % 12 + 1} *"  # in half a year; the tests start the Jobs
+
+
+def wait(what, check, *arguments):
+    eventually(partial(check, *arguments), TIMEOUT_SECONDS, what)
+
+
+def install(cluster, kubectl, tree, image):
+    """Build the image with the tree's own code and lock file, and apply the tree's manifests."""
+    instance = settings.instance_of(cluster.kubeconfig)
+    assert instance, "KUBECONFIG must name a local cluster. Run `make upgrade-test`."
+    environment = os.environ | {"CLUSTER": instance.name, "TRIAD_IMAGE": image, "PYTHONPATH": str(tree)}
+    subprocess.run([sys.executable, "-m", "deploy.local", "images", "operators"], cwd=tree, env=environment, check=True)
+    for operator in operators():
+        manifests = list(manifests_of(tree / operator.manifest.relative_to(ROOT)))
+        (default,) = (image_of(one["spec"]["template"]) for one in manifests if one["kind"] == "Deployment")
+        kubectl("apply", "-f", "-", stdin=yaml.safe_dump_all(replace_image(manifests, default, image)))
+
+    def rolled_out(operator):
+        images = {image_of(pod) for pod in operator.pods(cluster)}
+        return operator.state(cluster) if images == {image} else State(False, str(images))
+
+    for operator in operators():
+        wait(operator.deployment, rolled_out, operator)
+
+
+def image_of(pod):
+    return pod["spec"]["containers"][0]["image"]
+
+
+def replace_image(manifest, old, new):
+    return json.loads(json.dumps(manifest).replace(old, new))
+
+
+class Scenario:
+    """The three applications in one namespace, and a record of their state before the upgrade."""
+
+    def __init__(self, cluster, namespace, bucket):
+        self.cluster, self.namespace, self.bucket = cluster, namespace, bucket
+        self.tours = {tour.application.label: tour for tour in tours(cluster, namespace)}
+        self.applications = {name: tour.application for name, tour in self.tours.items()}
+        # Its pods keep the init containers of the restore, which run the operator's image.
+        self.applications["ephemeral-etcd"] = replace(self.applications["etcd"], name="ephemeral")
+
+    def create(self):
+        for name, tour in self.tours.items():
+            self._create_with_schedule(name, tour)
+            tour.write()
+            tour.snapshot(self.bucket.destination(f"on-demand/{name}"))
+            self.run_job(self.cron_job(name))
+        self._restore_ephemeral_etcd()
+        self.old_cron_jobs = {name: self.cron_job(name) for name in (*self.tours, "etcd-drill")}
+        self.old_workloads = {name: self.workload(name) for name in self.applications}
+
+    def _create_with_schedule(self, name, tour):
+        schedule = {"schedule": NEVER_DUE, "destination": self.bucket.destination(f"scheduled/{name}")}
+        if name == "prometheus":
+            tour.create()
+            once.ask(
+                tour.application, "PrometheusSnapshot", "yearly", schedule | {"prometheusName": tour.application.name}
+            )
+        else:
+            tour.create(snapshots=[schedule | {"name": "yearly"} | ({"drill": NEVER_DUE} if name == "etcd" else {})])
+
+    def _restore_ephemeral_etcd(self):
+        etcd = self.applications["ephemeral-etcd"]
+        version = self.applications["etcd"].resource()["spec"]["version"]
+        template = {"size": 3, "version": version, "storage": {"ephemeral": True}}
+        spec = {"clusterName": etcd.name, "source": {"snapshotName": SNAPSHOT}, "template": template}
+        once.ask(etcd, "EtcdRestore", etcd.name, spec)
+        wait("the restore", once.done, etcd, "EtcdRestore", etcd.name)
+        self.tours["etcd"].verify(etcd)
+
+    def workload(self, name):
+        """Everything that differs if a restart has happened or is pending."""
+        application = self.applications[name]
+        sets = self.cluster.list_("apps/v1", "StatefulSet", self.namespace, application.selector)
+        return {
+            "templates": {one["metadata"]["uid"]: one["spec"]["template"] for one in sets},
+            "containers": {
+                (pod["metadata"]["name"], one["name"]): (pod["metadata"]["uid"], one["restartCount"], one["state"])
+                for pod in application.pods()
+                for one in pod["status"].get("containerStatuses", ())
+            },
+        }
+
+    def await_reconcile(self, name):
+        """Remove status.observedGeneration, which only the operator can write back."""
+        application = self.applications[name]
+        path = self.cluster.path(application.api_version, application.kind, self.namespace, application.name)
+        patch = {"status": {"observedGeneration": None}}
+        self.cluster.request("PATCH", f"{path}/status", patch, content_type="application/merge-patch+json")
+
+        def reconciled():
+            resource = application.resource()
+            status = resource["status"]
+            return State(status.get("observedGeneration") == resource["metadata"]["generation"], str(status))
+
+        wait(f"a reconcile of {name}", reconciled)
+
+    def cron_job(self, name, image=OLD_IMAGE):
+        """Wait for the CronJob of an application, or of its drill, to exist with this image."""
+        prefix, drill = f"scheduled/{name.removesuffix('-drill')}", name.endswith("-drill")
+
+        def matching():
+            return [
+                one
+                for one in self.cluster.list_("batch/v1", "CronJob", self.namespace)
+                if ("drill" in one["metadata"]["name"]) == drill
+                and all(text in json.dumps(one["spec"]) for text in (prefix, image))
+            ]
+
+        wait(f"the CronJob of {name}", lambda: State(bool(matching()), f"none with {image}"))
+        (found,) = matching()
+        return found
+
+    def run_job(self, cron_job):
+        """Do what `kubectl create job --from=cronjob/...` does, for a saved CronJob, and require success."""
+        owner = {field: cron_job["metadata"][field] for field in ("name", "uid")}
+        name = f"{owner['name']}-{os.urandom(3).hex()}"
+        template = cron_job["spec"]["jobTemplate"]
+        metadata = template["metadata"] | {
+            "name": name,
+            "annotations": {"cronjob.kubernetes.io/instantiate": "manual"},
+            "ownerReferences": [owner | {"apiVersion": "batch/v1", "kind": "CronJob", "controller": True}],
+        }
+        self.cluster.apply(template | {"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata}, self.namespace)
+
+        def succeeded():
+            status = self.cluster.get("batch/v1", "Job", self.namespace, name)["status"]
+            assert all(one["type"] != "Failed" for one in status.get("conditions", ())), f"Job {name}: {status}"
+            return State(bool(status.get("succeeded")), str(status))
+
+        wait(f"Job {name}", succeeded)

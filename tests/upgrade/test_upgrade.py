@@ -1,0 +1,62 @@
+"""What is guaranteed after the operators of the previous release are replaced with the working tree's."""
+
+import pytest
+
+from deploy.install.waiting import State
+from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
+
+pytestmark = pytest.mark.timeout(1800)  # the first test includes the whole setup
+
+APPLICATIONS = ("etcd", "elasticsearch", "prometheus")
+both_images = pytest.mark.parametrize("image", [OLD_IMAGE, NEW_IMAGE], ids=["old-image", "new-image"])
+
+
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_the_new_operator_reconciles_and_the_data_is_intact(upgraded, name):
+    upgraded.await_reconcile(name)
+    tour = upgraded.tours[name]
+    tour.verify(tour.application)
+    conditions = {one["type"]: one["status"] for one in tour.application.resource()["status"]["conditions"]}
+    assert conditions["Available"] == "True"
+
+
+@both_images
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_a_cron_job_as_the_release_stored_it_takes_a_snapshot(upgraded, name, image):
+    before = set(upgraded.bucket.objects(f"scheduled/{name}"))
+    upgraded.run_job(replace_image(upgraded.old_cron_jobs[name], OLD_IMAGE, image))
+    assert set(upgraded.bucket.objects(f"scheduled/{name}")) - before
+
+
+@both_images
+def test_a_drill_as_the_release_stored_it_succeeds(upgraded, image):
+    def last_drill():
+        return upgraded.applications["etcd"].resource()["status"].get("drill")
+
+    before = last_drill()
+    upgraded.run_job(replace_image(upgraded.old_cron_jobs["etcd-drill"], OLD_IMAGE, image))
+    wait("the drill's result", lambda: State(last_drill() != before, str(before)))
+    assert last_drill()["succeeded"]
+
+
+@pytest.mark.parametrize("name", [*APPLICATIONS, "etcd-drill"])
+def test_cron_jobs_get_the_new_image_and_keep_their_schedule(upgraded, name):
+    old, new = upgraded.old_cron_jobs[name], upgraded.cron_job(name, NEW_IMAGE)
+    assert new["metadata"]["uid"] == old["metadata"]["uid"]
+    assert (new["spec"]["schedule"], new["spec"]["suspend"]) == (old["spec"]["schedule"], False)
+
+
+@pytest.mark.parametrize("name", APPLICATIONS)
+def test_a_snapshot_of_the_release_restores_with_its_data(upgraded, name):
+    tour = upgraded.tours[name]
+    tour.restore()
+    assert tour.has_data(tour.copy).ready
+
+
+@pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd"])
+def test_no_application_pod_restarted(upgraded, name):
+    """It runs last, to cover everything that the new operators did in the other tests."""
+    upgraded.await_reconcile(name)
+    before = upgraded.old_workloads[name]
+    assert before["templates"] and before["containers"]
+    assert upgraded.workload(name) == before

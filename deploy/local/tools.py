@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shutil
 from pathlib import Path
 
 from . import conda
@@ -17,7 +16,5 @@ PACKAGES = {
 
 
 def tool(name: str) -> Path:
-    """The pinned executable or, without a conda client, the one on the PATH. Raises Trouble if there is neither."""
-    if conda.client() is None and (installed := shutil.which(name)):
-        return Path(installed)
+    """The pinned executable, downloaded on first use. Raises Trouble without a conda client."""
     return conda.fetch([PACKAGES[name]]) / name

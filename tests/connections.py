@@ -11,7 +11,7 @@ PATIENCE = 5.0  # seconds; what is open after that was never closed
 
 def still_open() -> list[asyncio.BaseTransport]:
     """The running event loop's connections whose sockets are open."""
-    known: Mapping[int, asyncio.BaseTransport] = asyncio.get_running_loop()._transports  # type: ignore[attr-defined]
+    known: Mapping[int, asyncio.BaseTransport] = asyncio.get_running_loop()._transports
     return [each for each in known.values() if each.get_extra_info("socket").fileno() >= 0]
 
 

@@ -8,7 +8,7 @@ import socket
 import subprocess
 from pathlib import Path
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually

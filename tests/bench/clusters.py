@@ -100,7 +100,7 @@ class Run:
         for name in (f"c{i}" for i in range(min(ALONE, self.clusters))):
             began = time.perf_counter()
             await self._create(name)
-            if not await sets.until(lambda name=name: self._complete(sets, name), ONE_WITHIN):  # type: ignore[misc]  # a lambda with a default
+            if not await sets.until(lambda name=name: self._complete(sets, name), ONE_WITHIN):
                 raise RuntimeError(f"{name} has no StatefulSet after {ONE_WITHIN} s")
             latencies.append(sets.seen_at[name] - began)
             await asyncio.sleep(PAUSE)
@@ -130,7 +130,7 @@ class Run:
             before = sets.newest(name)
             await self.client.merge_patch(self.subject.resource, self.namespace, name, self.subject.edited(f"edit {i}"))
             began = time.perf_counter()
-            if not await sets.until(lambda name=name, before=before: sets.newest(name) > before, ONE_WITHIN):  # type: ignore[misc]  # a lambda with defaults
+            if not await sets.until(lambda name=name, before=before: sets.newest(name) > before, ONE_WITHIN):
                 raise RuntimeError(f"the edit of {name} did not reach its StatefulSet in {ONE_WITHIN} s")
             # Seen on the watch before the answer to the edit was: as good as no time at all.
             latencies.append(max(0.0, sets.seen_at[name] - began))

@@ -6,7 +6,7 @@ import base64
 import time
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 
 from deploy.install.cluster import Cluster
 from tests.clients.connection import Dial

@@ -199,7 +199,7 @@ def test_without_its_operator_everything_runs_on_and_can_be_deleted(
             assert installation.delete_deployment(cluster)
         for installation in operators:
             eventually(
-                lambda i=installation: State(not i.pods(cluster), f"{len(i.pods(cluster))} pods"),  # type: ignore[misc]  # a lambda with a default
+                lambda i=installation: State(not i.pods(cluster), f"{len(i.pods(cluster))} pods"),
                 120, f"the end of {installation.deployment}",
             )  # fmt: skip
         time.sleep(WITHOUT_OPERATORS)
@@ -215,7 +215,7 @@ def test_without_its_operator_everything_runs_on_and_can_be_deleted(
             )  # fmt: skip
         for application in story.applications:
             eventually(
-                lambda a=application: State(not _remains(a), ", ".join(_remains(a))),  # type: ignore[misc]  # a lambda with a default
+                lambda a=application: State(not _remains(a), ", ".join(_remains(a))),
                 300, f"the end of {application.title}",
             )  # fmt: skip
     finally:

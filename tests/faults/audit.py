@@ -55,7 +55,7 @@ class Audit:
         await self._client.__aexit__(kind, error, trace)
 
     def _note(self, kind: str, old: Object | None, new: Object | None) -> None:
-        name = (new or old).metadata.name  # type: ignore[union-attr]
+        name = (new or old).metadata.name
         if name == EVERYWHERE:
             return
         name = self._called(name)

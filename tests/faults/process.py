@@ -88,7 +88,7 @@ def _run(module: str, kubeconfig: str, namespace: str, log: str, told: str) -> N
         os.dup2(file.fileno(), 1)
         os.dup2(file.fileno(), 2)
     # After a storm an operator may lie low for half a minute. That is right, but tests would wait for it each time.
-    informer.LONGEST_PAUSE = run.LONGEST_PAUSE = LONGEST_PAUSE  # type: ignore[attr-defined]
+    informer.LONGEST_PAUSE = run.LONGEST_PAUSE = LONGEST_PAUSE
     operator: Operator = importlib.import_module(module).OPERATOR
     os.environ["POD_NAMESPACE"] = namespace
     arguments = ["run", "--kubeconfig", kubeconfig, "--namespace", namespace, "--metrics-bind-address", "127.0.0.1:0"]

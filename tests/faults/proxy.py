@@ -82,7 +82,7 @@ class Proxy:
     def cut(self) -> None:
         """Cut all of the client's connections in the middle of whatever is said."""
         for connection in list(self._connections):
-            connection.abort()  # type: ignore[attr-defined]
+            connection.abort()
 
     def resume(self) -> None:
         """Let a client through again, one that was started anew."""

@@ -34,8 +34,8 @@ def _watches(dice: random.Random) -> list[Rule]:
         Rule(often, Repeat(dice.uniform(0.1, 1), dice.uniform(0, 1))),
         Rule(often, Shuffle(dice.uniform(0.05, 1))),
         Rule(often, Lose(dice.uniform(0.1, 0.9), dice.uniform(0.1, 2), dice.choice(("gone", "error")))),
-        Rule(often, End(dice.choice(ENDINGS), events=dice.randint(1, 6))),  # type: ignore[arg-type]
-        Rule(often, End(dice.choice(ENDINGS), seconds=dice.uniform(0.2, 3))),  # type: ignore[arg-type]
+        Rule(often, End(dice.choice(ENDINGS), events=dice.randint(1, 6))),
+        Rule(often, End(dice.choice(ENDINGS), seconds=dice.uniform(0.2, 3))),
         Rule(On(verbs=_WATCH, times=5, share=0.5), Refuse(dice.choice((410, 429, 500, 503)))),
     ]
 

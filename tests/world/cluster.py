@@ -118,7 +118,7 @@ class Kubernetes:
         name, version = found.metadata.name, found.metadata.resource_version
         known = self._specs.get(name)
         if known is None or known[0] != version:
-            spec = msgspec.json.decode(bytes(found.spec))  # type: ignore[arg-type]
+            spec = msgspec.json.decode(bytes(found.spec))
             template = (name, msgspec.json.encode(spec["template"]))
             revision = self._revisions.setdefault(template, f"{name}-{len(self._revisions) + 1}")
             known = self._specs[name] = (version, spec, revision)

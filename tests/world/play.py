@@ -49,7 +49,7 @@ async def play(course: Course[W], seed: int, steps: int, told: bool = False) -> 
             end_of_faults(course, world)
             await rest(course, world)
     except Exception as error:
-        error.world = world  # type: ignore[attr-defined]
+        error.world = world
         raise
     return world
 

@@ -59,8 +59,8 @@ def remembering_objects() -> Iterator[None]:
             made[key] = original(self, name, **values)
         return made[key]
 
-    Templates.render = render  # type: ignore[method-assign]
+    Templates.render = render
     try:
         yield
     finally:
-        Templates.render = original  # type: ignore[method-assign]
+        Templates.render = original

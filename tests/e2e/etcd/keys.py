@@ -7,7 +7,7 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 from aetcd import rpc
 
 TRIES_FOR = 60.0  # seconds

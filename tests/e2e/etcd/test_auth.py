@@ -6,7 +6,7 @@ import base64
 import time
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
 

@@ -25,10 +25,10 @@ def climb(etcd: Etcd, *versions: str) -> None:
     """Each in turn, as its users have to."""
     for version in versions:
         etcd.edit(version=version)
-        etcd.settle(3, lambda version=version: etcd.read()["status"]["currentVersion"] == version)  # type: ignore[misc]
+        etcd.settle(3, lambda version=version: etcd.read()["status"]["currentVersion"] == version)
         spoken = {(version, version.rpartition(".")[0])}
         # The last member moves them to the new minor within four seconds. Before 3.5 they do not tell the operator.
-        eventually(lambda spoken=spoken: State(own_words(etcd) == spoken, f"not {spoken}"), 30)  # type: ignore[misc]
+        eventually(lambda spoken=spoken: State(own_words(etcd) == spoken, f"not {spoken}"), 30)
 
 
 @pytest.mark.long

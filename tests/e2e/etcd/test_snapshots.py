@@ -156,7 +156,7 @@ def test_backup_and_restore_periodic_of_2018(etcd_of_2018: Etcd, bucket: Bucket)
         return said
 
     for name in ("once", "periodic"):
-        eventually(lambda n=name: State(status(n).get("succeeded") is True, str(status(n))), TAKEN_WITHIN, name)  # type: ignore[misc]
+        eventually(lambda n=name: State(status(n).get("succeeded") is True, str(status(n))), TAKEN_WITHIN, name)
         assert status(name)["etcdVersion"] == VERSION
         assert status(name)["etcdRevision"] >= 1
     assert "a/etcd.backup" in bucket.objects()

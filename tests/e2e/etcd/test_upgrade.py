@@ -217,4 +217,4 @@ def put(etcd: Etcd, keys: int) -> None:
     for number in range(keys):
         request = urllib.request.Request(f"{url}{number}", data=b"value=x", method="PUT")
         # A Service may lead nowhere yet for a moment after its pods are ready.
-        eventually(lambda request=request: State(bool(urllib.request.urlopen(request, timeout=5).read()), ""), 30)  # type: ignore[misc]
+        eventually(lambda request=request: State(bool(urllib.request.urlopen(request, timeout=5).read()), ""), 30)

@@ -89,7 +89,7 @@ def test_all_targets_are_up(stack: Server) -> None:
     eventually(all_up, UP_WITHIN, "every target")
     for application in ("etcd_server_has_leader", 'elasticsearch_cluster_health_status{color="green"}'):
         series = f"{application.partition('{')[0]}{{namespace='{NAMESPACE}'}}"
-        eventually(lambda series=series: State(bool(stack.query(series)), series), UP_WITHIN)  # type: ignore[misc]
+        eventually(lambda series=series: State(bool(stack.query(series)), series), UP_WITHIN)
 
 
 def test_every_rule_is_evaluated(stack: Server) -> None:

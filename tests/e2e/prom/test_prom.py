@@ -55,7 +55,7 @@ def test_a_change_is_loaded_without_a_restart_and_at_once(server: Server) -> Non
         began = time.monotonic()
         server.apply("PodMonitor", f"m{i}", ITSELF)
         job = f"podMonitor/{server.namespace}/m{i}/0"
-        eventually(lambda job=job: State(job in server.configuration(), "not loaded yet"), RELOADED_WITHIN)  # type: ignore[misc]
+        eventually(lambda job=job: State(job in server.configuration(), "not loaded yet"), RELOADED_WITHIN)
         took.append(time.monotonic() - began)
     keep("prometheus-loaded", {"p50_s": round(statistics.median(took), 1), "max_s": round(max(took), 1)})
     server.apply("PrometheusRule", "r", rule("a:one"))

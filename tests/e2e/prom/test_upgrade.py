@@ -100,7 +100,7 @@ def test_the_ladder_loses_no_sample(server: Server) -> None:
     server.wait(2)
     runs(server, LADDER[0])
     for pod in REPLICAS:
-        eventually(lambda pod=pod: up(server, f"podMonitor/{server.namespace}/itself/0", 2, pod), 60)  # type: ignore[misc]
+        eventually(lambda pod=pod: up(server, f"podMonitor/{server.namespace}/itself/0", 2, pod), 60)
     away = dict.fromkeys(REPLICAS, 0.0)
     for version in LADDER[1:]:
         now = moment()

@@ -171,7 +171,7 @@ def test_a_hostile_string_changes_nothing_but_the_condition(clusters: Clusters, 
     clusters.create("zone", OLD, **{**old, "zones": [text]})
     clusters.create("size", OLD, **{**old, "data-volume-size": text[:64]})
     for name in ("image", "zone", "size"):
-        eventually(lambda n=name: clusters.refused(n, OLD), lambda n=name: clusters.read(n, OLD))  # type: ignore[misc]  # a lambda with a default
+        eventually(lambda n=name: clusters.refused(n, OLD), lambda n=name: clusters.read(n, OLD))
     assert clusters.stateful_sets() == {}
 
 

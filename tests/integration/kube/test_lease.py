@@ -81,7 +81,7 @@ async def test_who_is_cut_off_stops_before_the_other_begins(client: Client, kube
 async def test_two_that_write_at_once_do_not_both_win(client: Client, namespace: str) -> None:
     leads: list[str] = []
     tasks = [
-        asyncio.create_task(election(client, namespace, f"r{n}").run(lambda n=n: leads.append(f"r{n}"), leads.clear))  # type: ignore[misc]
+        asyncio.create_task(election(client, namespace, f"r{n}").run(lambda n=n: leads.append(f"r{n}"), leads.clear))
         for n in range(10)
     ]
     async with asyncio.timeout(20):

@@ -77,7 +77,7 @@ def _struct(type_: types.StructType) -> st.SearchStrategy[dict[str, Any]]:
     )
 
 
-_SPEC = {f.encode_name: f.type for f in types.type_info(AlertmanagerConfigSpec).fields}  # type: ignore[attr-defined]
+_SPEC = {f.encode_name: f.type for f in types.type_info(AlertmanagerConfigSpec).fields}
 _RECEIVER = _SPEC["receivers"].item_type
 _INTEGRATIONS = {f.encode_name: f.type for f in _RECEIVER.fields if f.encode_name != "name"}
 

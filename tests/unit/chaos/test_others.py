@@ -38,7 +38,7 @@ class Writer:
 
 def others(writer: Writer, monkeypatch: pytest.MonkeyPatch) -> Others:
     monkeypatch.setattr(module, "PAUSE", 0.001)
-    made: Any = Others(SimpleNamespace(elasticsearch=None, prometheus=None), 1, 0, print)  # type: ignore[arg-type]
+    made: Any = Others(SimpleNamespace(elasticsearch=None, prometheus=None), 1, 0, print)
     made._writer, made._monkey = writer, SimpleNamespace(kills={}, run=lambda seconds: None)
     found: Others = made
     return found

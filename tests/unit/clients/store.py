@@ -12,7 +12,7 @@ from concurrent.futures import ThreadPoolExecutor
 from functools import wraps
 from typing import Any, Self
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 from aetcd import rpc
 from aetcd.rpc import kv_pb2, rpc_pb2_grpc
 
@@ -35,7 +35,7 @@ def alone(handler: Handler) -> Handler:
     return locked
 
 
-class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):  # type: ignore[misc]
+class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
     """`fault` names what goes wrong once LIE_AFTER revisions are there."""
 
     def __init__(self, fault: str = "") -> None:

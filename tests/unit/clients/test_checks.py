@@ -40,7 +40,7 @@ def test_both_tries_of_a_put_may_have_taken_effect() -> None:
 
 
 def operation(kind: str, invoked: float, returned: float, revision: int) -> Operation:
-    return Operation(kind, b"k", 1, "w", invoked, returned, revision)  # type: ignore[arg-type]
+    return Operation(kind, b"k", 1, "w", invoked, returned, revision)
 
 
 @pytest.mark.parametrize(

@@ -41,7 +41,7 @@ class Server:
 
 async def carried_out(server: Any, delete: Delete) -> tuple[Step, ...]:
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
-    hands = Hands(OPERATOR, world, server, None, lambda *_: None)  # type: ignore[arg-type]
+    hands = Hands(OPERATOR, world, server, None, lambda *_: None)
     return await hands.carry_out(Key("Box.toy", "ns", "db"), (Step(delete, "made anew"),))
 
 

@@ -223,7 +223,7 @@ ITS_SET = OwnerReference("apps/v1", "StatefulSet", "c-es-all", "s-0", controller
 def test_what_goes_with_a_deleted_cluster_of_the_name_is_waited_for(kind: object, there: Body, waits: bool) -> None:
     """Taken for volumes that stay, claims on their way out kept the one made right after it from ever forming."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
-    world.store(kind).put(there)  # type: ignore[arg-type]
+    world.store(kind).put(there)
     found = resource(spec_of())
     plan = analyze(from_caches(new().key, found, world))
     assert ([r.code for r in plan.reasons] == ["FormerClusterGoes"]) == waits

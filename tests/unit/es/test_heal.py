@@ -77,7 +77,7 @@ def test_why_a_pod_does_not_start_is_passed_on() -> None:
 
 def test_evictions_follow_the_health() -> None:
     def allowed(seen: object) -> int:
-        return int(budget(seen)["spec"]["maxUnavailable"])  # type: ignore[arg-type]
+        return int(budget(seen)["spec"]["maxUnavailable"])
 
     assert allowed(running()) == 1
     assert allowed(with_cluster(running(), health=health("yellow"))) == 0

@@ -23,7 +23,7 @@ def wish(**more: Any) -> Wish:
 
 
 async def put_back(there: Elasticsearch, wanted: Wish) -> Result:
-    return await put_back_into(Snapshots(there, Version(8, 19, 0)), wanted, "ns/c/u-1")  # type: ignore[arg-type]
+    return await put_back_into(Snapshots(there, Version(8, 19, 0)), wanted, "ns/c/u-1")
 
 
 def holding(**states: str) -> Elasticsearch:
@@ -105,7 +105,7 @@ async def test_outages_in_the_middle_end_no_restore(monkeypatch: pytest.MonkeyPa
     there = holding(one="SUCCESS")
     await put_back(there, wish())
     there.outages = 3
-    assert await _ended(Snapshots(there, Version(8, 19, 0)), "restore-u") == ["a", "b"]  # type: ignore[arg-type]
+    assert await _ended(Snapshots(there, Version(8, 19, 0)), "restore-u") == ["a", "b"]
 
 
 async def test_shards_that_were_given_up_are_no_success() -> None:

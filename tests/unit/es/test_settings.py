@@ -93,7 +93,7 @@ def test_what_passes_is_not_part_of_what_makes_nodes_restart() -> None:
 def _heap(version: str, **fields: object) -> str:
     parsed = version_of(version)
     assert parsed is not None
-    seen = new(spec_of(node_set(**fields)))  # type: ignore[arg-type]
+    seen = new(spec_of(node_set(**fields)))
     found: NodeSet = seen.hub.node_sets[0]
     return java_options(parsed, found)
 

@@ -42,7 +42,7 @@ def wish(client: str = "s3-a", **more: Any) -> Wish:
 
 async def take(there: Elasticsearch, wanted: Wish, version: str = "8.19.0", owner: Owner = OWNER) -> Result:
     parts = Version(*map(int, version.split(".")))
-    result, newest = await take_from(Snapshots(there, parts), wanted, owner, lambda: there.clock)  # type: ignore[arg-type]
+    result, newest = await take_from(Snapshots(there, parts), wanted, owner, lambda: there.clock)
     return read(written(result, newest).decode()) or Result()
 
 

@@ -6,7 +6,7 @@ import time
 from collections.abc import AsyncIterator
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 import pytest
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
@@ -20,7 +20,7 @@ from etcd_operator.credentials import Credentials
 from etcd_operator.observation import Protocol
 
 
-class Maintenance(rpc_pb2_grpc.MaintenanceServicer):  # type: ignore[misc]
+class Maintenance(rpc_pb2_grpc.MaintenanceServicer):
     """A member that leads."""
 
     def __init__(self) -> None:
@@ -62,7 +62,7 @@ def _text(text: str) -> bytes:
     return bytes([len(text)]) + text.encode()
 
 
-class Authentication(rpc_pb2_grpc.AuthServicer):  # type: ignore[misc]
+class Authentication(rpc_pb2_grpc.AuthServicer):
     """As a member of 3.4 answers somebody without a name."""
 
     def __init__(self) -> None:
@@ -76,7 +76,7 @@ class Authentication(rpc_pb2_grpc.AuthServicer):  # type: ignore[misc]
         )
 
 
-class Membership(rpc_pb2_grpc.ClusterServicer):  # type: ignore[misc]
+class Membership(rpc_pb2_grpc.ClusterServicer):
     """Its member list."""
 
     def __init__(self) -> None:

@@ -8,7 +8,7 @@ import socket
 from collections.abc import Iterator
 from threading import Thread
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 import pytest
 from aetcd import rpc
 

@@ -204,7 +204,7 @@ def test_limits_of_the_resource_count() -> None:
 
 @pytest.mark.parametrize("unwell", [{"down": "c"}, {"unready": "c"}, {"learner": "c"}])
 def test_nothing_is_defragmented_while_a_member_is_not_well(unwell: dict[str, str]) -> None:
-    assert "Defragment" not in str(next_actions(holey(**unwell)))  # type: ignore[arg-type]
+    assert "Defragment" not in str(next_actions(holey(**unwell)))
 
 
 def test_what_the_calls_rest_on_is_looked_at_again() -> None:

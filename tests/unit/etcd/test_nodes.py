@@ -50,9 +50,9 @@ GONE = Cluster([on(HOST, "n1")], f"{HOST} in (n2)")
 
 
 async def test_a_pod_whose_volume_is_on_a_node_that_is_not_there_is_stranded() -> None:
-    assert await stranded([pod()], [CLAIM], NOW, GONE) == ("db-1",)  # type: ignore[arg-type]
+    assert await stranded([pod()], [CLAIM], NOW, GONE) == ("db-1",)
     of_a_driver = Cluster([on("topology.topolvm.io/node", "n1")])
-    assert await stranded([pod()], [CLAIM], NOW, of_a_driver) == ("db-1",)  # type: ignore[arg-type]
+    assert await stranded([pod()], [CLAIM], NOW, of_a_driver) == ("db-1",)
 
 
 @pytest.mark.parametrize(
@@ -68,14 +68,14 @@ async def test_a_pod_whose_volume_is_on_a_node_that_is_not_there_is_stranded() -
     ],
 )
 async def test_a_volume_that_may_be_used_again_is_not(there: Cluster) -> None:
-    assert await stranded([pod()], [CLAIM], NOW, there) == ()  # type: ignore[arg-type]
+    assert await stranded([pod()], [CLAIM], NOW, there) == ()
 
 
 async def test_neither_is_a_pod_that_runs_ends_or_has_waited_for_a_moment_only() -> None:
-    assert await stranded([pod(status="True")], [CLAIM], NOW, GONE) == ()  # type: ignore[arg-type]
-    assert await stranded([pod(deleted=THEN)], [CLAIM], NOW, GONE) == ()  # type: ignore[arg-type]
-    assert await stranded([pod()], [CLAIM], NOW - 1, GONE) == ()  # type: ignore[arg-type]
-    assert await stranded([pod()], [], NOW, GONE) == ()  # type: ignore[arg-type]
+    assert await stranded([pod(status="True")], [CLAIM], NOW, GONE) == ()
+    assert await stranded([pod(deleted=THEN)], [CLAIM], NOW, GONE) == ()
+    assert await stranded([pod()], [CLAIM], NOW - 1, GONE) == ()
+    assert await stranded([pod()], [], NOW, GONE) == ()
     assert await stranded([pod()], [CLAIM], NOW, None) == ()
 
 

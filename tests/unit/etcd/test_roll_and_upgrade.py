@@ -28,7 +28,7 @@ def test_the_leader_hands_over_and_restarts_last() -> None:
 
 @pytest.mark.parametrize("unwell", [{"down": "b"}, {"behind": "b"}, {"unready": "b"}])
 def test_the_next_waits_until_the_last_is_well(unwell: dict[str, str]) -> None:
-    seen = cluster("abc", outdated="c", **unwell)  # type: ignore[arg-type]
+    seen = cluster("abc", outdated="c", **unwell)
     assert next_actions(seen) == []
     assert reasons(seen) == ["Rolling"]
 

@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from typing import Any
 
-import grpc  # type: ignore[import-untyped]
+import grpc
 import msgspec
 import pytest
 from aetcd import rpc
@@ -67,7 +67,7 @@ def test_nobody_answers() -> None:
     assert failed.value.reason == UNREACHABLE
 
 
-class Closed(rpc_pb2_grpc.MaintenanceServicer):  # type: ignore[misc]
+class Closed(rpc_pb2_grpc.MaintenanceServicer):
     """A member that asks who is there, as 3.5.35, 3.6.16 and 3.7.3 do before they say how they are."""
 
     def Status(self, request: Any, context: Any) -> Any:

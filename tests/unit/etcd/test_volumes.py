@@ -212,13 +212,13 @@ def storage_class(*, grows: bool) -> StorageClass:
     ],
 )
 async def test_the_class_is_asked_whether_its_volumes_grow(classes: Classes, says: bool | None) -> None:
-    assert await expandable([CLAIM], Storage(size="16Gi"), classes) is says  # type: ignore[arg-type]
+    assert await expandable([CLAIM], Storage(size="16Gi"), classes) is says
 
 
 async def test_no_class_is_asked_while_all_volumes_are_large_enough() -> None:
     classes = Classes(storage_class(grows=True))
-    assert await expandable([CLAIM], Storage(size="8Gi"), classes) is None  # type: ignore[arg-type]
-    assert await expandable([CLAIM], Storage(claim_spec={"resources": {"requests": {"storage": "x"}}}), classes) is None  # type: ignore[arg-type]
+    assert await expandable([CLAIM], Storage(size="8Gi"), classes) is None
+    assert await expandable([CLAIM], Storage(claim_spec={"resources": {"requests": {"storage": "x"}}}), classes) is None
     assert classes.asked == 0
 
 

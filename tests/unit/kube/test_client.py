@@ -307,7 +307,7 @@ def test_a_kept_payload_does_not_keep_the_page_alive() -> None:
     page = b'{"metadata":{"name":"x"},"spec":{"a":1},"status":"' + b"x" * 100_000 + b'"}'
     body = msgspec.json.decode(page, type=Body)
     assert isinstance(body.spec, msgspec.Raw)
-    assert len(memoryview(body.spec).obj) < 100  # type: ignore[arg-type]
+    assert len(memoryview(body.spec).obj) < 100
 
 
 @given(st.text())

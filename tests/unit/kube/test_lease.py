@@ -237,4 +237,4 @@ async def test_of_many_that_start_together_one_leads() -> None:
 
 def test_times_that_cannot_work_are_refused() -> None:
     with pytest.raises(ValueError, match="outlast"):
-        Election(None, "a", "b", "c", lease_seconds=5, renew_seconds=5)  # type: ignore[arg-type]
+        Election(None, "a", "b", "c", lease_seconds=5, renew_seconds=5)

@@ -38,7 +38,7 @@ class Clock:
 
 async def test_an_answer_is_believed_for_some_seconds() -> None:
     server, clock = Server(), Clock()
-    lookup = Lookup(server, clock)  # type: ignore[arg-type]
+    lookup = Lookup(server, clock)
     assert await lookup.get(NODE, None, "one", Object) is not None
     server.nodes.clear()
     assert await lookup.get(NODE, None, "one", Object) is not None
@@ -51,7 +51,7 @@ async def test_an_answer_is_believed_for_some_seconds() -> None:
 async def test_what_may_not_be_read_is_unknown_and_not_absent() -> None:
     server = Server()
     server.allowed = False
-    lookup = Lookup(server)  # type: ignore[arg-type]
+    lookup = Lookup(server)
     for _ in range(2):
         with pytest.raises(Unknown):
             await lookup.get(NODE, None, "one", Object)
@@ -60,7 +60,7 @@ async def test_what_may_not_be_read_is_unknown_and_not_absent() -> None:
 
 async def test_only_so_many_answers_are_kept() -> None:
     server = Server()
-    lookup = Lookup(server)  # type: ignore[arg-type]
+    lookup = Lookup(server)
     for i in range(KEPT + 1):
         await lookup.get(NODE, None, str(i), Object)
     await lookup.get(NODE, None, str(KEPT), Object)

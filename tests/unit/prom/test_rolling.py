@@ -152,7 +152,7 @@ class Classes:
 )
 def test_a_class_that_does_not_let_volumes_grow_is_named(expandable: bool | None, reason: str) -> None:
     made = Running(storage=claims("2Gi"))
-    made.world.lookup = Classes(expandable)  # type: ignore[assignment]
+    made.world.lookup = Classes(expandable)
     made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
     plan = made.plan()
     assert plan.reasons[0].code == reason

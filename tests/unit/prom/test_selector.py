@@ -9,7 +9,7 @@ labels = st.dictionaries(st.sampled_from("abc"), st.sampled_from("xy"), max_size
 
 
 def requirement(operator: str, key: str, *values: str) -> LabelSelector:
-    return LabelSelector(match_expressions=(SelectorRequirement(key=key, operator=operator, values=values),))  # type: ignore[arg-type]
+    return LabelSelector(match_expressions=(SelectorRequirement(key=key, operator=operator, values=values),))
 
 
 @pytest.mark.parametrize(

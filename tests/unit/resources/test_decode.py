@@ -93,7 +93,7 @@ def test_many_nulls_are_taken_out_in_no_time() -> None:
 def test_nulls_are_absent_in_lists_of_any_length() -> None:
     """As in a PrometheusRule whose last rule has `labels:` with nothing below, beside a group with fewer rules."""
     group = msgspec.defstruct("Group", [("sets", tuple[Set, ...])])
-    groups = msgspec.defstruct("Groups", [("groups", tuple[group, ...])])  # type: ignore[valid-type]
+    groups = msgspec.defstruct("Groups", [("groups", tuple[group, ...])])
     last = {"sets": [{"name": "a"}, {"name": "b"}, {"name": "c", "count": None}]}
     spec = {"groups": [{"sets": []}, last, {"sets": [{"name": "d"}]}]}
     found = decode(replace(KIND, spec=groups), {"metadata": {"name": "a"}, "spec": spec})

@@ -69,7 +69,7 @@ class Wires:
         class Wire(BaseAsyncNode):
             """A connection to one address."""
 
-            async def perform_request(  # type: ignore[override] # the base class is typed as if it were not asynchronous
+            async def perform_request(
                 self,
                 method: str,
                 target: str,
@@ -81,7 +81,7 @@ class Wires:
                 meta = ApiResponseMeta(status, "1.1", JSON, 0.0, self.config)
                 return NodeApiResponse(meta, msgspec.json.encode(answer))
 
-            async def close(self) -> None:  # type: ignore[override]
+            async def close(self) -> None:
                 """Nothing is open."""
 
         def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:

@@ -30,11 +30,11 @@ def test_objects_that_are_remembered_are_not_changed_in_place() -> None:
             made.append((msgspec.json.encode(outcome := remembered(self, name, **values)), outcome))
             return outcome
 
-        Templates.render = watched  # type: ignore[method-assign]
+        Templates.render = watched
         try:
             asyncio.run(play(ETCD, 3, 60))
         finally:
-            Templates.render = remembered  # type: ignore[method-assign]
+            Templates.render = remembered
     assert len(made) > 100
     assert all(msgspec.json.encode(manifest) == before for before, manifest in made)
 

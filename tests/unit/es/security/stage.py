@@ -61,7 +61,7 @@ class Stage:
         steps = (*certificates(seen), *users(seen))
         for step in steps:
             assert isinstance(step.action, Call)
-            await secure(step.action, self.key, self.resource, self.world, self.client)  # type: ignore[arg-type]
+            await secure(step.action, self.key, self.resource, self.world, self.client)
         return [_words(step) for step in steps]
 
     async def start(self) -> None:

@@ -63,13 +63,13 @@ async def test_who_shows_the_certificate_for_clients_is_admitted_as_no_node() ->
 async def test_certificates_are_renewed_in_time_and_nodes_are_told() -> None:
     async with stage() as play:
         await play.start()
-        (first,) = {step.action.told.digest for step in (await play.told()).steps}  # type: ignore[union-attr]
+        (first,) = {step.action.told.digest for step in (await play.told()).steps}
         play.now += 59 * DAY
         assert await play.turn() == []
         play.now += 2 * DAY
         assert await play.turn() == ["Certify http transport"]
         assert await play.turn() == []
-        (second,) = {step.action.told.digest for step in (await play.told()).steps}  # type: ignore[union-attr]
+        (second,) = {step.action.told.digest for step in (await play.told()).steps}
         assert first != second
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import os
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -13,6 +14,7 @@ from kubernetes.client.exceptions import ApiException
 from kubernetes.config import new_client_from_config
 from urllib3.util import create_urllib3_context
 
+from common.kube.kubeconfig import load
 from common.kube.tls import verify_like_kubectl
 
 Manifest = Mapping[str, Any]
@@ -20,15 +22,26 @@ FIELD_MANAGER = "triad-install"
 REQUEST_SECONDS = 30
 
 
+def api_client(kubeconfig: str) -> Any:
+    """The official client for a KUBECONFIG value, connected to the cluster that kubectl would use.
+
+    By itself it takes current-context from the last file instead of the first, and rejects empty files.
+    """
+    paths = [Path(name).expanduser() for name in kubeconfig.split(os.pathsep) if name]
+    files = os.pathsep.join(str(path) for path in paths if path.exists() and path.stat().st_size)
+    client = new_client_from_config(config_file=files, context=load(paths, "").current_context)
+    pool = client.rest_client.pool_manager.connection_pool_kw
+    if pool["ca_certs"]:
+        pool["ssl_context"] = verify_like_kubectl(create_urllib3_context(cert_reqs=pool["cert_reqs"]))
+    return client
+
+
 class Cluster:
     """One cluster. Raises ApiException for whatever the API server refuses."""
 
     def __init__(self, kubeconfig: str) -> None:
         self.kubeconfig = kubeconfig
-        self._client = new_client_from_config(config_file=kubeconfig)
-        pool = self._client.rest_client.pool_manager.connection_pool_kw
-        if pool["ca_certs"]:
-            pool["ssl_context"] = verify_like_kubectl(create_urllib3_context(cert_reqs=pool["cert_reqs"]))
+        self._client = api_client(kubeconfig)
         self._served: dict[tuple[str, str], tuple[str, bool]] = {}
 
     def close(self) -> None:

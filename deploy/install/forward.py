@@ -15,10 +15,10 @@ from http.client import HTTPConnection
 from typing import Any
 
 from kubernetes.client import CoreV1Api
-from kubernetes.config import new_client_from_config
 from kubernetes.stream import portforward
 
 from common.kube.tls import verify_like_kubectl
+from deploy.install.cluster import api_client
 
 
 class Forwarded(HTTPConnection):
@@ -37,7 +37,7 @@ class Forwarded(HTTPConnection):
     def connect(self) -> None:
         """Forward the port, and shake hands."""
         # A client of its own: the official one swaps its `request` while it opens a stream.
-        core = CoreV1Api(new_client_from_config(config_file=self._kubeconfig))
+        core = CoreV1Api(api_client(self._kubeconfig))
         forward = portforward(core.connect_get_namespaced_pod_portforward, *self._pod, ports=str(self.port))
         # The official client leaves the socket open where the server ends the stream, as it does when the pod goes.
         weakref.finalize(forward.websocket, forward.websocket.sock.close)

@@ -25,7 +25,7 @@ def check(target: str) -> None:
     if kubeconfig and not settings.instance_of(kubeconfig):
         if not os.environ.get("IMAGE"):
             sys.exit(NO_IMAGE.format(target=target))
-        if not any(map(os.path.exists, kubeconfig.split(os.pathsep))):
+        if not any(os.path.exists(os.path.expanduser(name)) for name in kubeconfig.split(os.pathsep)):
             sys.exit(f"KUBECONFIG={kubeconfig} names no existing file. Correct it, or unset it for a local cluster.")
         return
     try:

@@ -1,5 +1,6 @@
 """What a new user is told, before anything is built, when a make target cannot work."""
 
+import json
 import os
 import platform
 import subprocess
@@ -7,7 +8,7 @@ import subprocess
 import pytest
 
 from deploy.install import preflight
-from deploy.install.cluster import manifests_of
+from deploy.install.cluster import api_client, manifests_of
 from deploy.install.images import with_image
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import operators
@@ -65,3 +66,16 @@ def test_image_is_used_for_the_operator_and_its_jobs(monkeypatch, operator):
     (container,) = with_image(deployment)["spec"]["template"]["spec"]["containers"]
     assert container["image"] == "registry.example.com/triad:1"
     assert {"name": "TRIAD_IMAGE", "value": container["image"]} in container["env"]
+
+
+def test_install_uses_the_cluster_that_kubectl_uses(tmp_path):
+    (tmp_path / "empty").touch()
+    for name, port in (("first", 1), ("second", 2)):
+        config = {
+            "current-context": name,
+            "contexts": [{"name": name, "context": {"cluster": name}}],
+            "clusters": [{"name": name, "cluster": {"server": f"https://127.0.0.1:{port}"}}],
+        }
+        (tmp_path / name).write_text(json.dumps(config))
+    files = os.pathsep.join(str(tmp_path / name) for name in ("absent", "empty", "first", "second"))
+    assert api_client(files).configuration.host == "https://127.0.0.1:1"

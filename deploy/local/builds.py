@@ -126,7 +126,7 @@ _GARBAGE = {"GOGC": "800", "GOMEMLIMIT": "3GiB"}
 def go_version() -> str:
     """The compiler's own words, e.g. `go1.26.8`."""
     if not shutil.which("go"):
-        raise Trouble("Go is not installed; the local cluster's programs are built with it (1.24 or later)")
+        raise Trouble("Go is not installed; the local cluster's programs are built with it (1.26 or later)")
     return run(["go", "env", "GOVERSION"]).strip()
 
 

@@ -9,7 +9,7 @@ import shutil
 from . import settings
 from .shell import Trouble
 
-PACKAGES = {"ip": "iproute2", "nsenter": "util-linux", "unshare": "util-linux", "openssl": "openssl", "go": "Go 1.24+"}
+PACKAGES = {"ip": "iproute2", "nsenter": "util-linux", "unshare": "util-linux", "openssl": "openssl", "go": "Go 1.26+"}
 JAVA_PACKAGES = {"mvn": "maven", "javac": "default-jdk-headless"}
 FREE_GIGABYTES = {"building": 8, "running": 2}
 KIND_ROUTE = """\

@@ -12,6 +12,7 @@ from subprocess import CalledProcessError
 from rich.console import Console
 from rich.table import Table
 
+from common.kube.kubeconfig import ConfigError
 from deploy.demo.script import Part, Script
 from deploy.demo.short import ShortDemo
 from deploy.demo.story import Story
@@ -109,3 +110,5 @@ if __name__ == "__main__":
         sys.exit(main())
     except CalledProcessError as failed:  # the build has printed its own error
         sys.exit(failed.returncode)
+    except ConfigError as error:
+        sys.exit(str(error))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import sys
 
+from common.kube.kubeconfig import ConfigError
 from deploy.install.cluster import Cluster
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import kubeconfig
@@ -30,4 +31,7 @@ def main() -> int:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    try:
+        sys.exit(main())
+    except ConfigError as error:
+        sys.exit(str(error))

@@ -14,7 +14,7 @@ from kubernetes.client.exceptions import ApiException
 from kubernetes.config import new_client_from_config
 from urllib3.util import create_urllib3_context
 
-from common.kube.kubeconfig import load
+from common.kube.kubeconfig import ConfigError, load
 from common.kube.tls import verify_like_kubectl
 
 Manifest = Mapping[str, Any]
@@ -26,10 +26,14 @@ def api_client(kubeconfig: str) -> Any:
     """The official client for a KUBECONFIG value, connected to the cluster that kubectl would use.
 
     By itself it takes current-context from the last file instead of the first, and rejects empty files.
+    Raises ConfigError.
     """
     paths = [Path(name).expanduser() for name in kubeconfig.split(os.pathsep) if name]
     files = os.pathsep.join(str(path) for path in paths if path.exists() and path.stat().st_size)
-    client = new_client_from_config(config_file=files, context=load(paths, "").current_context)
+    config = load(paths, "")
+    if config.current_context not in config.contexts:
+        raise ConfigError(f"no valid current-context in {kubeconfig}; select one with `kubectl config use-context`")
+    client = new_client_from_config(config_file=files, context=config.current_context)
     pool = client.rest_client.pool_manager.connection_pool_kw
     if pool["ca_certs"]:
         pool["ssl_context"] = verify_like_kubectl(create_urllib3_context(cert_reqs=pool["cert_reqs"]))

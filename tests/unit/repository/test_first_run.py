@@ -4,6 +4,7 @@ import json
 import os
 import platform
 import subprocess
+import sys
 
 import pytest
 
@@ -33,6 +34,19 @@ def test_own_cluster_without_an_image_is_refused_before_any_setup(target, tmp_pa
 
 def test_missing_kubeconfig_is_named(tmp_path):
     assert "names no existing file" in refusal("install", "IMAGE=triad:dev", KUBECONFIG=str(tmp_path / "absent"))
+
+
+@pytest.mark.parametrize("module", ["deploy.install", "deploy.demo"])
+@pytest.mark.parametrize(
+    ("content", "remedy"), [("a: [", "kubectl config view"), ("contexts: []", "kubectl config use-context")]
+)
+def test_unusable_kubeconfig_is_reported_in_one_line(module, content, remedy, tmp_path):
+    (tmp_path / "config").write_text(content)
+    environment = {"PATH": os.environ["PATH"], "KUBECONFIG": str(tmp_path / "config"), "IMAGE": "triad:dev"}
+    done = subprocess.run([sys.executable, "-m", module], cwd=ROOT, env=environment, capture_output=True, text=True)
+    (line,) = done.stderr.splitlines()
+    assert done.returncode == 1
+    assert remedy in line
 
 
 @pytest.mark.parametrize("image", ["", "triad", "/triad:1", "https://localhost/triad", "localhost/a b"])

@@ -27,16 +27,16 @@ rules:
       - elasticsearchsnapshots.data.triad.dev
       - elasticsearchrestores.data.triad.dev
     verbs: [get, patch]
-  # What it is asked for.
+  # Its custom resources. patch is for the annotations that survive export and import.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters/status]
     verbs: [patch]
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchsnapshots, elasticsearchrestores]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchsnapshots/status, elasticsearchrestores/status]
     verbs: [patch]
@@ -83,7 +83,7 @@ rules:
     verbs: [get, list, watch, patch, delete]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, patch]
+    verbs: [get, list, watch, patch, delete]
   # What this Kubernetes has: zones of its machines, and drivers for volumes.
   - apiGroups: [""]
     resources: [nodes]

@@ -30,13 +30,13 @@ rules:
       - etcdrestores.data.triad.dev
       - etcdrestores.etcd.database.coreos.com
     verbs: [get, patch]
-  # What it is asked for.
+  # Its custom resources. patch is for the annotations that survive export and import.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status]
     verbs: [patch]

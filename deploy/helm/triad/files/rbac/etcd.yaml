@@ -20,10 +20,10 @@ clusterScoped:
 namespaced:
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters]
-    verbs: [get, list, watch]
+    verbs: [get, list, watch, patch]
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters/status, etcdsnapshots/status, etcdbackups/status, etcdrestores/status]
     verbs: [patch]

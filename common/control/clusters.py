@@ -20,7 +20,7 @@ def eldest(world: World, kinds: Iterable[Kind], namespace: str, name: str) -> tu
     found = [
         (resource.metadata.creation_timestamp, Key(kind.key, namespace, name), resource)
         for kind in kinds
-        if (resource := world.custom[kind.key].get(namespace, name)) is not None
+        if (resource := world.resource(Key(kind.key, namespace, name))) is not None
     ]
     if not found:
         return None

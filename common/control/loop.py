@@ -6,19 +6,20 @@ import asyncio
 import logging
 import time
 from collections.abc import Iterable, Sequence
-from contextlib import AsyncExitStack
+from contextlib import AsyncExitStack, suppress
 from typing import Any
 
 import msgspec
 
 from common.control import metrics
+from common.control.bookkeeping import Bookkeeper, same_input
 from common.control.carry_out import Hands, groups, needed
 from common.control.decide import decide
 from common.control.events import Recorder
 from common.control.operator import Key, Operator, World
 from common.control.plan import Apply, Call, Manifest, Plan, Step
 from common.control.queue import WorkQueue
-from common.control.status import merge_patch, status_of
+from common.control.status import merge_patch, not_applied, status_of, unobserved
 from common.control.story import tell_conditions, tell_news, tell_steps
 from common.kube.apply import Applier
 from common.kube.client import Client
@@ -34,6 +35,7 @@ PLANS_AT_ONCE = 64  # that are carried out; twice the requests that are made at 
 SOON = 1.0  # seconds until the next look after the application was called
 LATER = 60.0  # seconds until the next look where something was refused: no watch tells when it no longer would be
 LONGEST_LOOK = 300.0  # seconds; a look that takes longer is cut off and counted as failed
+STALE_SECONDS = 60.0  # how long a status may stand while its cluster cannot be observed
 
 
 class Controller:
@@ -47,6 +49,8 @@ class Controller:
         self._applier = applier
         self._recorder = recorder
         self._hands = Hands(operator, world, client, applier, self._leave_out)
+        self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add)
+        self._unobserved_since: dict[Key, float] = {}
         self._held: dict[Key, tuple[str, ...]] = {}
         self._turns = asyncio.Semaphore(PLANS_AT_ONCE)
 
@@ -88,8 +92,10 @@ class Controller:
         metrics.RECONCILE_SECONDS.labels(self._operator.name).observe(time.perf_counter() - began)
 
     async def _look(self, key: Key) -> str:
-        resource = self._world.resource(key)
+        resource = self._world.custom[key.kind].get(key.namespace, key.name)
         if resource is None or resource.metadata.deletion_timestamp is not None:
+            self._world.rejections.pop(key, None)
+            self._unobserved_since.pop(key, None)
             self._hold(key, ())
             metrics.FIGURES.show(key, {})
             return "success"
@@ -97,12 +103,20 @@ class Controller:
             return await self._decide_and_act(key, resource, turn)
 
     async def _decide_and_act(self, key: Key, resource: CustomResource, turn: AsyncExitStack) -> str:
-        plan = await decide(self._operator, key, resource, self._world, lambda: turn.enter_async_context(self._turns))
+        plan = await self._decide(key, resource, turn)
         steps = needed(plan.steps, self._applier)
+        if await self._bookkeeper.rejects(key, resource, plan, steps):
+            self.queue.add(key)
+            return "requeue"
+        resource = await self._bookkeeper.before_steps(resource, plan)
+        await self._bookkeeper.protect(key)
         if anew := self._made_anew(resource, steps):
             await self._confirm(resource)
             for manifest in anew:
                 await self._hands.confirm_missing(manifest)
+        elif any(isinstance(s.action, Apply) and self._applier.adopts(s.action.object) for s in steps):
+            # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
+            await self._confirm(resource)
         self._hold(key, tuple(reason.code for reason in plan.reasons))
         if not plan.refused:
             metrics.FIGURES.show(key, plan.figures)
@@ -116,10 +130,9 @@ class Controller:
             self.queue.add_after(key, LATER)  # also who has no quota left is looked after: the backoff grows too long
             raise
         finally:
-            # With a step that failed, no news is not that all is as wanted.
-            if not applied and (through or plan.reasons):
-                tell_conditions(self._recorder, resource, plan)
-                await self._report(resource, plan)
+            if not applied and (through or plan.reasons or resource.status):
+                # After a failed step, a plan without reasons must not read as "this generation is applied".
+                await self._report(resource, plan, settled=through or bool(plan.reasons))
         if applied:
             # What was seen is no longer so: an edit that was just carried over to a StatefulSet is not settled yet.
             self.queue.add(key)
@@ -129,6 +142,22 @@ class Controller:
             return "success"
         self.queue.add_after(key, look_again)
         return "requeue_after"
+
+    async def _decide(self, key: Key, resource: CustomResource, turn: AsyncExitStack) -> Plan:
+        """The plan. If planning keeps failing, the status stops claiming health."""
+        try:
+            plan = await decide(
+                self._operator, key, resource, self._world, lambda: turn.enter_async_context(self._turns)
+            )
+        except Exception as error:
+            now = self._world.now
+            if now - self._unobserved_since.setdefault(key, now) >= STALE_SECONDS:
+                why = f"Reconciliation keeps failing with {type(error).__name__}. Check the operator's log."
+                with suppress(ApiError):
+                    await self._write_status(resource, unobserved(resource, why, now))
+            raise
+        self._unobserved_since.pop(key, None)
+        return plan
 
     def _made_anew(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
         """Those of its objects that seem to be missing although it was looked after before."""
@@ -215,9 +244,19 @@ class Controller:
             log.info("Steps taken", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in taken))})
             tell_steps(self._recorder, resource, taken)
 
-    async def _report(self, resource: CustomResource, plan: Plan) -> None:
-        """Write the status if it differs from what the resource says; the answer goes into the cache at once."""
+    async def _report(self, resource: CustomResource, plan: Plan, *, settled: bool) -> None:
+        tell_conditions(self._recorder, resource, plan)
         status = status_of(self._operator, resource, plan, self._world.now)
+        if settled:
+            resource, status = await self._bookkeeper.before_status(resource, plan, status)
+        elif resource.kind.one_shot is None:
+            status = not_applied(resource, status)
+        else:
+            return  # a final phase would keep the failed step from being retried
+        await self._write_status(resource, status)
+
+    async def _write_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
+        """Write the status if it differs from what the resource says; the answer goes into the cache at once."""
         patch = merge_patch(resource.status, status)
         if not patch:
             return
@@ -231,7 +270,7 @@ class Controller:
             return
         answer = decode(kind, written)
         self._world.custom[kind.key].put(answer)
-        if not _same_wish(resource, answer):
+        if not same_input(resource, answer):
             # The answer overtook the event of an edit, which will be taken for an echo when it comes.
             self.queue.add(Key(kind.key, meta.namespace, meta.name))
 
@@ -258,14 +297,3 @@ class Controller:
             metrics.HELD.labels(*key, reason).set(1)
         if reasons:
             self._held[key] = reasons
-
-
-def _same_wish(one: CustomResource, other: CustomResource) -> bool:
-    """True where nothing but the status can differ between two states of a resource."""
-    before, after = one.metadata, other.metadata
-    return (
-        before.generation == after.generation
-        and before.labels == after.labels
-        and before.annotations == after.annotations
-        and before.deletion_timestamp == after.deletion_timestamp
-    )

@@ -6,6 +6,7 @@ from collections.abc import Awaitable, Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from common.control import accepted_spec
 from common.control.plan import Call, Plan
 from common.kube.client import Client
 from common.kube.informer import Watch
@@ -55,6 +56,8 @@ class World:
         """Reads single objects that are not worth a watch; None where there is no cluster."""
         self.registry = Registry()
         """The registry mirror and pull secrets that the operator is configured with."""
+        self.rejections: dict[Key, accepted_spec.Rejection] = {}
+        """Edits that were found invalid; the status says so only after the reconcile."""
         self._clock = clock
 
     @property
@@ -63,8 +66,11 @@ class World:
         return self._clock()
 
     def resource(self, key: Key) -> CustomResource | None:
-        """The custom resource of a key, as last seen."""
-        return self.custom[key.kind].get(key.namespace, key.name)
+        """The custom resource of a key, with the spec in effect: the last accepted one while an edit is rejected."""
+        found = self.custom[key.kind].get(key.namespace, key.name)
+        if found is None or not accepted_spec.is_rejected(found, self.rejections.get(key)):
+            return found
+        return accepted_spec.fallback(found) or found
 
     def store(self, resource: Resource) -> Store[Any]:
         """The cache of a watched resource. Raises KeyError for one that is not watched."""
@@ -108,6 +114,14 @@ def nothing_affected(resource: Resource, old: Any, new: Any, world: World) -> It
     return ()
 
 
+State = Callable[[Key, World], Iterable[tuple[Resource, Object]]]
+
+
+def owned_state(*resources: Resource) -> State:
+    """An `Operator.state` made of the cluster's own objects of these kinds."""
+    return lambda key, world: [(resource, found) for resource in resources for found in world.owned(key, resource)]
+
+
 def standard_status(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
     """For versions whose conditions have the standard shape."""
     return status
@@ -132,3 +146,6 @@ class Operator:
     the last word before it is compared and written."""
     dependents: tuple[Kind, ...] = ()
     """Further types that it registers and reads by a watch (ServiceMonitor, …)."""
+    state: State = field(default=owned_state())
+    """The objects of a cluster that cannot be regenerated: PVCs, credentials, membership. They are protected from
+    pruning, and an imported resource waits for them."""

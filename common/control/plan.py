@@ -102,6 +102,11 @@ class Plan(msgspec.Struct, frozen=True):
     refused: bool = False
     """True where only a person can go on; the first reason says what to do."""
 
+    @property
+    def rejects_spec(self) -> bool:
+        """The submitted spec is not in effect, though the cluster may be reconciled with an earlier one."""
+        return self.refused or any(c.type == "Accepted" and c.status == "False" for c in self.conditions)
+
 
 def together(plans: Sequence[Plan]) -> Plan:
     """The last one, and what the others do and say beside it."""

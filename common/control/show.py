@@ -33,7 +33,7 @@ async def show_plan(operator: Operator, paths: Sequence[str], form: Literal["yam
         return 1
     write(printed(operator, plans, world), form)
     for key, plan in plans.items():
-        if plan.refused:
+        if plan.rejects_spec:
             complain(operator, plan.reasons[0].code, f"{key.namespace}/{key.name}: {plan.reasons[0].message}")
             return 1
     return 0

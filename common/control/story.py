@@ -15,6 +15,8 @@ BAD_WHEN_TRUE = frozenset(
     {"Degraded", "AtRisk", "QuorumLost", "DataLost", "DrillFailed", "FieldsNotActedOn", "Stalled"}
 )
 """Condition types whose True is the bad news; for all others it is False."""
+OUTAGE = ("DataLost", "QuorumLost", "Available", "Degraded")
+"""Conditions that describe the same incident, the gravest first."""
 
 
 def name_of(step: Step) -> str:
@@ -54,10 +56,15 @@ def tell_conditions(recorder: Recorder, resource: CustomResource, plan: Plan) ->
     """One event for each condition that tells something new; that a resource was accepted goes without saying."""
     known = resource.status.get("conditions") or []
     before = {c.get("type"): c.get("status") for c in known}
-    for condition in changed(known, conditions_of(plan)):
+    news = changed(known, conditions_of(plan))
+    worsened = {c.type for c in news if is_bad(c, before.get(c.type)) and before.get(c.type) != c.status}
+    gravest = next((type_ for type_ in OUTAGE if type_ in worsened), None)
+    for condition in news:
         if condition.type == "Accepted" and condition.status == "True":
             continue
         bad = is_bad(condition, before.get(condition.type))
+        if condition.type in OUTAGE:  # one Warning when an incident begins or gets worse
+            bad = condition.type == gravest
         if not known and not bad:
             continue
         level: Literal["Normal", "Warning"] = "Warning" if bad else "Normal"

@@ -108,6 +108,14 @@ class Applier:
         store = self._stores.get(resource)
         return store is not None and store.get(namespace, name) is None
 
+    def adopts(self, manifest: Manifest) -> bool:
+        """True where applying it gives an existing object an owner that it does not have."""
+        resource, namespace, name = _at(manifest)
+        store = self._stores.get(resource)
+        live = None if store is None else store.get(namespace, name)
+        owners = {owner["uid"] for owner in manifest["metadata"].get("ownerReferences", ())}
+        return live is not None and not owners <= {owner.uid for owner in live.metadata.owner_references}
+
     async def apply(self, manifest: Manifest) -> bool:
         """Make it so. True where something was written, False where it already is so."""
         at, wanted = _at(manifest), stamped(manifest)

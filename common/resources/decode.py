@@ -40,13 +40,30 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
     except (msgspec.MsgspecError, AttributeError) as error:
         raise Malformed(readable(str(error), "metadata")) from None
     status = manifest.get("status")
-    try:
-        spec, problem = _converted(manifest.get("spec"), kind.spec), None
-    except msgspec.ValidationError as error:
-        spec, problem = None, Problem("InvalidSpec", readable(str(error), "spec"))
+    spec, problem = decode_spec(kind, manifest.get("spec"))
     return CustomResource(
-        kind=kind, metadata=metadata, spec=spec, status=status if isinstance(status, dict) else {}, problem=problem
+        kind=kind,
+        metadata=metadata,
+        spec=spec,
+        status=status if isinstance(status, dict) else {},
+        problem=problem,
+        spec_json=_canonical(manifest.get("spec") or {}) if kind.accepted_spec else b"",
     )
+
+
+def decode_spec(kind: Kind, raw: Any) -> tuple[Any, Problem | None]:
+    """The spec as an instance of `kind.spec`, or None and the reason."""
+    try:
+        return _converted(raw, kind.spec), None
+    except msgspec.ValidationError as error:
+        return None, Problem("InvalidSpec", readable(str(error), "spec"))
+
+
+def _canonical(spec: Any) -> bytes:
+    try:
+        return msgspec.json.encode(spec, order="sorted")
+    except (TypeError, RecursionError):  # only from files: YAML allows keys that are not strings
+        return b""
 
 
 def _converted(raw: Any, type_: type[Any]) -> Any:

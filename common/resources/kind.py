@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, Literal
 
 from common.kube.objects import Object
 from common.kube.resource import Resource
@@ -46,6 +46,22 @@ class Rule:
     message: str
 
 
+def _phase(status: Mapping[str, Any]) -> str:
+    return str(status.get("phase", ""))
+
+
+@dataclass(frozen=True)
+class OneShot:
+    """Marks a kind whose resources run once: snapshots and restores."""
+
+    phase: Callable[[Mapping[str, Any]], str] = _phase
+    """The phase in a stored status. `Succeeded` and `Failed` are final."""
+    overwrites: Callable[[CustomResource], str] | None = None
+    """For restores: the name of the cluster whose data it replaces."""
+    reuses_name: bool = False
+    """Every restore of a cluster must have the same name, so re-creating one manually is a deliberate repeat."""
+
+
 class CustomResource(Object, kw_only=True):
     """One resource as last seen. Shared by all who read it: never changed in place."""
 
@@ -55,6 +71,10 @@ class CustomResource(Object, kw_only=True):
     status: dict[str, Any]
     problem: Problem | None = None
     """Why `spec` is None."""
+    spec_json: bytes = b""
+    """The spec as submitted, with sorted keys. Kept only for kinds that record their last accepted spec."""
+    submitted: CustomResource | None = None
+    """Set if `spec` is the last accepted one: the resource with the rejected edit."""
 
     @property
     def hub(self) -> Any:
@@ -96,6 +116,12 @@ class Kind:
     """The sentence that `kubectl explain` opens with."""
     revision: int = 1
     """Goes up with every change of the schema: so an older operator leaves a newer one's CRD alone."""
+    accepted_spec: Literal["status", "annotation"] | None = None
+    """Where the last accepted spec is stored. `status` needs the field `lastAcceptedSpec` in the status schema;
+    `annotation` is for kinds whose CRD may belong to another project and prune that field."""
+    live_status: tuple[str, ...] = ()
+    """Status fields that describe the running application. They are removed while it cannot be observed."""
+    one_shot: OneShot | None = None
 
     def __post_init__(self) -> None:
         if len(self.key) > LONGEST_LABEL:

@@ -1,0 +1,151 @@
+"""The last accepted spec of a cluster, which stays in effect while an edit is rejected. Pure.
+
+It is stored in the status, which only the operator may write: a spec that a user could plant would bypass the admission
+policies that guard `spec`. Where the CRD would prune a status field, the spec goes into an annotation and only its
+digest into the status, as a condition.
+"""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import zlib
+from functools import lru_cache
+from typing import Annotated, Any
+
+import msgspec
+
+from common.control.condition import merged
+from common.control.plan import Condition, Reason
+from common.resources.decode import decode_spec
+from common.resources.fields import doc
+from common.resources.kind import CustomResource, Kind
+
+FIELD = "lastAcceptedSpec"
+ANNOTATION = "triad.dev/last-accepted-spec"
+CONDITION = "SpecRecorded"
+MAX_ENCODED_BYTES = 96 * 1024  # all annotations of an object share 256 KiB
+
+LastAcceptedSpec = Annotated[
+    str, doc("The spec that stays in effect while an edit is rejected, as zlib-compressed JSON in base64.")
+]
+"""The type of the status field `last_accepted_spec`."""
+
+
+class Rejection(msgspec.Struct, frozen=True):
+    """One generation of a resource that was not accepted."""
+
+    uid: str
+    generation: int
+    reason: Reason | None = None
+    """Set if the API server rejected its objects, which analysis cannot find out again."""
+    until: float = 0.0
+    """When to ask the API server again, in seconds since the epoch."""
+
+    @classmethod
+    def of(cls, resource: CustomResource, reason: Reason | None = None, until: float = 0.0) -> Rejection:
+        """For the current generation of a resource."""
+        return cls(resource.metadata.uid, resource.metadata.generation, reason, until)
+
+    def concerns(self, resource: CustomResource) -> bool:
+        """The resource has not been edited or re-created since."""
+        return (self.uid, self.generation) == (resource.metadata.uid, resource.metadata.generation)
+
+    def holds(self, resource: CustomResource, now: float) -> bool:
+        """The API server's answer is still current."""
+        return self.concerns(resource) and now < self.until
+
+
+def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
+    """Whether the current generation is known to be invalid."""
+    if resource.kind.accepted_spec is None:
+        return False
+    if resource.problem is not None or (rejection is not None and rejection.concerns(resource)):
+        return True
+    accepted = _condition(resource, "Accepted")
+    return accepted.get("status") == "False" and accepted.get("observedGeneration") == resource.metadata.generation
+
+
+def fallback(resource: CustomResource) -> CustomResource | None:
+    """The resource with its last accepted spec; None if there is none, or if it is the submitted one.
+
+    `paused` follows the submitted spec, so that a user can always stop the operator.
+    """
+    encoded = stored(resource)
+    if not encoded or _decompressed(encoded) == resource.spec_json:
+        return None
+    spec = _spec(resource.kind, encoded, is_paused(resource))
+    return None if spec is None else msgspec.structs.replace(resource, spec=spec, problem=None, submitted=resource)
+
+
+def is_paused(resource: CustomResource) -> bool:
+    """Whether the submitted spec says `paused: true`, even if it cannot be decoded."""
+    if resource.spec is not None:
+        return getattr(resource.spec, "paused", False) is True
+    spec = msgspec.json.decode(resource.spec_json or b"{}")
+    return isinstance(spec, dict) and spec.get("paused") is True
+
+
+def stored(resource: CustomResource) -> str:
+    """The encoded last accepted spec; empty if there is none, or if the annotation is not the operator's."""
+    if resource.kind.accepted_spec == "annotation":
+        encoded = resource.metadata.annotations.get(ANNOTATION, "")
+        return encoded if encoded and _condition(resource, CONDITION).get("message") == _digest(encoded) else ""
+    return str(resource.status.get(FIELD) or "") if resource.kind.accepted_spec else ""
+
+
+def pending(resource: CustomResource) -> str | None:
+    """What to store if the submitted spec is accepted; None if nothing changes.
+
+    A paused spec is not validated, so it is not stored. An oversized one gives "", which removes its predecessor.
+    """
+    before = stored(resource)
+    if not resource.spec_json or is_paused(resource) or (before and _decompressed(before) == resource.spec_json):
+        return None
+    encoded = base64.b64encode(zlib.compress(resource.spec_json)).decode()
+    if len(encoded) > MAX_ENCODED_BYTES:
+        return "" if before else None
+    return encoded
+
+
+def recorded(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
+    """The status that stores an encoded spec, or vouches for the annotation that does."""
+    if resource.kind.accepted_spec == "status":
+        return {**status, FIELD: encoded}
+    others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
+    condition = Condition(CONDITION, "True", "Annotated", _digest(encoded))
+    return {**status, "conditions": others + merged([], [condition], now, resource.metadata.generation)}
+
+
+def carried_over(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+    """A new status with the record of the previous one."""
+    if FIELD in resource.status:
+        return {**status, FIELD: resource.status[FIELD]}
+    if condition := _condition(resource, CONDITION):
+        others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
+        return {**status, "conditions": [*others, condition]}
+    return status
+
+
+def _condition(resource: CustomResource, type_: str) -> dict[str, Any]:
+    return next((c for c in resource.status.get("conditions") or () if c.get("type") == type_), {})
+
+
+def _digest(encoded: str) -> str:
+    return f"Annotation {ANNOTATION} has SHA-256 {hashlib.sha256(encoded.encode()).hexdigest()}"
+
+
+def _decompressed(encoded: str) -> bytes:
+    try:
+        return zlib.decompress(base64.b64decode(encoded))
+    except (ValueError, zlib.error):
+        return b""
+
+
+@lru_cache(maxsize=64)
+def _spec(kind: Kind, encoded: str, paused: bool) -> Any:
+    try:
+        raw = msgspec.json.decode(_decompressed(encoded), type=dict[str, Any])
+    except msgspec.MsgspecError:
+        return None
+    return decode_spec(kind, {**raw, "paused": True} if paused else raw)[0]

@@ -1,0 +1,194 @@
+"""The records that the core keeps around a reconcile: accepted spec, run record, inventory and prune protection."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Callable, Mapping, Sequence
+from typing import Any
+
+import msgspec
+
+from common.control import accepted_spec, inventory, one_shot
+from common.control.claim_protection import missing_annotations
+from common.control.condition import timestamp
+from common.control.operator import Key, Operator, World
+from common.control.plan import Apply, Delete, Plan, Reason, Step
+from common.control.status import merge_patch
+from common.kube.client import Client
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
+from common.kube.objects import Body
+from common.kube.rehearse import rehearse
+from common.kube.resource import CLAIM, CONFIG_MAP, STATEFUL_SET
+from common.resources.decode import decode
+from common.resources.kind import CustomResource
+from common.workload.names import MANAGED_BY
+
+log = logging.getLogger(__name__)
+
+ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_shot.ANNOTATION})
+"""The annotations that the core writes on custom resources. They must not propagate to owned objects."""
+DRY_RUN_SECONDS = 60.0  # how long a rejection by the API server stands; an admission policy may change
+
+
+def same_input(one: CustomResource, other: CustomResource) -> bool:
+    """Whether two states of a resource differ only in what the operator writes."""
+    before, after = one.metadata, other.metadata
+    return (
+        before.generation == after.generation
+        and before.labels == after.labels
+        and _user_annotations(one) == _user_annotations(other)
+        and before.deletion_timestamp == after.deletion_timestamp
+    )
+
+
+def _user_annotations(resource: CustomResource) -> dict[str, str]:
+    return {name: value for name, value in resource.metadata.annotations.items() if name not in ANNOTATIONS}
+
+
+class Bookkeeper:
+    """Writes the records. Methods that write to the resource return its new state."""
+
+    def __init__(self, operator: Operator, world: World, client: Client, requeue: Callable[[Key], None]) -> None:
+        self._operator = operator
+        self._world = world
+        self._client = client
+        self._requeue = requeue
+
+    async def rejects(self, key: Key, resource: CustomResource, plan: Plan, steps: Sequence[Step]) -> bool:
+        """Dry-run the StatefulSets of an edit. If the API server rejects one, the next plan uses the previous spec."""
+        if not _replaces_accepted_spec(resource, plan):
+            return False
+        try:
+            await self._dry_run(steps)
+        except Forbidden:
+            return False  # quota or RBAC: not the edit's fault, and reported when it is applied
+        except Invalid as error:
+            reason = Reason("InvalidSpec", f"The API server rejects the resulting StatefulSet: {error.message}")
+            until = self._world.now + DRY_RUN_SECONDS
+            self._world.rejections[key] = accepted_spec.Rejection.of(resource, reason, until)
+            return True
+        return False
+
+    async def before_steps(self, resource: CustomResource, plan: Plan) -> CustomResource:
+        """Record what is about to take effect, so that no later fallback undoes it and no copy repeats it."""
+        if _replaces_accepted_spec(resource, plan):
+            resource, status = await self._record_spec(resource, resource.status)
+            return await self._patch(resource, {"status": merge_patch(resource.status, status)}, "status")
+        kind = resource.kind.one_shot
+        if kind is not None and kind.overwrites and not plan.rejects_spec and one_shot.may_run(resource, self._world):
+            return await self._annotate(resource, one_shot.ANNOTATION, one_shot.annotation(resource, resource.status))
+        return resource
+
+    async def before_status(
+        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
+    ) -> tuple[CustomResource, dict[str, Any]]:
+        """Record the outcome first: a user who sees the status may export or delete the resource at once."""
+        if resource.kind.accepted_spec and not plan.rejects_spec:
+            resource, status = await self._record_spec(resource, status)
+        if resource.spec is not None and one_shot.is_final(resource.kind, status):
+            resource = await self._record_result(resource, status)
+        if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
+            listed = inventory.encode(resource, self._operator.state(_key(resource), self._world))
+            resource = await self._annotate(resource, inventory.ANNOTATION, listed or None)
+        return resource, status
+
+    async def protect(self, key: Key) -> None:
+        """Annotate PVCs, and other state without an owner, against pruning. A failure blocks nothing."""
+        for resource, found in self._operator.state(key, self._world):
+            meta = found.metadata
+            annotations = missing_annotations(meta)
+            if not annotations or meta.deletion_timestamp or (meta.owner_references and resource != CLAIM):
+                continue
+            patch = {"metadata": {"uid": meta.uid, "annotations": annotations}}
+            try:
+                answer = await self._client.merge_patch(resource, meta.namespace, meta.name, patch)
+            except ApiError as error:
+                log.warning("Cannot add prune protection", extra={"object": meta.name, "error": str(error)})
+                continue
+            self._world.store(resource).put(msgspec.json.decode(answer, type=type(found)))
+
+    async def _dry_run(self, steps: Sequence[Step]) -> None:
+        for step in steps:
+            action = step.action
+            if isinstance(action, Delete) and action.kind == STATEFUL_SET.kind:
+                if action.successor is not None:
+                    await rehearse(self._client, action.successor, self._operator.name)
+                return  # later steps may rely on the deletion
+            if isinstance(action, Apply) and action.object["kind"] == STATEFUL_SET.kind:
+                await self._client.apply(action.object, self._operator.name, dry_run=True)
+
+    async def _record_spec(
+        self, resource: CustomResource, status: dict[str, Any]
+    ) -> tuple[CustomResource, dict[str, Any]]:
+        encoded = accepted_spec.pending(resource)
+        if encoded is None:
+            return resource, status
+        if resource.kind.accepted_spec == "annotation":
+            resource = await self._annotate(resource, accepted_spec.ANNOTATION, encoded)
+            if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
+                return resource, status
+        return resource, accepted_spec.recorded(resource, status, encoded, self._world.now)
+
+    async def _record_result(self, resource: CustomResource, status: Mapping[str, Any]) -> CustomResource:
+        kind = resource.kind.one_shot
+        if kind is not None and kind.overwrites is not None and kind.phase(status) == "Succeeded":
+            await self._add_to_history(resource, status.get("completionTime") or timestamp(self._world.now))
+        return await self._annotate(resource, one_shot.ANNOTATION, one_shot.annotation(resource, status))
+
+    async def _add_to_history(self, resource: CustomResource, completed: str) -> None:
+        entries, identity = one_shot.history(resource, self._world), one_shot.identity(resource)
+        # In a full history, an old restore that still exists would evict a newer one, which would then return.
+        if identity in entries or (len(entries) >= one_shot.HISTORY_ENTRIES and completed <= min(entries.values())):
+            return
+        expired = sorted(entries, key=entries.__getitem__, reverse=True)[one_shot.HISTORY_ENTRIES - 1 :]
+        namespace, name = resource.metadata.namespace, one_shot.history_name(resource.kind)
+        metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY: self._operator.name}}
+        manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": {identity: completed}}
+        try:
+            try:
+                patch = {"metadata": metadata, "data": {**dict.fromkeys(expired), identity: completed}}
+                answer = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
+            except NotFound:
+                answer = await self._client.create(manifest)
+        except Forbidden as error:  # a quota must not keep the restore from reporting its result
+            log.warning("Cannot record the restore", extra={"object": name, "error": str(error)})
+            return
+        self._world.store(CONFIG_MAP).put(msgspec.json.decode(answer, type=Body))
+
+    async def _annotate(self, resource: CustomResource, name: str, value: str | None) -> CustomResource:
+        if value is None or resource.metadata.annotations.get(name) == value:
+            return resource
+        try:
+            return await self._patch(resource, {"metadata": {"annotations": {name: value}}})
+        except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
+            log.warning("Cannot annotate the resource", extra={"key": str(_key(resource)), "error": str(error)})
+            return resource
+
+    async def _patch(
+        self, resource: CustomResource, patch: dict[str, Any], subresource: str | None = None
+    ) -> CustomResource:
+        """Raises Conflict if the spec changed meanwhile: the plan in hand is then out of date."""
+        meta, kind = resource.metadata, resource.kind
+        patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
+        try:
+            answer = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)
+        except NotFound:  # deleted, or its CRD has no status subresource; the status write tells which
+            return resource
+        written = decode(kind, answer)
+        self._world.custom[kind.key].put(written)
+        if written.metadata.generation != meta.generation:
+            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} was changed")
+        if not same_input(resource, written):
+            self._requeue(_key(resource))  # the watch event of that edit will be taken for an echo
+        return written
+
+
+def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
+    """The first spec has no predecessor to fall back to, so it is recorded with the status at no extra cost."""
+    return (
+        not plan.rejects_spec and bool(accepted_spec.stored(resource)) and accepted_spec.pending(resource) is not None
+    )
+
+
+def _key(resource: CustomResource) -> Key:
+    return Key(resource.kind.key, resource.metadata.namespace, resource.metadata.name)

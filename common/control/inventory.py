@@ -1,0 +1,83 @@
+"""The objects that hold a cluster's state, listed in an annotation so that the list survives export and import. Pure.
+
+A backup tool may re-create the resource before its Secrets, and it skips objects that exist. Without the list, the
+operator would generate new credentials and empty volumes in their place.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+
+import msgspec
+
+from common.control.condition import epoch
+from common.control.operator import World
+from common.control.plan import Condition, Plan, Reason
+from common.kube.objects import Object
+from common.kube.resource import CLAIM, CONFIG_MAP, SECRET, Resource
+from common.resources.kind import CustomResource
+
+ANNOTATION = "triad.dev/inventory"
+IMPORT_TIMEOUT_SECONDS = 120
+POLL_SECONDS = 2.0
+_RESOURCES = {resource.kind: resource for resource in (CLAIM, CONFIG_MAP, SECRET)}
+
+
+class Inventory(msgspec.Struct, frozen=True):
+    """The value of the annotation."""
+
+    name: str
+    uid: str
+    objects: dict[str, list[str]]
+    """Names by kind."""
+
+
+def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -> str:
+    """The annotation for these objects; empty if there are none."""
+    objects: dict[str, list[str]] = {}
+    for kind, name in sorted((of.kind, found.metadata.name) for of, found in state):
+        objects.setdefault(kind, []).append(name)
+    meta = resource.metadata
+    return msgspec.json.encode(Inventory(meta.name, meta.uid, objects)).decode() if objects else ""
+
+
+def missing(resource: CustomResource, world: World) -> list[str]:
+    """The objects that an imported resource had in its previous life and that do not exist, as kind/name."""
+    meta = resource.metadata
+    if ANNOTATION not in meta.annotations:
+        return []
+    try:
+        inventory = msgspec.json.decode(meta.annotations[ANNOTATION], type=Inventory)
+    except msgspec.MsgspecError:
+        return []
+    if inventory.uid == meta.uid or inventory.name != meta.name:
+        return []
+    return [
+        f"{kind}/{name}"
+        for kind, names in inventory.objects.items()
+        if kind in _RESOURCES and _RESOURCES[kind] in world.stores
+        for name in names
+        if world.store(_RESOURCES[kind]).get(meta.namespace, name) is None
+    ]
+
+
+def await_import(resource: CustomResource, world: World) -> Plan | None:
+    """Create nothing while the rest of an import may still arrive.
+
+    The timeout only ends the wait, since the objects may never come. It is no evidence that data is lost.
+    """
+    if world.now >= epoch(resource.metadata.creation_timestamp) + IMPORT_TIMEOUT_SECONDS:
+        return None
+    absent = missing(resource, world)
+    if not absent:
+        return None
+    reason = Reason(
+        "AwaitingImport",
+        f"This resource was imported. Waiting up to {IMPORT_TIMEOUT_SECONDS} s for {', '.join(absent[:10])}. "
+        f"Remove the annotation {ANNOTATION} to continue without them.",
+    )
+    conditions = (
+        Condition("Available", "Unknown", reason.code, reason.message),
+        Condition("Progressing", "True", reason.code, reason.message),
+    )
+    return Plan(conditions=conditions, reasons=(reason,), look_again=POLL_SECONDS)

@@ -1,0 +1,169 @@
+"""Snapshots and restores run once, even if their resource is re-created. Pure.
+
+Backup tools keep annotations and drop the status, so an annotation holds a copy of the final status. A manifest in Git
+has neither, so successful restores are also listed in a history ConfigMap that outlives them.
+"""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.operator import World
+from common.control.plan import Condition, Plan, Reason
+from common.kube.objects import Body
+from common.kube.resource import CLAIM, CONFIG_MAP
+from common.resources.kind import CustomResource, Kind
+from common.workload.names import INSTANCE
+
+ANNOTATION = "triad.dev/run-record"
+RUN = "triad.dev/run"
+"""Annotation set by users: a new value makes the same manifest a new run."""
+FINAL_PHASES = frozenset({"Succeeded", "Failed"})
+HISTORY_ENTRIES = 1000  # for each namespace and application
+RECHECK_SECONDS = 60.0
+_VELERO = "velero.io/restore-name"
+_TOOL_MARKERS = frozenset(
+    {
+        _VELERO,
+        INSTANCE,  # Argo CD's tracking label before 3.0
+        "argocd.argoproj.io/instance",
+        "argocd.argoproj.io/tracking-id",
+        "kustomize.toolkit.fluxcd.io/name",
+        "helm.toolkit.fluxcd.io/name",
+        "meta.helm.sh/release-name",
+    }
+)
+
+
+class Record(msgspec.Struct, frozen=True, omit_defaults=True):
+    """The value of the annotation."""
+
+    name: str
+    uid: str
+    identity: str
+    run: str = ""
+    status: dict[str, Any] | None = None
+    """The final status; None until there is one."""
+
+
+def may_run(resource: CustomResource, world: World) -> bool:
+    """False for a copy of a resource that already ran. For controllers that read restores directly."""
+    return blocked(resource, world) is None
+
+
+def is_tool_managed(resource: CustomResource) -> bool:
+    """Whether a GitOps or backup tool created the resource, judging by its labels and annotations."""
+    return not _TOOL_MARKERS.isdisjoint({*resource.metadata.labels, *resource.metadata.annotations})
+
+
+def blocked(resource: CustomResource, world: World) -> Plan | None:
+    """The plan for a resource that must not run: its recorded result, or the reason. None if it may run."""
+    one_shot, meta = resource.kind.one_shot, resource.metadata
+    if one_shot is None or resource.spec is None or is_final(resource.kind, resource.status):
+        return None
+    record = _record(resource)
+    if record is not None and record.status is not None and record.identity == identity(resource):
+        return _result(record.status)
+    if one_shot.overwrites is None or (record is not None and record.uid == meta.uid):
+        return None
+    run = meta.annotations.get(RUN, "")
+    if (record.run == run) if record is not None else (_VELERO in meta.labels and not run):
+        return block("Imported", f"{resource.kind.resource.kind} {meta.name} was imported and may have run before")
+    finished = history(resource, world).get(identity(resource))
+    deliberate = one_shot.reuses_name and not is_tool_managed(resource)
+    if finished is None or deliberate or not _has_data(one_shot.overwrites(resource), meta.namespace, world):
+        return None
+    return block("AlreadyRestored", f"A restore with this name and spec already succeeded at {finished}")
+
+
+def block(code: str, finding: str) -> Plan:
+    """The plan for a restore that would run again, with the way to repeat it deliberately."""
+    message = (
+        f"{finding}. It is blocked because it would overwrite newer data. "
+        f'To run it again, set the annotation {RUN} to a new value, such as "2". Otherwise delete it.'
+    )
+    return Plan(
+        conditions=(Condition("Succeeded", "Unknown", code, message), Condition("Accepted", "False", code, message)),
+        status={"phase": "Pending", "message": message},
+        reasons=(Reason(code, message),),
+        look_again=RECHECK_SECONDS,
+    )
+
+
+def is_final(kind: Kind, status: Mapping[str, Any]) -> bool:
+    """Whether a status is the result of a one-shot resource."""
+    return kind.one_shot is not None and kind.one_shot.phase(status) in FINAL_PHASES
+
+
+def annotation(resource: CustomResource, status: Mapping[str, Any]) -> str | None:
+    """The record to write for a resource that runs or ran; None if the existing one is current."""
+    meta, before = resource.metadata, _record(resource)
+    final = is_final(resource.kind, status)
+    digest = identity(resource)
+    if before is not None and (before.uid, before.identity, before.status is not None) == (meta.uid, digest, final):
+        return None
+    record = Record(meta.name, meta.uid, digest, meta.annotations.get(RUN, ""), dict(status) if final else None)
+    return msgspec.json.encode(record).decode()
+
+
+def identity(resource: CustomResource) -> str:
+    """A digest that copies of a manifest share. It omits default values, so that a new field does not change it."""
+    meta = resource.metadata
+    parts = [resource.kind.key, meta.name, meta.annotations.get(RUN, ""), _without_defaults(resource.spec)]
+    return hashlib.sha256(msgspec.json.encode(parts, order="sorted")).hexdigest()[:32]
+
+
+def history_name(kind: Kind) -> str:
+    """The name of the ConfigMap that lists the successful restores of a namespace."""
+    return f"{kind.singular}-history"
+
+
+def history(resource: CustomResource, world: World) -> dict[str, str]:
+    """Completion times by identity."""
+    found: Body | None = world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind))
+    if found is None or not isinstance(found.data, msgspec.Raw):
+        return {}
+    return msgspec.json.decode(found.data, type=dict[str, str] | None) or {}
+
+
+def _record(resource: CustomResource) -> Record | None:
+    """A copy under another name is a new resource."""
+    try:
+        record = msgspec.json.decode(resource.metadata.annotations.get(ANNOTATION, ""), type=Record)
+    except msgspec.MsgspecError:
+        return None
+    return record if record.name == resource.metadata.name else None
+
+
+def _result(status: Mapping[str, Any]) -> Plan:
+    try:
+        conditions = msgspec.convert(status.get("conditions") or (), tuple[Condition, ...])
+    except msgspec.ValidationError:
+        conditions = ()
+    return Plan(conditions=tuple(c for c in conditions if c.type != "Accepted"), status=status)
+
+
+def _has_data(cluster: str, namespace: str, world: World) -> bool:
+    """The cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
+    resources = (store.get(namespace, cluster) for store in world.custom.values())
+    return any(found is not None and found.kind.accepted_spec for found in resources) or any(
+        claim.metadata.namespace == namespace and claim.metadata.labels.get(INSTANCE) == cluster
+        for claim in world.store(CLAIM)
+    )
+
+
+def _without_defaults(value: Any) -> Any:
+    if isinstance(value, msgspec.Struct):
+        return {
+            field.encode_name: _without_defaults(given)
+            for field in msgspec.structs.fields(value)
+            if (given := getattr(value, field.name))
+            != (field.default if field.default_factory is msgspec.NODEFAULT else field.default_factory())
+        }
+    if isinstance(value, Mapping):
+        return {name: _without_defaults(item) for name, item in value.items()}
+    return [_without_defaults(item) for item in value] if isinstance(value, list | tuple) else value

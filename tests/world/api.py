@@ -10,8 +10,8 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Manifest
-from common.kube.errors import Conflict, Invalid
-from common.kube.objects import Body, Job, Meta, StatefulSet
+from common.kube.errors import Conflict, Invalid, NotFound
+from common.kube.objects import Body, Job, Meta, OwnerReference, StatefulSet
 from common.kube.resource import JOB, STATEFUL_SET, Resource, resource_of
 
 NAMESPACE = "default"
@@ -101,6 +101,18 @@ class Api:
             self.manifests[stored.metadata.resource_version] = manifest
         return stored
 
+    def patch(self, resource: Resource, name: str, patch: Manifest) -> Any:
+        """A JSON merge patch of metadata, or of a custom resource's status."""
+        assert set(patch) <= {"metadata", "status"}, patch
+        given = patch["metadata"]
+        if not self.check(resource, name, given.get("uid"), given.get("resourceVersion")):
+            raise NotFound(404, "NotFound", f"{name} is not there")
+        live = self.get(resource, name)
+        changes = {"metadata": msgspec.convert(_merged(msgspec.to_builtins(live.metadata), given), Meta)}
+        if "status" in patch:
+            changes["status"] = _merged(live.status, patch["status"])
+        return self.put_status(resource, msgspec.structs.replace(live, **changes))
+
     def check(self, resource: Resource, name: str, uid: str | None, resource_version: str | None = None) -> bool:
         """The preconditions of a deletion: False where there is no such object. Raises Conflict where it is another."""
         live = self.get(resource, name)
@@ -118,15 +130,26 @@ class Api:
 
     def _metadata(self, resource: Resource, manifest: Manifest, old: Any, generation: int = 1) -> Meta:
         given: Mapping[str, Any] = manifest["metadata"]
+        applied = {} if old is None else (self.manifest(old) or {}).get("metadata", {}).get("annotations", {})
+        patched = {} if old is None else {k: v for k, v in old.metadata.annotations.items() if k not in applied}
         return Meta(
             name=given["name"],
             namespace=NAMESPACE,
             uid=self.uid(resource) if old is None else old.metadata.uid,
             labels=given.get("labels", {}),
-            annotations=given.get("annotations", {}),
+            annotations={**patched, **given.get("annotations", {})},
+            owner_references=msgspec.convert(given.get("ownerReferences", ()), tuple[OwnerReference, ...]),
             creation_timestamp=self.stamp() if old is None else old.metadata.creation_timestamp,
             generation=generation,
         )
+
+
+def _merged(old: Any, patch: Any) -> Any:
+    if not isinstance(patch, Mapping):
+        return patch
+    old = old if isinstance(old, Mapping) else {}
+    merged = {**old, **{name: _merged(old.get(name), value) for name, value in patch.items()}}
+    return {name: value for name, value in merged.items() if value is not None}
 
 
 def _with_policy(spec: Manifest, old: Any, policy: Manifest | None) -> msgspec.Raw:

@@ -9,6 +9,7 @@ import msgspec
 
 from common.kube.errors import ApiError, Conflict, NotFound, Unreachable
 from common.kube.resource import CLAIM, POD, STATEFUL_SET, Resource, resource_of
+from common.resources.kind import CustomResource
 from tests.world import volumes
 from tests.world.api import Api
 from tests.world.cluster import Kubernetes
@@ -106,16 +107,23 @@ class FakeClient:
         found = self._api.get(resource, name)
         return None if found is None else msgspec.json.encode(found)
 
-    async def merge_patch(self, resource: Resource, namespace: str | None, name: str, patch: Any) -> bytes:
-        """JSON merge patch: of what a claim asks for, or of a StatefulSet's replicas."""
+    async def merge_patch(
+        self, resource: Resource, namespace: str | None, name: str, patch: Any, subresource: str | None = None
+    ) -> bytes:
+        """JSON merge patch: of metadata, a status, a claim's size, or a StatefulSet's replicas."""
         what = f"patch {resource.kind} {name}"
         self._gate.before(what)
-        if resource == CLAIM:
+        if "spec" not in patch:
+            stored = self._api.patch(resource, name, patch)
+        elif resource == CLAIM:
             self._judge.grows(name, patch["spec"]["resources"]["requests"]["storage"])
             stored = volumes.patch(self._api, name, patch)
         else:
             stored = self._scale(name, patch)
         self._gate.after(what)
+        if isinstance(stored, CustomResource):
+            spec = msgspec.Raw(stored.spec_json) if stored.spec_json else stored.spec
+            stored = {"metadata": stored.metadata, "spec": spec, "status": stored.status}
         return msgspec.json.encode(stored)
 
     def _scale(self, name: str, patch: Any) -> Any:

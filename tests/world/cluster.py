@@ -57,6 +57,8 @@ class Kubernetes:
     local_volumes: bool = False
     nodes: dict[str, Node] = field(default_factory=dict)
     volumes: dict[str, Volume] = field(default_factory=dict)
+    retained: dict[str, Volume] = field(default_factory=dict)
+    """Volumes that outlive their claim and bind to the next one, by the claim's name."""
     running: dict[str, Running] = field(default_factory=dict)
     images: set[str] = field(default_factory=set)
     """Images that cannot be pulled."""
@@ -134,15 +136,19 @@ class Kubernetes:
         claim = self.api.get(CLAIM, name)
         if claim is not None:
             return claim.metadata.deletion_timestamp is None
-        size = template["spec"]["resources"]["requests"]["storage"]
+        size, given = template["spec"]["resources"]["requests"]["storage"], template["metadata"]
         made = Claim(
-            metadata=self._metadata(name, self.api.uid(CLAIM), template["metadata"]["labels"]),
+            metadata=self._metadata(name, self.api.uid(CLAIM), given["labels"], given.get("annotations")),
             spec=ClaimSpec(resources=Requests({"storage": size})),
             status=ClaimStatus("Bound", {"storage": size}),
         )
-        self.volumes[made.metadata.uid] = Volume()
-        self.api.put(CLAIM, made)
+        self.bind(made)
         return True
+
+    def bind(self, claim: Claim) -> None:
+        """Create a claim, over the retained volume of its name or else an empty one."""
+        self.volumes[claim.metadata.uid] = self.retained.pop(claim.metadata.name, None) or Volume()
+        self.api.put(CLAIM, claim)
 
     def _make_pod(self, name: str, spec: dict[str, Any], revision: str) -> None:
         uid = self.api.uid(POD)
@@ -176,6 +182,11 @@ class Kubernetes:
             if volume is None or (run.volume != pod.metadata.uid and gone):
                 if claim is not None and not claim.metadata.deletion_timestamp:
                     run.volume = claim.metadata.uid  # made anew before the pod found a node
+                continue
+            if self.api.now < volume.bound_at:
+                self._complain(
+                    pod, "Unschedulable", "pod has unbound immediate PersistentVolumeClaims", scheduled=False
+                )
                 continue
             fits = [n for n in self.nodes.values() if n.ready and not n.cordoned and volume.node in ("", n.name)]
             if not fits:
@@ -339,6 +350,7 @@ class Kubernetes:
         for uid, volume in self.volumes.items():
             if volume.node == node.name or uid in here:
                 volume.data = None
+        self.retained = {name: volume for name, volume in self.retained.items() if volume.node != node.name}
 
 
 def number(pod: str) -> int:

@@ -48,6 +48,7 @@ def destroy(world: World, claim: Claim) -> None:
         world.kubernetes.vanish(pod)
     world.api.remove(CLAIM, claim.metadata.name)
     world.kubernetes.volumes.pop(claim.metadata.uid, None)
+    world.kubernetes.retained.pop(claim.metadata.name, None)
 
 
 def delete_claim_by_hand(world: World) -> None:

@@ -9,6 +9,7 @@ from typing import Any, cast
 
 import msgspec
 
+from common.control.bookkeeping import Bookkeeper
 from common.control.carry_out import groups
 from common.control.decide import decide
 from common.control.loop import SOON
@@ -16,14 +17,14 @@ from common.control.operator import Key, Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Step
 from common.control.status import merge_patch, status_of
 from common.kube.client import Client
-from common.kube.errors import ApiError
+from common.kube.errors import ApiError, Conflict
 from common.kube.rehearse import rehearse
 from common.kube.resource import Resource, resource_of
-from common.resources.kind import Kind
+from common.resources.kind import CustomResource, Kind
 from tests.world.api import NAMESPACE, Api
 from tests.world.client import FakeClient, Gate
 from tests.world.cluster import NAME
-from tests.world.judge import Broken, Judge
+from tests.world.judge import Judge
 from tests.world.story import Story
 
 RETRY = 1.0  # seconds after a look that failed; the real backoff begins shorter and doubles
@@ -60,6 +61,9 @@ class OperatorProcess:
         self._story = story
         self._judge = judge
         self.world = World(self._operator.kinds, self._operator.watches, clock=lambda: api.now)
+        self._bookkeeper = Bookkeeper(
+            self._operator, self.world, cast(Client, client), lambda _: self._wake(None, None)
+        )
         self._seen: dict[Resource, int] = dict.fromkeys(trade.watched, 0)
         self.due = 0.0
         self.awake = True
@@ -96,7 +100,7 @@ class OperatorProcess:
         """One look, and what follows from it."""
         self.awake = False
         self.due = float("inf")
-        resource = self.world.resource(self._key)
+        resource = self._store(self._wish).get(NAMESPACE, NAME)
         if resource is None:
             return
         plan = await decide(self._operator, self._key, resource, self.world)
@@ -104,12 +108,19 @@ class OperatorProcess:
             self._tell(plan)
         called = failed = False
         try:
+            self._confirm(resource)
+            resource = await self._bookkeeper.before_steps(resource, plan)
+            await self._bookkeeper.protect(self._key)
+        except ApiError:
+            self.due = self._api.now + RETRY
+            return
+        try:
             called = await self._act(plan)
         except self._trade.failures as error:
             self._story.say("  the look ends: {}", error)
             failed = True
         try:
-            self._report(plan)
+            await self._report(resource, plan)
         except ApiError:
             failed = True
         if not failed:
@@ -121,6 +132,13 @@ class OperatorProcess:
     def _tell(self, plan: Plan) -> None:
         said = "; ".join(f"{r.code}: {r.message}" for r in plan.reasons)
         self._story.say("looks: {}", said or "all is as wanted")
+
+    def _confirm(self, resource: CustomResource) -> None:
+        """The loop's live read of the resource, reduced to noticing that it was re-created."""
+        live = self._api.get(self._wish, NAME)
+        if live.metadata.uid != resource.metadata.uid:
+            self._store(self._wish).put(live)
+            raise Conflict(409, "Changed", "the resource was re-created")
 
     async def _act(self, plan: Plan) -> bool:
         steps = [s for s in plan.steps if not isinstance(s.action, Apply) or self._needed(s.action)]
@@ -157,12 +175,10 @@ class OperatorProcess:
             case Call() as call:
                 await self._operator.act(call, self._key, self.world, cast(Client, self._client))
 
-    def _report(self, plan: Plan) -> None:
-        resource = self.world.resource(self._key)
-        live = self._api.get(self._wish, NAME)
-        if resource is None or live is None:
-            raise Broken("the resource is gone")
+    async def _report(self, resource: CustomResource, plan: Plan) -> None:
         status = status_of(self._operator, resource, plan, self._api.now)
+        resource, status = await self._bookkeeper.before_status(resource, plan, status)
+        live = self._api.get(self._wish, NAME)
         if merge_patch(resource.status, status):
             self._gate.before("write the status")
             stored = self._api.put(self._wish, msgspec.structs.replace(live, status=status))

@@ -25,6 +25,8 @@ class Volume:
     """What the application has written there; None for nothing."""
     node: str = ""
     """The only node it can be used on; empty for a volume of the network."""
+    bound_at: float = 0.0
+    """No pod is scheduled onto it before this time: a retained volume may take a while to bind."""
 
 
 @dataclass(slots=True)

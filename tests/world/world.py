@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import random
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import Any, Generic, TypeVar
 
@@ -30,6 +30,8 @@ class World(ABC, Generic[J]):
     judge: J
     ephemeral = False
     """The cluster's data goes with its pods."""
+    invalid_edits: Sequence[Mapping[str, Any]] = ()
+    """Top-level fields of the spec with values that the operator rejects."""
 
     def __init__(self, seed: int, told: bool = False) -> None:
         self.rng = random.Random(seed)
@@ -37,6 +39,10 @@ class World(ABC, Generic[J]):
         self.api = Api()
         self.gate = Gate(self.rng, self.story)
         self.spec: dict[str, Any] = {}
+        self.invalid: Mapping[str, Any] = {}
+        """The invalid edit that stands on top of `spec`, if any. The next valid edit takes it back."""
+        self.arrivals: list[tuple[float, Callable[[], None]]] = []
+        """Objects of an import that are still to be created, and when."""
         self.edits = 0
         self.absent = 0
         """Looks that nobody takes, since the operator is not running."""
@@ -86,14 +92,19 @@ class World(ABC, Generic[J]):
     def wish(self, **changes: Any) -> None:
         """Create or edit the resource."""
         self.spec = {**self.spec, **changes}
+        self.submit({})
+
+    def submit(self, invalid: Mapping[str, Any]) -> None:
+        """Store `spec`, with an invalid edit on top of it."""
+        self.invalid = invalid
         self.edits += 1
         kind = self.trade.kind
-        made = decode(kind, {"metadata": {"name": NAME, "namespace": NAMESPACE, "uid": "uid-of-db"}, "spec": self.spec})
-        assert made.problem is None, made.problem
-        before = self.api.get(kind.resource, NAME)
-        metadata = msgspec.structs.replace(made.metadata, generation=self.edits)
-        status = before.status if before else {}
-        self.api.put(kind.resource, msgspec.structs.replace(made, metadata=metadata, status=status))
+        metadata = {"name": NAME, "namespace": NAMESPACE, "uid": "uid-of-db"}
+        made = decode(kind, {"metadata": metadata, "spec": {**self.spec, **invalid}})
+        assert invalid or made.problem is None, made.problem
+        before = self.api.get(kind.resource, NAME) or made
+        metadata = msgspec.structs.replace(before.metadata, generation=self.edits)
+        self.api.put(kind.resource, msgspec.structs.replace(made, metadata=metadata, status=before.status))
 
     @property
     def conditions(self) -> dict[str, dict[str, Any]]:
@@ -133,6 +144,10 @@ class World(ABC, Generic[J]):
         """Everybody but the operator does what they find to do."""
         self.api.now += seconds
         self.story.now = self.api.now
+        due = [arrive for at, arrive in self.arrivals if at <= self.api.now]
+        self.arrivals = [(at, arrive) for at, arrive in self.arrivals if at > self.api.now]
+        for arrive in due:
+            arrive()
         self.kubernetes.tick()
         self.work()
 

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection
 from string import Template
 
 from . import kubectl
 from .images import programs
+from .node import CONTROL_PLANE_ROLE
 from .settings import SOURCE, Instance
 from .shell import Trouble, run
 
@@ -20,8 +22,18 @@ PATIENCE = "240s"
 def manifest(instance: Instance, images: Collection[str]) -> str:
     """All of it as one stream, with the instance's own addresses."""
     names = [*ALWAYS, *(name for image, name in BY_IMAGE.items() if image in images)]
+    if instance.multi_node:
+        names.append("network-storage")
     texts = [(FOLDER / f"{name}.yaml").read_text() for name in names]
-    return Template("---\n".join(texts)).substitute(dns_address=instance.dns_address)
+    # Add-ons stay on the control plane node, so that they survive the loss of any worker.
+    selector = {"kubernetes.io/hostname": instance.name} if instance.multi_node else {}
+    tolerations = [{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}] if instance.multi_node else []
+    return Template("---\n".join(texts)).substitute(
+        dns_address=instance.dns_address,
+        node_selector=json.dumps(selector),
+        tolerations=json.dumps(tolerations),
+        binding_mode="WaitForFirstConsumer" if instance.multi_node else "Immediate",
+    )
 
 
 def apply(instance: Instance, images: Collection[str]) -> None:

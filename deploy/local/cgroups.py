@@ -12,7 +12,7 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from .settings import Instance
+from .settings import Host
 from .shell import Trouble
 
 MOUNT = Path("/sys/fs/cgroup")
@@ -35,15 +35,10 @@ def _tracking() -> Path:
     raise Trouble("no control groups at /sys/fs/cgroup: the local cluster needs them, version 1 or 2")
 
 
-def root_name(instance: Instance) -> str:
-    """Its path below each hierarchy; kubelet's `cgroupRoot`."""
-    return f"triad-{instance.name}"
-
-
-def create(instance: Instance) -> None:
-    """The instance's group with a leaf for its own programs (version 2 allows processes in leaves only)."""
+def create(host: Host) -> None:
+    """The host's group with a leaf for its own programs (version 2 allows processes in leaves only)."""
     for hierarchy in _hierarchies():
-        group = hierarchy / root_name(instance)
+        group = hierarchy / host.cgroup
         try:
             (group / "system").mkdir(parents=True, exist_ok=True)
         except OSError as refused:
@@ -54,7 +49,7 @@ def create(instance: Instance) -> None:
                 _enable(parent / "cgroup.subtree_control", controllers)
         for name in ("cpuset.cpus", "cpuset.mems"):
             if hierarchy != MOUNT and (hierarchy / name).exists():
-                (group / name).write_text((hierarchy / name).read_text())
+                (group / name).write_text((group.parent / name).read_text())
 
 
 def _enable(control: Path, controllers: list[str]) -> None:
@@ -65,18 +60,18 @@ def _enable(control: Path, controllers: list[str]) -> None:
             continue  # cpu is refused while real-time processes run; kubelet names what it lacks
 
 
-def entry(instance: Instance) -> Path:
+def entry(host: Host) -> Path:
     """The file into which a new program's shell writes its own pid."""
-    return _tracking() / root_name(instance) / "system" / "cgroup.procs"
+    return _tracking() / host.cgroup / "system" / "cgroup.procs"
 
 
-def processes(instance: Instance) -> list[int]:
-    """Everything that lives in the instance: components, shims, pods. A process that moves from one group to another
+def processes(host: Host) -> list[int]:
+    """Everything that lives on the host: components, shims, pods. A process that moves from one group to another
     while they are read could be missed in one hierarchy, so all are read.
     """
     found: set[int] = set()
     for hierarchy in _hierarchies():
-        for folder, _, files in os.walk(hierarchy / root_name(instance)):
+        for folder, _, files in os.walk(hierarchy / host.cgroup):
             if "cgroup.procs" in files:
                 found.update(_members(Path(folder, "cgroup.procs")))
     return sorted(found)
@@ -89,27 +84,27 @@ def _members(path: Path) -> list[int]:
         return []  # the group went away while it was read
 
 
-def end(instance: Instance, patience_seconds: float = 120.0) -> None:
+def end(host: Host, patience_seconds: float = 120.0) -> None:
     """End everything in the groups and take them away, again until a last look finds nothing: a container that is
     just being created makes groups even while it is being killed.
     """
     deadline = time.monotonic() + patience_seconds
     quiet = 0
     while quiet < QUIET_LOOKS:
-        pids = processes(instance)
+        pids = processes(host)
         for pid in pids:
             with suppress(ProcessLookupError):
                 os.kill(pid, signal.SIGKILL)
-        left = [] if pids else _remove(instance)
+        left = [] if pids else _remove(host)
         quiet = 0 if pids or left else quiet + 1
         if time.monotonic() > deadline:
             raise Trouble(f"these do not end: processes {pids}, control groups {[str(path) for path in left]}")
         time.sleep(0.05)
 
 
-def _remove(instance: Instance) -> list[Path]:
+def _remove(host: Host) -> list[Path]:
     """Take the emptied groups away, innermost first. Returns those that are still counted as in use."""
-    groups = [hierarchy / root_name(instance) for hierarchy in _hierarchies()]
+    groups = [hierarchy / host.cgroup for hierarchy in _hierarchies()]
     for group in groups:
         for folder, _, _ in os.walk(group, topdown=False):
             with suppress(OSError):  # busy: the kernel counts processes out of a group a moment after they are gone

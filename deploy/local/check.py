@@ -18,7 +18,7 @@ from .images import programs
 from .progress import duration, say
 from .settings import Instance
 from .shell import Trouble, run
-from .up import chosen_parts, up
+from .up import chosen_nodes, chosen_parts, up
 
 # Folders that containers leave things in when nobody looks.
 WATCHED_FOLDERS = ("/run", "/run/netns", "/var/lib/cni", "/var/log", "/var/lib/kubelet", "/var/lib/containerd")
@@ -51,11 +51,11 @@ def check() -> None:
     name = f"check-{os.getpid()}"
     os.environ["CLUSTER"] = name
     before = machine()
-    parts = chosen_parts()
+    parts, nodes = chosen_parts(), chosen_nodes()
     try:
-        seconds = _timed(lambda: up(parts))
+        seconds = _timed(lambda: up(parts, nodes))
         say(f"up: {duration(seconds)}")
-        say(f"up again: {duration(_timed(lambda: up(parts)))}")
+        say(f"up again: {duration(_timed(lambda: up(parts, nodes)))}")
         instance = settings.find(name)
         if instance and "node" in parts:
             _use(instance)
@@ -111,7 +111,7 @@ def _processes() -> list[str]:
 def _anothers(line: str, name: str) -> bool:
     """Whether it belongs to another cluster that was started meanwhile."""
     others = [instance for instance in settings.every() if instance.name != name]
-    marks = {mark for other in others for mark in (other.interface, cgroups.root_name(other), str(other.pods))}
+    marks = {mark for other in others for mark in (other.interface, other.cgroup, str(other.pods))}
     return any(re.search(rf"{re.escape(mark)}(?![-\w])", line) for mark in marks)
 
 

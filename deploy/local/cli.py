@@ -8,29 +8,39 @@ import os
 import sys
 from collections.abc import Sequence
 
-from . import kubectl, processes, settings
+from . import kubectl, processes, settings, workers
 from .builds import EVERYDAY, build_all
 from .check import check
 from .down import down
 from .images import catalogue
 from .progress import say
-from .settings import Instance
+from .settings import Host, Instance
 from .shell import Trouble
 from .tools import PACKAGES, tool
-from .up import chosen_parts, make_images, up
+from .up import chosen_nodes, chosen_parts, make_images, up
 
 DESCRIPTION = """\
 A real Kubernetes on this machine, in namespaces of its own.
-CLUSTER names one of several (default: triad); PARTS=control-plane leaves the node out."""
+CLUSTER names one of several (default: triad); PARTS=control-plane leaves the node out;
+NODES=3 starts three workers beside a control plane node."""
 
 A_PERSONS_MATTER = {errno.EACCES, errno.EPERM, errno.ENOSPC, errno.EROFS}
+NODE_ACTIONS = {
+    "power-off": workers.power_off,
+    "power-on": workers.power_on,
+    "partition": workers.partition,
+    "reconnect": workers.reconnect,
+    "remove": workers.remove,
+}
 PASS_ON = {"kubectl": "run kubectl against it", "enter": "run a program in its namespaces (default: a shell)"}
 
 
 def main(arguments: Sequence[str]) -> int:
     """Returns the exit status; standard output carries only what a script wants to read."""
     os.umask(0o022)  # pods that are not root read what is made here
-    networks = f"{settings.VETH_NETWORKS},{settings.POD_NETWORKS},{settings.SERVICE_NETWORKS}"
+    networks = (
+        f"{settings.VETH_NETWORKS},{settings.POD_NETWORKS},{settings.SERVICE_NETWORKS},{settings.WORKER_NETWORKS}"
+    )
     os.environ["NO_PROXY"] = ",".join(filter(None, (os.environ.get("NO_PROXY"), networks)))
     try:
         # argparse would take the other program's options for its own.
@@ -65,6 +75,9 @@ def _parser() -> argparse.ArgumentParser:
     images.add_argument(
         "names", nargs="*", metavar="NAME", help=f"of: {', '.join(catalogue.RECIPES)}; without: the default ones"
     )
+    node = commands.add_parser("node", help="disrupt or repair a worker of a multi-node cluster")
+    node.add_argument("action", choices=NODE_ACTIONS)
+    node.add_argument("name", help="the worker, such as worker-1")
     commands.add_parser("kubeconfig", help="print the kubeconfig's path")
     commands.add_parser("tool", help="print the path of a pinned tool").add_argument("name", choices=PACKAGES)
     for name, text in PASS_ON.items():
@@ -76,7 +89,7 @@ def _run(options: argparse.Namespace) -> int:
     name = settings.instance_name()
     match options.command:
         case "up":
-            print(_given() or up(chosen_parts()))
+            print(_given() or up(chosen_parts(), chosen_nodes()))
         case "down":
             for each in [instance.name for instance in settings.every()] if options.all else [name]:
                 down(each)
@@ -88,6 +101,9 @@ def _run(options: argparse.Namespace) -> int:
             build_all(EVERYDAY)
         case "images":
             print("\n".join(make_images(options.names or catalogue.chosen())))
+        case "node":
+            with settings.locked(name):
+                NODE_ACTIONS[options.action](workers.named(_known(name), options.name))
         case "tool":
             print(tool(options.name))
         case "kubeconfig":
@@ -124,8 +140,11 @@ def _status() -> int:
     broken = False
     for instance in settings.every():
         print(f"{instance.name}: {instance.server} kubeconfig {instance.kubeconfig}")
-        for component in processes.started(instance):
-            pid = processes.running(instance, component)
-            broken = broken or not pid
-            print(f"  {component:<24} {f'pid {pid}' if pid else 'ended'}  {instance.logs / component}.log")
+        hosts: list[Host] = [instance, *settings.workers(instance)]
+        for host in hosts:
+            for component in processes.started(host):
+                pid = processes.running(host, component)
+                broken = broken or not pid
+                label = component if host is instance else f"{host.name}/{component}"
+                print(f"  {label:<24} {f'pid {pid}' if pid else 'ended'}  {host.logs / component}.log")
     return int(broken)

@@ -15,6 +15,9 @@ from .settings import Instance
 from .shell import Trouble
 
 PROGRAMS = ("kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy", "kubelet", "kubectl")
+# A multi-node cluster reacts to a lost node sooner than Kubernetes' defaults of 50 and 300 seconds.
+NODE_GRACE_SECONDS = 20
+TOLERATION_SECONDS = 20
 
 
 def link_programs(instance: Instance) -> None:
@@ -78,6 +81,9 @@ def _etcd(instance: Instance) -> list[str | Path]:
 
 def _apiserver(instance: Instance) -> list[str | Path]:
     folder = instance.folder / "pki"
+    tolerations = [
+        f"--default-{taint}-toleration-seconds={TOLERATION_SECONDS}" for taint in ("not-ready", "unreachable")
+    ]
     return [
         instance.folder / "bin" / "kube-apiserver",
         "--etcd-servers=http://127.0.0.1:2379",
@@ -102,6 +108,7 @@ def _apiserver(instance: Instance) -> list[str | Path]:
         # A benchmark's burst of a thousand clusters is to be held up by the API server's work, not by its limits.
         "--max-requests-inflight=3000",
         "--max-mutating-requests-inflight=1500",
+        *(tolerations if instance.multi_node else []),
     ]
 
 
@@ -109,6 +116,7 @@ def _controller_manager(instance: Instance) -> list[str | Path]:
     folder = instance.folder / "pki"
     config = instance.folder / "controller-manager.kubeconfig"
     pki.kubeconfig(instance, "controller-manager", config)
+    node_monitor = [f"--node-monitor-grace-period={NODE_GRACE_SECONDS}s", "--node-monitor-period=2s"]
     return [
         instance.folder / "bin" / "kube-controller-manager",
         f"--kubeconfig={config}",
@@ -126,4 +134,5 @@ def _controller_manager(instance: Instance) -> list[str | Path]:
         # The default of 20 requests a second makes a hundred new StatefulSets wait for a minute.
         "--kube-api-qps=500",
         "--kube-api-burst=1000",
+        *(node_monitor if instance.multi_node else []),
     ]

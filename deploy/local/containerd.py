@@ -3,52 +3,78 @@
 from __future__ import annotations
 
 import json
+import shutil
 import subprocess
 import tempfile
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
 
 from .images.oci import Image, write_archive
 from .images.programs import PAUSE
-from .processes import log_tail, start
+from .processes import log_tail, running, start
 from .progress import say
-from .settings import Instance
+from .settings import Host, Instance
 from .shell import Trouble, run, succeeds
 
 PATIENCE_SECONDS = 120.0  # for a machine that many others use as well
 PLUGINS = "/usr/lib/cni"  # where Debian puts them
 
 
-def start_containerd(instance: Instance) -> None:
+def start_containerd(host: Host) -> None:
     """Its own daemon with its own folders; one that the machine may have is not touched."""
-    folder = _folder(instance)
+    folder = _folder(host)
     (folder / "cni").mkdir(parents=True, exist_ok=True)
-    (folder / "config.toml").write_text(_config(instance))
-    (folder / "cni" / "10-bridge.conflist").write_text(json.dumps(_network(instance), indent=2))
-    start(instance, "containerd", ["containerd", "--config", folder / "config.toml"])
+    (folder / "config.toml").write_text(_config(host))
+    (folder / "cni" / "10-bridge.conflist").write_text(json.dumps(_network(host), indent=2))
+    start(host, "containerd", ["containerd", "--config", folder / "config.toml"])
     deadline = time.monotonic() + PATIENCE_SECONDS
-    while not succeeds([*_ctr(instance), "version"]):
+    while not succeeds([*_ctr(host), "version"]):
         if time.monotonic() > deadline:
-            raise Trouble(f"containerd does not answer:\n{log_tail(instance, 'containerd')}")
+            raise Trouble(f"containerd does not answer:\n{log_tail(host, 'containerd')}")
         time.sleep(0.1)
 
 
-def import_images(instance: Instance, images: Iterable[Image]) -> list[str]:
+def import_images(host: Host, images: Iterable[Image]) -> list[str]:
     """Give it those that it does not have as they are now; returns their names."""
-    present = _present(instance)
+    present = _present(host)
     missing = [image for image in images if any(present.get(name) != image.digest for name in image.references)]
     if missing:
-        _import(instance, missing)
+        _import(host, missing)
     names = [name for image in missing for name in image.references]
     for name in names:
-        say(f"image {name}")
+        say(f"image {name}" if isinstance(host, Instance) else f"{host.name}: image {name}")
     return names
 
 
-def _import(instance: Instance, images: list[Image]) -> None:
+def deliver_images(host: Host, images: Sequence[Image]) -> None:
+    """Import the images now, or keep them for `import_pending` if the host is powered off."""
+    if running(host, "containerd"):
+        import_images(host, images)
+        return
+    pending = _folder(host) / "pending"
+    pending.mkdir(parents=True, exist_ok=True)
+    partial = pending / "partial"
+    with partial.open("wb") as archive:
+        write_archive(images, archive)
+    partial.rename(pending / f"{time.time_ns()}.tar")
+
+
+def import_pending(host: Host) -> None:
+    """Import the images that were delivered while the host was powered off, oldest first."""
+    for archive in sorted((_folder(host) / "pending").glob("*.tar")):
+        run([*_ctr(host), "images", "import", "--digests=false", archive])
+        archive.unlink()
+
+
+def clear_runtime_state(host: Host) -> None:
+    """Delete what a real node keeps in /run and loses with its power."""
+    shutil.rmtree(_folder(host) / "state", ignore_errors=True)
+
+
+def _import(host: Host, images: list[Image]) -> None:
     """Through a pipe: what goes in is as large as all layers together, and need not be on the disk twice."""
-    command = [*_ctr(instance), "images", "import", "--digests=false", "-"]
+    command = [*_ctr(host), "images", "import", "--digests=false", "-"]
     with tempfile.TemporaryFile() as said:
         importing = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=said, stderr=said)
         assert importing.stdin
@@ -62,32 +88,32 @@ def _import(instance: Instance, images: list[Image]) -> None:
             raise Trouble(f"importing images failed:\n{said.read().decode(errors='replace')[-2000:]}")
 
 
-def _present(instance: Instance) -> dict[str, str]:
+def _present(host: Host) -> dict[str, str]:
     """Names and digests of what it has."""
-    lines = run([*_ctr(instance), "images", "list"]).splitlines()[1:]
+    lines = run([*_ctr(host), "images", "list"]).splitlines()[1:]
     return {fields[0]: fields[2] for line in lines if len(fields := line.split()) > 2}
 
 
-def _ctr(instance: Instance) -> list[str]:
-    return ["ctr", "--address", str(socket(instance)), "--namespace", "k8s.io"]
+def _ctr(host: Host) -> list[str]:
+    return ["ctr", "--address", str(socket(host)), "--namespace", "k8s.io"]
 
 
-def socket(instance: Instance) -> Path:
+def socket(host: Host) -> Path:
     """Where kubelet and ctr reach it."""
-    return _folder(instance) / "containerd.sock"
+    return _folder(host) / "containerd.sock"
 
 
-def registry_hosts(instance: Instance) -> Path:
+def registry_hosts(host: Host) -> Path:
     """The folder of `<registry>/ca.crt` and `hosts.toml` files, which containerd reads at each pull."""
-    return _folder(instance) / "certs.d"
+    return _folder(host) / "certs.d"
 
 
-def _folder(instance: Instance) -> Path:
-    return instance.folder / "containerd"
+def _folder(host: Host) -> Path:
+    return host.folder / "containerd"
 
 
-def _config(instance: Instance) -> str:
-    folder = _folder(instance)
+def _config(host: Host) -> str:
+    folder = _folder(host)
     unused = ["aufs", "btrfs", "devmapper", "zfs"]
     disabled = json.dumps([f"io.containerd.snapshotter.v1.{name}" for name in unused])
     return f"""\
@@ -97,7 +123,7 @@ state = "{folder}/state"
 disabled_plugins = {disabled}
 
 [grpc]
-address = "{socket(instance)}"
+address = "{socket(host)}"
 
 [plugins."io.containerd.grpc.v1.cri"]
 sandbox_image = "{PAUSE}"
@@ -114,7 +140,7 @@ runtime_type = "io.containerd.runc.v2"
 SystemdCgroup = false
 
 [plugins."io.containerd.grpc.v1.cri".registry]
-config_path = "{registry_hosts(instance)}"
+config_path = "{registry_hosts(host)}"
 
 [plugins."io.containerd.grpc.v1.cri".cni]
 bin_dir = "{PLUGINS}"
@@ -122,14 +148,16 @@ conf_dir = "{folder}/cni"
 """
 
 
-def _network(instance: Instance) -> dict[str, object]:
-    """Every pod on one bridge, with an address of the instance's own network."""
+def _network(host: Host) -> dict[str, object]:
+    """Every pod on one bridge, with an address of the host's own network."""
     addresses = {
         "type": "host-local",
-        "ranges": [[{"subnet": str(instance.pods)}]],
+        "ranges": [[{"subnet": str(host.pods)}]],
         "routes": [{"dst": "0.0.0.0/0"}],
-        "dataDir": str(_folder(instance) / "addresses"),
+        "dataDir": str(_folder(host) / "addresses"),
     }
-    bridge = {"type": "bridge", "bridge": "kbr0", "isGateway": True, "ipMasq": True, "hairpinMode": True}
+    # Pods on different workers must see each other's real addresses: etcd checks them against peer certificates.
+    masquerade = isinstance(host, Instance)
+    bridge = {"type": "bridge", "bridge": "kbr0", "isGateway": True, "ipMasq": masquerade, "hairpinMode": True}
     ports = {"type": "portmap", "capabilities": {"portMappings": True}}
     return {"cniVersion": "0.4.0", "name": "pods", "plugins": [{**bridge, "ipam": addresses}, ports]}

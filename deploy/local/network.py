@@ -12,7 +12,7 @@ import time
 from pathlib import Path
 
 from .processes import enter_words, log_tail, running, start
-from .settings import Instance
+from .settings import Host, Instance, Worker
 from .shell import Trouble, run, succeeds
 
 KINDS = ("net", "mnt")
@@ -29,6 +29,13 @@ mount --bind "$1/private/var/log" /var/log
 mount --make-rshared /
 exec sleep infinity
 """
+
+# kubelet's device plugin socket ignores --root-dir, and kubelets that start together would compete for it.
+WORKER_MOUNTS = f"""
+set -e
+mkdir -p "$1/private/var/lib/kubelet" /var/lib/kubelet
+mount --bind "$1/private/var/lib/kubelet" /var/lib/kubelet
+{MOUNTS}"""
 
 NETWORK = """
 set -e
@@ -51,27 +58,14 @@ def unused(number: int) -> bool:
     routes = json.loads(run(["ip", "-json", "-4", "route", "show", "table", "all"]) or "[]")
     taken = {str(route.get("dst", "")) for route in routes} | {str(route.get("dev", "")) for route in routes}
     ours = {str(instance.veth), str(instance.pods), str(instance.services), instance.interface}
+    ours.add(str(instance.worker_network))
     return not ours & taken and not succeeds(["ip", "link", "show", instance.interface])
 
 
 def create(instance: Instance) -> None:
     """Make the namespaces and connect them; each part only if it is missing."""
     succeeds(["modprobe", "--all", "overlay", "br_netfilter"])  # where they are not part of the kernel
-    if not running(instance, "namespaces"):
-        keeper: list[str | Path] = [
-            "unshare",
-            "--net",
-            "--mount",
-            "--propagation",
-            "private",
-            "sh",
-            "-c",
-            MOUNTS,
-            "sh",
-            instance.folder,
-        ]
-        start(instance, "namespaces", keeper, inside=False)
-        _wait_for_keeper(instance)
+    _create_namespaces(instance, MOUNTS)
     if not succeeds(["ip", "link", "show", instance.interface]):
         pid = str(running(instance, "namespaces"))
         peer = ["peer", "name", "eth0", "netns", pid]
@@ -81,7 +75,12 @@ def create(instance: Instance) -> None:
     addresses = [str(instance.host_address), str(instance.address), str(instance.node_address)]
     prefix = str(instance.pods.prefixlen)
     run([*enter_words(instance), "sh", "-c", NETWORK, "sh", *addresses, prefix])
-    for network in (instance.pods, instance.services):
+    routed = [instance.pods, instance.services]
+    if instance.multi_node:
+        routed.append(instance.worker_network)
+        # Packets for a worker that is powered off vanish, instead of returning to the machine by the default route.
+        run([*enter_words(instance), "ip", "route", "replace", "blackhole", str(instance.worker_network)])
+    for network in routed:
         run(["ip", "route", "replace", str(network), "via", str(instance.address), "dev", instance.interface])
 
 
@@ -91,13 +90,50 @@ def remove(instance: Instance) -> None:
         run(["ip", "link", "delete", instance.interface])
 
 
-def _wait_for_keeper(instance: Instance, patience_seconds: float = 60.0) -> None:
+def plug_in(worker: Worker) -> None:
+    """Create a worker's namespaces and link them to the control plane's, which routes between all nodes."""
+    _create_namespaces(worker, WORKER_MOUNTS)
+    ip = [*enter_words(worker.cluster), "ip"]
+    if not succeeds([*ip, "link", "show", worker.interface]):
+        peer = ["peer", "name", "eth0", "netns", str(running(worker, "namespaces"))]
+        run([*ip, "link", "add", worker.interface, "type", "veth", *peer])
+    run([*ip, "address", "replace", f"{worker.gateway}/30", "dev", worker.interface])
+    run([*ip, "link", "set", worker.interface, "up"])
+    addresses = [worker.gateway, worker.node_address, worker.pods[1], worker.pods.prefixlen]
+    run([*enter_words(worker), "sh", "-c", NETWORK, "sh", *map(str, addresses)])
+    run([*ip, "route", "replace", str(worker.pods), "via", str(worker.node_address)])
+
+
+def unplug(worker: Worker) -> None:
+    """Delete a worker's link."""
+    link = [*enter_words(worker.cluster), "ip", "link"]
+    if succeeds([*link, "show", worker.interface]):
+        run([*link, "delete", worker.interface])
+
+
+def set_partitioned(worker: Worker, *, partitioned: bool) -> None:
+    """Start or stop silently dropping every packet to and from a worker and its pods."""
+    iptables = [*enter_words(worker.cluster), "iptables", "--wait", "--table", "mangle"]
+    for chain, direction in (("PREROUTING", "--in-interface"), ("POSTROUTING", "--out-interface")):
+        rule = [chain, direction, worker.interface, "--jump", "DROP"]
+        if succeeds([*iptables, "--check", *rule]) != partitioned:
+            run([*iptables, "--append" if partitioned else "--delete", *rule])
+
+
+def _create_namespaces(host: Host, mounts: str) -> None:
+    if not running(host, "namespaces"):
+        unshare = ["unshare", "--net", "--mount", "--propagation", "private"]
+        start(host, "namespaces", [*unshare, "sh", "-c", mounts, "sh", host.folder], inside=False)
+        _wait_for_keeper(host)
+
+
+def _wait_for_keeper(host: Host, patience_seconds: float = 60.0) -> None:
     """Until the keeper has become `sleep`: any earlier its namespaces may not be there, or not be as they should."""
     deadline = time.monotonic() + patience_seconds
-    while time.monotonic() < deadline and (pid := running(instance, "namespaces")):
+    while time.monotonic() < deadline and (pid := running(host, "namespaces")):
         mine = [os.readlink(f"/proc/self/ns/{kind}") for kind in KINDS]
         its = [os.readlink(f"/proc/{pid}/ns/{kind}") for kind in KINDS]
         if not set(mine) & set(its) and Path(f"/proc/{pid}/comm").read_text() == "sleep\n":
             return
         time.sleep(0.01)
-    raise Trouble(f"no new network and mount namespaces here:\n{log_tail(instance, 'namespaces')}")
+    raise Trouble(f"no new network and mount namespaces here:\n{log_tail(host, 'namespaces')}")

@@ -6,75 +6,92 @@ import json
 import time
 from pathlib import Path
 
-from . import cgroups, kubectl, pki, settings
+from . import kubectl, pki, settings
 from .containerd import socket
 from .processes import log_tail, running, start
-from .settings import Instance
+from .settings import Host, Instance, Worker
 from .shell import Trouble, succeeds
 
 # kubelet writes these, and they are the machine's: no namespace holds them.
 KERNEL_SETTINGS = ("vm/overcommit_memory", "kernel/panic", "kernel/panic_on_oops")
+CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
+ZONE_LABEL = "topology.kubernetes.io/zone"
+REGION_LABEL = "topology.kubernetes.io/region"
+LEASE_SECONDS = 12  # kubelet renews its lease four times in this period
 
 
 def start_node(instance: Instance) -> None:
     """All of it; containerd runs already."""
-    folder = instance.folder
-    for user in ("scheduler", "kubelet", "proxy"):
-        pki.kubeconfig(instance, user, folder / f"{user}.kubeconfig")
-    programs = folder / "bin"
-    scheduler: list[str | Path] = [
-        programs / "kube-scheduler",
-        "--leader-elect=false",
-        f"--kubeconfig={folder}/scheduler.kubeconfig",
-    ]
-    start(instance, "kube-scheduler", scheduler)
+    config = instance.folder / "scheduler.kubeconfig"
+    pki.kubeconfig(instance, "scheduler", config)
+    scheduler = instance.folder / "bin" / "kube-scheduler"
+    start(instance, "kube-scheduler", [scheduler, "--leader-elect=false", f"--kubeconfig={config}"])
     remember_kernel_settings()
-    (folder / "kubelet.json").write_text(json.dumps(kubelet_config(instance), indent=2))
+    start_agents(instance)
+
+
+def start_agents(host: Host) -> None:
+    """Start kubelet and kube-proxy; containerd runs already."""
+    folder, programs = host.folder, host.cluster.folder / "bin"
+    pki.kubeconfig(host.cluster, pki.kubelet_user(host), folder / "kubelet.kubeconfig")
+    pki.kubeconfig(host.cluster, "proxy", folder / "proxy.kubeconfig")
+    (folder / "kubelet.json").write_text(json.dumps(kubelet_config(host) | _multi_node_config(host), indent=2))
     kubelet: list[str | Path] = [
         programs / "kubelet",
         f"--config={folder}/kubelet.json",
         f"--kubeconfig={folder}/kubelet.kubeconfig",
-        f"--hostname-override={instance.name}",
-        f"--node-ip={instance.node_address}",
+        f"--hostname-override={host.name}",
+        f"--node-ip={host.node_address}",
         f"--root-dir={folder}/kubelet",
         f"--cert-dir={folder}/kubelet/pki",
     ]
-    start(instance, "kubelet", kubelet)
+    if isinstance(host, Worker):
+        kubelet.append(f"--node-labels={ZONE_LABEL}={host.zone},{REGION_LABEL}={settings.REGION}")
+    start(host, "kubelet", kubelet)
     proxy: list[str | Path] = [
         programs / "kube-proxy",
         f"--kubeconfig={folder}/proxy.kubeconfig",
-        f"--hostname-override={instance.name}",
+        f"--hostname-override={host.name}",
         "--proxy-mode=iptables",
-        f"--cluster-cidr={instance.pods}",
+        f"--cluster-cidr={host.cluster.worker_network if isinstance(host, Worker) else host.pods}",
         "--conntrack-max-per-core=0",  # the limit is the machine's, and may not be raised from here
     ]
-    start(instance, "kube-proxy", proxy)
+    start(host, "kube-proxy", proxy)
 
 
-def kubelet_config(instance: Instance) -> dict[str, object]:
+def _multi_node_config(host: Host) -> dict[str, object]:
+    if isinstance(host, Worker):
+        return {"nodeLeaseDurationSeconds": LEASE_SECONDS}
+    if host.multi_node:
+        taint = {"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}
+        return {"nodeLeaseDurationSeconds": LEASE_SECONDS, "registerWithTaints": [taint]}
+    return {}
+
+
+def kubelet_config(host: Host) -> dict[str, object]:
     """As small as the machine allows: no CAP_SYS_RESOURCE, cgroup v1 or v2, swap or not."""
-    folder = instance.folder
+    folder, certificates = host.folder, host.cluster.folder / "pki"
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
         "kind": "KubeletConfiguration",
         "authentication": {
             "anonymous": {"enabled": False},
             "webhook": {"enabled": True},
-            "x509": {"clientCAFile": f"{folder}/pki/ca.crt"},
+            "x509": {"clientCAFile": f"{certificates}/ca.crt"},
         },
         "authorization": {"mode": "Webhook"},
-        "tlsCertFile": f"{folder}/pki/kubelet.crt",
-        "tlsPrivateKeyFile": f"{folder}/pki/kubelet.key",
+        "tlsCertFile": f"{certificates}/{pki.kubelet_user(host)}.crt",
+        "tlsPrivateKeyFile": f"{certificates}/{pki.kubelet_user(host)}.key",
         "cgroupDriver": "cgroupfs",
-        "cgroupRoot": f"/{cgroups.root_name(instance)}",
+        "cgroupRoot": f"/{host.cgroup}",
         "failCgroupV1": False,
         "enforceNodeAllocatable": [],
         "localStorageCapacityIsolation": False,
         "failSwapOn": False,
-        "containerRuntimeEndpoint": f"unix://{socket(instance)}",
-        "clusterDNS": [str(instance.dns_address)],
+        "containerRuntimeEndpoint": f"unix://{socket(host)}",
+        "clusterDNS": [str(host.cluster.dns_address)],
         "clusterDomain": "cluster.local",
-        "resolvConf": _resolv_conf(instance),
+        "resolvConf": _resolv_conf(host),
         "volumePluginDir": f"{folder}/flexvolume",
         "evictionHard": {"memory.available": "100Mi", "nodefs.available": "1%", "imagefs.available": "1%"},
         # Images cannot be pulled again, so none may be collected.
@@ -89,16 +106,16 @@ def kubelet_config(instance: Instance) -> dict[str, object]:
     }
 
 
-def wait_until_node_is_ready(instance: Instance, patience_seconds: float = 240.0) -> None:
+def wait_until_node_is_ready(host: Host, patience_seconds: float = 240.0) -> None:
     """Until pods may be scheduled to it."""
-    command = kubectl.words(instance, "wait", "--for=condition=Ready", "--timeout=5s", f"node/{instance.name}")
+    command = kubectl.words(host.cluster, "wait", "--for=condition=Ready", "--timeout=5s", f"node/{host.name}")
     deadline = time.monotonic() + patience_seconds
     while not succeeds(command):
         for name in ("containerd", "kubelet"):
-            if not running(instance, name):
-                raise Trouble(f"{name} ended; its last words:\n{log_tail(instance, name)}")
+            if not running(host, name):
+                raise Trouble(f"{name} ended; its last words:\n{log_tail(host, name)}")
         if time.monotonic() > deadline:
-            raise Trouble(f"the node is not ready:\n{log_tail(instance, 'kubelet')}")
+            raise Trouble(f"the node {host.name} is not ready:\n{log_tail(host, 'kubelet')}")
         time.sleep(0.2)
 
 
@@ -129,9 +146,9 @@ def _record() -> Path:
     return settings.state_root() / "kernel-settings.json"
 
 
-def _resolv_conf(instance: Instance) -> str:
+def _resolv_conf(host: Host) -> str:
     """A copy: the machine's own may be a link into /run, which looks different inside."""
-    path = instance.folder / "resolv.conf"
+    path = host.folder / "resolv.conf"
     try:
         lines = Path("/etc/resolv.conf").read_text().splitlines()
     except FileNotFoundError:

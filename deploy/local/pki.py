@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from pathlib import Path
 
-from .settings import Instance
+from .settings import Host, Instance
 from .shell import run
 
 VALID_DAYS = 3650
@@ -34,8 +34,18 @@ def make(instance: Instance) -> None:
     _issue(folder, "controller-manager", "/CN=system:kube-controller-manager")
     _issue(folder, "scheduler", "/CN=system:kube-scheduler")
     _issue(folder, "proxy", "/CN=system:kube-proxy")
-    node = f"system:node:{instance.name}"
-    _issue(folder, "kubelet", f"/O=system:nodes/CN={node}", [f"DNS:{instance.name}", f"IP:{instance.node_address}"])
+    issue_kubelet(instance)
+
+
+def kubelet_user(host: Host) -> str:
+    """The file name of the host's kubelet certificate, without its extension."""
+    return "kubelet" if isinstance(host, Instance) else f"kubelet-{host.name}"
+
+
+def issue_kubelet(host: Host) -> None:
+    """Issue the client and serving certificate of the host's kubelet."""
+    subject = f"/O=system:nodes/CN=system:node:{host.name}"
+    _issue(host.cluster.folder / "pki", kubelet_user(host), subject, [f"DNS:{host.name}", f"IP:{host.node_address}"])
 
 
 def kubeconfig(instance: Instance, user: str, path: Path) -> None:

@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 
 from . import cgroups
-from .settings import Instance
+from .settings import Host
 from .shell import Trouble
 
 # The shell enters the control group before it becomes the program: nothing that the program starts can slip out.
@@ -22,7 +22,7 @@ exec "$@"
 
 
 def start(
-    instance: Instance,
+    host: Host,
     name: str,
     command: Sequence[str | Path],
     *,
@@ -30,14 +30,14 @@ def start(
     env: Mapping[str, str] | None = None,
 ) -> None:
     """Start it if it does not run: in the cluster's namespaces, unless told otherwise."""
-    if running(instance, name):
+    if running(host, name):
         return
     words = [str(word) for word in command]
     if inside:
-        words = [*enter_words(instance), *words]
-    with (instance.logs / f"{name}.log").open("ab") as log:
+        words = [*enter_words(host), *words]
+    with (host.logs / f"{name}.log").open("ab") as log:
         child = subprocess.Popen(
-            ["/bin/sh", "-c", ENTER, "sh", str(cgroups.entry(instance)), *words],
+            ["/bin/sh", "-c", ENTER, "sh", str(cgroups.entry(host)), *words],
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=log,
@@ -45,8 +45,8 @@ def start(
             cwd="/",
             env={**_environment(), **(env or {})},
         )
-    _pid_file(instance, name).parent.mkdir(exist_ok=True)
-    _pid_file(instance, name).write_text(f"{child.pid} {_started(child.pid)}\n")
+    _pid_file(host, name).parent.mkdir(exist_ok=True)
+    _pid_file(host, name).write_text(f"{child.pid} {_started(child.pid)}\n")
 
 
 def _environment() -> dict[str, str]:
@@ -54,42 +54,42 @@ def _environment() -> dict[str, str]:
     return {"PATH": f"{os.environ.get('PATH', '')}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin", "HOME": "/root"}
 
 
-def enter_words(instance: Instance) -> list[str]:
+def enter_words(host: Host) -> list[str]:
     """The command that enters the namespaces.
 
     Not `ip netns exec`: it mounts /sys anew, and then kubelet finds no control groups.
     """
-    pid = running(instance, "namespaces")
+    pid = running(host, "namespaces")
     if not pid:
-        raise Trouble(f"the cluster {instance.name} is not running; start it with `make cluster`")
+        raise Trouble(f"the cluster {host.cluster.name} is not running; start it with `make cluster`")
     return ["nsenter", f"--net=/proc/{pid}/ns/net", f"--mount=/proc/{pid}/ns/mnt", "--"]
 
 
-def running(instance: Instance, name: str) -> int | None:
+def running(host: Host, name: str) -> int | None:
     """Its pid, when it is the very process that was started: pids are used again, start times are not."""
     try:
-        pid, started = _pid_file(instance, name).read_text().split()
+        pid, started = _pid_file(host, name).read_text().split()
     except (FileNotFoundError, ValueError):
         return None
     return int(pid) if started and _started(int(pid)) == started else None
 
 
-def started(instance: Instance) -> list[str]:
+def started(host: Host) -> list[str]:
     """The names of all that was ever started."""
-    return sorted(path.stem for path in (instance.folder / "pid").glob("*.pid"))
+    return sorted(path.stem for path in (host.folder / "pid").glob("*.pid"))
 
 
-def log_tail(instance: Instance, name: str, lines: int = 12) -> str:
+def log_tail(host: Host, name: str, lines: int = 12) -> str:
     """The end of its log, for the message when it does not come up."""
     try:
-        text = (instance.logs / f"{name}.log").read_text(errors="replace")
+        text = (host.logs / f"{name}.log").read_text(errors="replace")
     except FileNotFoundError:
         return "(no log)"
     return "\n".join("  " + line for line in text.splitlines()[-lines:])
 
 
-def _pid_file(instance: Instance, name: str) -> Path:
-    return instance.folder / "pid" / f"{name}.pid"
+def _pid_file(host: Host, name: str) -> Path:
+    return host.folder / "pid" / f"{name}.pid"
 
 
 def _started(pid: int) -> str:

@@ -21,6 +21,10 @@ MODULES = SOURCE / "modules"
 VETH_NETWORKS = IPv4Network("10.245.0.0/16")
 POD_NETWORKS = IPv4Network("10.244.0.0/16")
 SERVICE_NETWORKS = IPv4Network("10.96.0.0/12")
+WORKER_NETWORKS = IPv4Network("10.248.0.0/13")
+MAX_WORKERS = 7  # a cluster has eight /24 networks: one for the links to its workers, and one for the pods of each
+ZONES = ("zone-a", "zone-b", "zone-c")
+REGION = "local"
 INSTANCES = 256  # as many as there are pod networks of 254 addresses and service networks of 4094
 
 
@@ -41,6 +45,23 @@ class Instance:
     name: str
     number: int
     folder: Path
+    multi_node: bool = False
+    """Whether applications run on workers. The instance's own node then runs only the control plane and add-ons."""
+
+    @property
+    def cluster(self) -> Instance:
+        """The cluster that this host belongs to."""
+        return self
+
+    @property
+    def cgroup(self) -> str:
+        """Its path below each control group hierarchy; kubelet's `cgroupRoot`."""
+        return f"triad-{self.name}"
+
+    @property
+    def worker_network(self) -> IPv4Network:
+        """The addresses of all workers and their pods; routed from the machine if the cluster has workers."""
+        return IPv4Network((int(WORKER_NETWORKS.network_address) + 2048 * self.number, 21))
 
     @property
     def veth(self) -> IPv4Network:
@@ -103,6 +124,83 @@ class Instance:
         return self.folder / "bin" / "kubectl"
 
 
+@dataclass(frozen=True)
+class Worker:
+    """A node of a multi-node cluster. A replacement reuses the slot, and so the addresses, but never the name."""
+
+    cluster: Instance
+    name: str
+    slot: int
+    """From 1 to MAX_WORKERS."""
+
+    @property
+    def folder(self) -> Path:
+        """The node's disk."""
+        return self.cluster.folder / "workers" / self.name
+
+    @property
+    def logs(self) -> Path:
+        """One file per component."""
+        return self.folder / "log"
+
+    @property
+    def cgroup(self) -> str:
+        """Nested in the cluster's, so that taking the cluster down ends the node's processes too."""
+        return f"{self.cluster.cgroup}/{self.name}"
+
+    @property
+    def zone(self) -> str:
+        """The value of its topology.kubernetes.io/zone label."""
+        return ZONES[(self.slot - 1) % len(ZONES)]
+
+    @property
+    def interface(self) -> str:
+        """The control plane's end of the node's veth pair."""
+        return f"worker{self.slot}"
+
+    @property
+    def gateway(self) -> IPv4Address:
+        """The control plane's address on the node's /30 link."""
+        return self.cluster.worker_network[4 * self.slot + 1]
+
+    @property
+    def node_address(self) -> IPv4Address:
+        """The node's InternalIP."""
+        return self.gateway + 1
+
+    @property
+    def pods(self) -> IPv4Network:
+        """The addresses of its pods."""
+        return IPv4Network((self.cluster.worker_network[256 * self.slot], 24))
+
+
+Host = Instance | Worker
+"""Has its own namespaces, control group and folder, and can run a kubelet."""
+
+
+def workers(instance: Instance) -> list[Worker]:
+    """The workers of a cluster in slot order, including those that are powered off."""
+    records = instance.folder.glob("workers/*/worker.json")
+    found = [Worker(instance, path.parent.name, json.loads(path.read_text())["slot"]) for path in records]
+    return sorted(found, key=lambda worker: worker.slot)
+
+
+def allocate_worker(instance: Instance) -> Worker:
+    """Record a new worker in the lowest free slot. The caller holds the cluster's lock."""
+    free = set(range(1, MAX_WORKERS + 1)) - {worker.slot for worker in workers(instance)}
+    if not free:
+        raise Trouble(f"the cluster {instance.name} already has {MAX_WORKERS} workers; remove one first")
+    counter = instance.folder / "workers-created"
+    serial = int(counter.read_text()) + 1 if counter.exists() else 1
+    counter.write_text(str(serial))
+    worker = Worker(instance, f"worker-{serial}", min(free))
+    worker.logs.mkdir(parents=True)
+    record = worker.folder / "worker.json.new"  # the provisioner reads records without the lock
+    record.write_text(json.dumps({"slot": worker.slot}))
+    record.rename(worker.folder / "worker.json")
+    return worker
+
+
 def instance_name() -> str:
     """`CLUSTER`, or the default one."""
     name = os.environ.get("CLUSTER") or "triad"
@@ -115,10 +213,10 @@ def find(name: str) -> Instance | None:
     """The instance as it was allocated, or None."""
     folder = state_root() / name
     try:
-        number = json.loads((folder / "instance.json").read_text())["number"]
+        record = json.loads((folder / "instance.json").read_text())
     except FileNotFoundError:
         return None
-    return Instance(name, number, folder)
+    return Instance(name, record["number"], folder, record.get("multi_node", False))
 
 
 def every() -> list[Instance]:
@@ -149,14 +247,16 @@ def lowest_free(taken: set[int], usable: Callable[[int], bool] = lambda number: 
     raise Trouble(f"{INSTANCES} clusters on one machine: end some with `python3 -m deploy.local down`")
 
 
-def allocate(name: str, usable: Callable[[int], bool]) -> Instance:
+def allocate(name: str, usable: Callable[[int], bool], *, multi_node: bool = False) -> Instance:
     """Find or make the instance; the lock keeps two that start at one moment from taking one number."""
     with locked("allocation"):
         if found := find(name):
             return found
-        instance = Instance(name, lowest_free({other.number for other in every()}, usable), state_root() / name)
+        number = lowest_free({other.number for other in every()}, usable)
+        instance = Instance(name, number, state_root() / name, multi_node)
         instance.logs.mkdir(parents=True, exist_ok=True)
-        (instance.folder / "instance.json").write_text(json.dumps({"number": instance.number}))
+        record = {"number": number, "multi_node": True} if multi_node else {"number": number}
+        (instance.folder / "instance.json").write_text(json.dumps(record))
         return instance
 
 

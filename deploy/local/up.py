@@ -9,7 +9,7 @@ from collections.abc import Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-from . import addons, cgroups, components, containerd, debian, machine, network, node, pki, settings
+from . import addons, cgroups, components, containerd, debian, machine, network, node, pki, settings, workers
 from .builds import BUILDS, STORE, build_all
 from .down import remove
 from .images import catalogue
@@ -30,8 +30,20 @@ def chosen_parts() -> tuple[str, ...]:
     return PARTS if "node" in given else ("control-plane",)
 
 
-def up(parts: Sequence[str]) -> Path:
+def chosen_nodes() -> int | None:
+    """`NODES`: how many nodes run applications, or None if it is not set."""
+    given = os.environ.get("NODES")
+    if not given:
+        return None
+    if given not in map(str, range(1, settings.MAX_WORKERS + 1)):
+        raise Trouble(f"NODES={given}: use a number from 1 to {settings.MAX_WORKERS}")
+    return int(given)
+
+
+def up(parts: Sequence[str], nodes: int | None = None) -> Path:
     """Bring the instance to what was asked for; what runs already is left alone."""
+    if "node" not in parts and nodes not in (None, 1):
+        raise Trouble(f"NODES={nodes} cannot be combined with PARTS=control-plane; unset one of them")
     machine.check_supported(node="node" in parts)
     begun = time.monotonic()
     recipes = catalogue.named([*catalogue.NODE, *catalogue.chosen()]) if "node" in parts else []
@@ -43,9 +55,11 @@ def up(parts: Sequence[str]) -> Path:
     images = catalogue.make(recipes)
     name = settings.instance_name()
     with settings.locked(name):
-        instance = _prepared(name)
+        instance = _prepared(name, nodes)
         if recipes:
-            _start_all(instance, images)
+            _start_all(instance, _own_images(instance, images))
+            if instance.multi_node:
+                workers.start_all(instance, nodes or 0, images)
         else:
             components.start_control_plane(instance)
     say(f"cluster {name}: ready in {duration(time.monotonic() - begun)} ({instance.server})")
@@ -61,17 +75,26 @@ def make_images(names: Sequence[str]) -> list[str]:
     with settings.locked(name):
         instance = settings.find(name)
         if instance and running(instance, "containerd"):
-            containerd.import_images(instance, images)
+            containerd.import_images(instance, _own_images(instance, images))
+            for worker in settings.workers(instance):
+                containerd.deliver_images(worker, images)
     return [reference for image in images for reference in image.references]
 
 
-def _prepared(name: str) -> Instance:
+def _own_images(instance: Instance, images: Sequence[Image]) -> list[Image]:
+    """The images for the instance's own node, which runs only add-ons if there are workers."""
+    return [image for image in images if not instance.multi_node or not addons.NEEDED.isdisjoint(image.references)]
+
+
+def _prepared(name: str, nodes: int | None) -> Instance:
     """Numbered, with namespaces, certificates and programs. What a crash left of an earlier one goes first."""
     left = settings.find(name)
     if left and not running(left, "namespaces"):
         say(f"cluster {name}: removing what is left of an earlier one")
         remove(left)
-    instance = settings.allocate(name, network.unused)
+    instance = settings.allocate(name, network.unused, multi_node=nodes not in (None, 1))
+    if nodes is not None:
+        workers.check_count(instance, nodes)
     if not running(instance, "namespaces"):
         say(f"cluster {name}: network {instance.veth}, pods {instance.pods}, services {instance.services}")
     cgroups.create(instance)

@@ -14,6 +14,7 @@ import ssl
 import sys
 import threading
 import time
+import zlib
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Any
@@ -21,13 +22,15 @@ from typing import Any
 from common.kube.quantity import parse
 
 from . import settings
-from .settings import Instance
+from .node import REGION_LABEL
+from .settings import Host, Instance
 
 PROVISIONER = "local.triad.dev/folder"
 CLAIMS = "/api/v1/persistentvolumeclaims"
 VOLUMES = "/api/v1/persistentvolumes"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
 WANTED_PROVISIONER = "volume.kubernetes.io/storage-provisioner"  # set on a claim by Kubernetes' own binder
+SELECTED_NODE = "volume.kubernetes.io/selected-node"  # set by the scheduler, for WaitForFirstConsumer
 NUDGED = "local.triad.dev/nudged"
 RETRY_SECONDS = 1.0
 NUDGE_SECONDS = 2.0
@@ -36,13 +39,14 @@ NUDGE_SECONDS = 2.0
 Body = Mapping[str, Any]
 
 
-def volume_for(claim: Body, policy: str, folder: Path, node: str) -> Body | None:
-    """The volume that a claim waits for, or None when it waits for none of ours."""
+def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> Body | None:
+    """The volume that a claim waits for, or None if it is not ours. Without a node, any worker can mount it."""
     meta, spec = claim["metadata"], claim["spec"]
     if meta.get("annotations", {}).get(WANTED_PROVISIONER) != PROVISIONER or spec.get("volumeName"):
         return None
     name = f"pvc-{meta['uid']}"
-    here = {"key": "kubernetes.io/hostname", "operator": "In", "values": [node]}
+    label, value = ("kubernetes.io/hostname", node) if node else (REGION_LABEL, settings.REGION)
+    here = {"key": label, "operator": "In", "values": [value]}
     return {
         "apiVersion": "v1",
         "kind": "PersistentVolume",
@@ -63,6 +67,21 @@ def volume_for(claim: Body, policy: str, folder: Path, node: str) -> Body | None
             "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
         },
     }
+
+
+def placement(instance: Instance, claim: Body, storage_class: Body) -> tuple[Path, str | None] | None:
+    """The parent folder of a claim's volume and the node that it is tied to; None if the selected node is gone."""
+    if not instance.multi_node:
+        return instance.folder / "volumes", instance.name
+    if storage_class.get("parameters", {}).get("attachment") == "network":
+        return instance.folder / "volumes", None
+    workers = settings.workers(instance)
+    if selected := claim["metadata"].get("annotations", {}).get(SELECTED_NODE):
+        hosts: list[Host] = [instance, *workers]
+        host = next((host for host in hosts if host.name == selected), None)
+    else:
+        host = workers[zlib.crc32(claim["metadata"]["uid"].encode()) % len(workers)] if workers else None
+    return (host.folder / "volumes", host.name) if host else None
 
 
 def grown(claim: Body) -> str | None:
@@ -139,21 +158,22 @@ class Api:
 
 def provision(api: Api, instance: Instance, claim: Body) -> None:
     """Give a claim its volume, or the size that it asks for."""
-    folder = instance.folder / "volumes"
-    storage_class = claim["spec"].get("storageClassName")
-    if claim["metadata"].get("annotations", {}).get(WANTED_PROVISIONER) != PROVISIONER or not storage_class:
+    meta = claim["metadata"]
+    claim_path = f"/api/v1/namespaces/{meta['namespace']}/persistentvolumeclaims/{meta['name']}"
+    class_name = claim["spec"].get("storageClassName")
+    if claim["metadata"].get("annotations", {}).get(WANTED_PROVISIONER) != PROVISIONER or not class_name:
         return
     if not claim["spec"].get("volumeName"):
-        policy = api.ask("GET", f"/apis/storage.k8s.io/v1/storageclasses/{storage_class}").get(
-            "reclaimPolicy", "Delete"
-        )
-        if volume := volume_for(claim, policy, folder, instance.name):
+        storage_class = api.ask("GET", f"/apis/storage.k8s.io/v1/storageclasses/{class_name}")
+        place = placement(instance, claim, storage_class)
+        if place is None:  # the scheduler selects another node
+            api.ask("PATCH", claim_path, {"metadata": {"annotations": {SELECTED_NODE: None}}})
+        elif volume := volume_for(claim, storage_class.get("reclaimPolicy", "Delete"), *place):
             path = Path(volume["spec"]["local"]["path"])
             path.mkdir(parents=True, exist_ok=True)
             path.chmod(0o777)  # for pods that are not root and name no fsGroup
             api.ask("POST", VOLUMES, volume)
         return
-    meta = claim["metadata"]
     if claim.get("status", {}).get("phase") == "Bound" and NUDGED not in meta.get("annotations", {}):
         timer = threading.Timer(NUDGE_SECONDS, nudge, (api, claim))
         timer.daemon = True
@@ -161,8 +181,7 @@ def provision(api: Api, instance: Instance, claim: Body) -> None:
     if wanted := grown(claim):
         capacity = {"capacity": {"storage": wanted}}
         api.ask("PATCH", f"{VOLUMES}/{claim['spec']['volumeName']}", {"spec": capacity})
-        status = f"/api/v1/namespaces/{meta['namespace']}/persistentvolumeclaims/{meta['name']}/status"
-        api.ask("PATCH", status, {"status": capacity})
+        api.ask("PATCH", f"{claim_path}/status", {"status": capacity})
 
 
 def nudge(api: Api, claim: Body) -> None:
@@ -178,7 +197,8 @@ def reclaim(api: Api, instance: Instance, volume: Body) -> None:
     """Take a released volume away with its folder."""
     if released(volume):
         name = volume["metadata"]["name"]
-        shutil.rmtree(instance.folder / "volumes" / name, ignore_errors=True)
+        for folder in (instance.folder, *(worker.folder for worker in settings.workers(instance))):
+            shutil.rmtree(folder / "volumes" / name, ignore_errors=True)
         api.ask("DELETE", f"{VOLUMES}/{name}")
 
 

@@ -7,4 +7,4 @@ metadata:
 provisioner: local.triad.dev/folder
 reclaimPolicy: Delete
 allowVolumeExpansion: true
-volumeBindingMode: Immediate
+volumeBindingMode: $binding_mode

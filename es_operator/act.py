@@ -40,6 +40,7 @@ from es_operator.calls import (
     ReplaceShutOutNode,
     RestartNode,
     RetryAllocation,
+    SetAwareness,
     SetMinimumMasters,
     TellPods,
 )  # fmt: skip
@@ -48,7 +49,7 @@ from es_operator.exclusions import exclusions
 from es_operator.keystore.calls import KeepKeys, MoveKeys
 from es_operator.keystore.plain_text import look_after_keys
 from es_operator.layout import APPLICATION, OPERATOR, layout_of
-from es_operator.observation import ALLOCATION, EXCLUDED, MINIMUM_MASTERS, Cluster
+from es_operator.observation import ALLOCATION, AWARENESS, EXCLUDED, MINIMUM_MASTERS, Cluster
 from es_operator.observe import ask, credentials_now
 from es_operator.pods import pod_seen
 from es_operator.rules.drain import joined_twice
@@ -114,6 +115,8 @@ async def _tell(client: Client, call: Call) -> None:
             await client.clear_voting_exclusions()
         case EnableAllocation(shards=shards):
             await client.put_setting(ALLOCATION, shards)
+        case SetAwareness(attribute=attribute):
+            await client.put_setting(AWARENESS, attribute)
         case SetMinimumMasters(count=count):
             await client.put_setting(MINIMUM_MASTERS, count)
         case Flush():

@@ -12,6 +12,7 @@ from es_operator.companions import companions, leftovers, network_policies
 from es_operator.observation import Observation
 from es_operator.report import conditions_of, status_of, with_health
 from es_operator.rules.auth import await_password, tell_nodes, users
+from es_operator.rules.awareness import spread_copies
 from es_operator.rules.bootstrap import form, former_goes, list_anew
 from es_operator.rules.certificates import certificates, renew_at_least, rotating
 from es_operator.rules.disks import grow_full_volumes
@@ -52,6 +53,7 @@ RULES = (
     allow_allocation,
     let_vote_again,
     exclude_what_leaves,
+    spread_copies,
     drain,
     remove_empty,
     roll,

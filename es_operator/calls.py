@@ -30,6 +30,12 @@ class EnableAllocation(Call, frozen=True):
     shards: Literal["primaries"] | None
 
 
+class SetAwareness(Call, frozen=True):
+    """Set the attribute for shard allocation awareness; None resets it."""
+
+    attribute: str | None
+
+
 class SetMinimumMasters(Call, frozen=True):
     """Before 7.0: how many masters must agree. From then on nobody asks (None), and 8 refuses the setting."""
 

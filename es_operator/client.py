@@ -24,6 +24,7 @@ from es_operator.health import Health
 from es_operator.nodes import Node
 from es_operator.observation import (
     ALLOCATION,
+    AWARENESS,
     CLOSED,
     EXCLUDED,
     MINIMUM_MASTERS,
@@ -117,7 +118,7 @@ class Client:
 
     async def settings(self) -> dict[str, str]:
         """Dynamic settings that the operator makes; transient ones win."""
-        names = (ALLOCATION, EXCLUDED, MINIMUM_MASTERS)
+        names = (ALLOCATION, AWARENESS, EXCLUDED, MINIMUM_MASTERS)
         fields = ",".join(f"{kind}.{name}" for kind in ("persistent", "transient") for name in names)
         body = await self.must("GET", f"/_cluster/settings?filter_path={fields}")
         merged = {**flat(body.get("persistent", {})), **flat(body.get("transient", {}))}

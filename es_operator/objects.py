@@ -44,6 +44,10 @@ IMAGE_ANNOTATION = "triad.dev/original-image"
 """The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
 WHEN_SCALED_DOWN = "triad.dev/when-scaled-down"
 """Annotation of StatefulSets: what is to become of the volume of a node that was drained, also once nobody wants it."""
+DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
+"""Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
+TEMPLATE_HASH = "triad.dev/template-hash"
+"""Annotation of workloads that still have the pod defaults of 0.1.0."""
 
 
 def metadata(seen: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, Any]:
@@ -66,8 +70,9 @@ def config_map(seen: Observation, now: Release) -> dict[str, Any]:
     """elasticsearch.yml of each group, and what has to be remembered."""
     data = _files_in_use(seen)
     for group in seen.layout.groups:
-        version = _of(seen, group, now).version
-        lasting, passing = settings_of(seen, group, version), passing_settings(seen, group, version)
+        made_of = _of(seen, group, now)
+        lasting = settings_of(seen, group, made_of.version, old_defaults=bool(_old_template_hash(seen, group, made_of)))
+        passing = passing_settings(seen, group, made_of.version)
         data[settings_file(group.name, _hash(lasting))] = lines_of({**lasting, **passing})
     masters = initial_masters(seen)
     if masters:
@@ -103,19 +108,34 @@ def budget(seen: Observation) -> dict[str, Any]:
 
     One budget for all nodes: two that each allow one data node would together allow both copies of a shard.
     A cluster of one node may always be stopped: no waiting makes it better, and else no machine that it runs on could
-    ever be drained. Source: ECK #3167.
+    ever be drained. A pod is ready before its node has joined, and a missing master leaves the cluster green, so every
+    node must have joined. Source: ECK #3167, #7841.
     """
     alone = seen.layout.size == 1 and not seen.leaving
     green = seen.cluster is not None and seen.cluster.health is not None and seen.cluster.health.status == "green"
     masters = sum(g.count for g in seen.layout.groups if g.node_set.master)
     holders = sum(g.count for g in seen.layout.groups if g.node_set.data)
-    return disruption_budget(
-        metadata(seen, seen.layout.budget), selector(seen), int(alone or (green and masters > 1 and holders > 1))
-    )
+    redundant = green and not seen.missing and masters > 1 and holders > 1
+    return disruption_budget(metadata(seen, seen.layout.budget), selector(seen), int(alone or redundant))
 
 
 def _of(seen: Observation, group: Group, now: Release) -> Release:
     return of_deployment(seen, seen.live(group), now) if group.workload == "Deployment" else now
+
+
+def _old_template_hash(seen: Observation, group: Group, now: Release) -> str:
+    """The hash of the group's template if it has to keep the pod defaults of 0.1.0; empty if it gets today's.
+
+    Upgrading the operator must restart no pod. So the first reconcile records the hash, and the defaults change only
+    together with an edit that changes the template anyway. A recreated workload follows the pods that it adopts.
+    """
+    live = seen.live(group)
+    pods = [pod.old_defaults for pod in seen.pods if pod.group == group.name]
+    if not (live.old_defaults if live is not None else pods and all(pods)):
+        return ""
+    template = pod_template(seen, group, now, _pod_labels(seen, group), old_defaults=True)
+    digest = hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:16]
+    return digest if live is None or live.template_hash in ("", digest) else ""
 
 
 def workloads(seen: Observation, now: Release) -> Iterator[dict[str, Any]]:
@@ -133,11 +153,13 @@ def workloads(seen: Observation, now: Release) -> Iterator[dict[str, Any]]:
             notes[IMAGE_ANNOTATION] = made_of.image
         if group.workload == "StatefulSet":
             notes[WHEN_SCALED_DOWN] = group.node_set.storage.when_scaled_down
+        if old_template := _old_template_hash(seen, group, made_of):
+            notes[TEMPLATE_HASH] = old_template
         common = {
             "metadata": metadata(seen, group.name, notes),
             "replicas": replicas_now(seen, group),
             "selector": selector(seen, **{GROUP_LABEL: group.name}),
-            "template": pod_template(seen, group, made_of, labels),
+            "template": pod_template(seen, group, made_of, labels, old_defaults=bool(old_template)),
         }
         if group.workload == "Deployment":
             yield TEMPLATES.render("deployment", **common)
@@ -159,15 +181,18 @@ def storage_classes(seen: Observation) -> Iterator[dict[str, Any]]:
         )
 
 
-def pod_template(seen: Observation, group: Group, now: Release, labels: dict[str, str]) -> dict[str, Any]:
+def pod_template(
+    seen: Observation, group: Group, now: Release, labels: dict[str, str], *, old_defaults: bool = False
+) -> dict[str, Any]:
     """The pods of a group, with the user's podTemplate merged over."""
     hub, node_set, layout, version = seen.hub, group.node_set, seen.layout, now.version
-    config = _hash(settings_of(seen, group, version))
+    config = _hash(settings_of(seen, group, version, old_defaults=old_defaults))
     security = container_security(read_only_root=False)  # the keystore is made beside elasticsearch.yml
     generated = TEMPLATES.render(
         "pod",
         labels=labels,
         config_hash=config,
+        old_defaults=old_defaults,
         secure_settings=seen.keystore.settings.digest if seen.keystore is not None else "",
         plugins=plugin_installer(seen, group, now, security),
         pod_security=pod_security(USER, GROUP),

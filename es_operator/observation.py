@@ -36,6 +36,7 @@ K = TypeVar("K", bound=Hashable)
 NO_CLUSTER = "_na_"  # the UUID that a node gives before it has ever been in a cluster
 ALLOCATION = "cluster.routing.allocation.enable"
 EXCLUDED = "cluster.routing.allocation.exclude._name"
+AWARENESS = "cluster.routing.allocation.awareness.attributes"
 MINIMUM_MASTERS = "discovery.zen.minimum_master_nodes"
 CLOSED = "CLOSED"  # state of copies of a closed index that Elasticsearch does not look after
 
@@ -80,6 +81,10 @@ class Workload(Struct, frozen=True):
     """Whether the volume of a node that was drained is to go with it."""
     parting: bool = False
     """Volumes of pods that are beyond its replicas go now."""
+    old_defaults: bool = False
+    """Its template has the pod defaults of 0.1.0."""
+    template_hash: str = ""
+    """Of such a template, once it has been recorded."""
 
     def node(self, ordinal: int) -> str:
         """The name of a node, which is its pod's."""
@@ -114,6 +119,8 @@ class Pod(Struct, frozen=True):
     version: Version | None = None  # by its image's tag; None where that says none
     told: Told = Told()
     """Which certificates and users its kubelet was last told to fetch."""
+    old_defaults: bool = False
+    """It has the pod defaults of 0.1.0."""
 
     @property
     def ordinal(self) -> int:

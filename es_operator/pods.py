@@ -11,7 +11,13 @@ from common.kube import objects as kube
 from common.workload import told
 from es_operator.last_words import LONGEST, last_words
 from es_operator.layout import GROUP_LABEL, TOLD
-from es_operator.objects import IMAGE_ANNOTATION, VERSION_ANNOTATION, WHEN_SCALED_DOWN
+from es_operator.objects import (
+    DEFAULTS_ANNOTATION,
+    IMAGE_ANNOTATION,
+    TEMPLATE_HASH,
+    VERSION_ANNOTATION,
+    WHEN_SCALED_DOWN,
+)
 from es_operator.observation import Pod, Workload
 from es_operator.tls import terms
 from es_operator.versions import tag_of, version_of
@@ -98,6 +104,8 @@ def _made_of(meta: kube.Meta, template: _PodTemplate) -> dict[str, Any]:
         "image": image,
         "config": template.metadata.annotations.get(CONFIG_ANNOTATION, ""),
         "terms": terms.read(meta.annotations, terms.ANNOTATION),
+        "old_defaults": DEFAULTS_ANNOTATION not in template.metadata.annotations,
+        "template_hash": meta.annotations.get(TEMPLATE_HASH, ""),
     }
 
 
@@ -126,6 +134,7 @@ def pod_seen(found: kube.Pod) -> Pod:
         created=epoch(meta.creation_timestamp),
         ready_since=epoch(next((c.last_transition_time for c in found.status.conditions if c.type == "Ready"), "")),
         told=told.parse(meta.annotations.get(TOLD, "")),
+        old_defaults=DEFAULTS_ANNOTATION not in meta.annotations,
     )
 
 

@@ -8,12 +8,14 @@ from typing import Any
 from common.workload.quantity import to_bytes
 from es_operator.api.v1 import NodeSet
 from es_operator.layout import Group
-from es_operator.observation import Observation
+from es_operator.observation import AWARENESS, Observation
 from es_operator.rules.bootstrap import initial_masters
 from es_operator.tls import files
 from es_operator.versions import Version
 
 LARGEST_HEAP = 31 * 1024**3  # bytes; above about 32 GiB the JVM gives up compressed pointers
+NODE_ATTRIBUTE = "k8s_node"
+"""The node attribute that holds the name of the pod's Kubernetes node."""
 OPERATORS_OWN = (
     "cluster.name", "cluster.initial_master_nodes", "cluster.initial_cluster_manager_nodes",
     "node.name", "node.roles", "node.master", "node.data",
@@ -23,7 +25,7 @@ OPERATORS_OWN = (
 """Settings that follow from other fields; those that end in a dot stand for all below."""
 
 
-def settings_of(seen: Observation, group: Group, version: Version) -> dict[str, Any]:
+def settings_of(seen: Observation, group: Group, version: Version, *, old_defaults: bool = False) -> dict[str, Any]:
     """All lines of elasticsearch.yml for one group that stay the same while the cluster lives.
 
     What changes with its size or its age is in `passing_settings`: it must not make nodes restart.
@@ -41,10 +43,12 @@ def settings_of(seen: Observation, group: Group, version: Version) -> dict[str, 
         **memory_mapping(version, seen.hub.allow_mmap),
         **security(version, secured=seen.tls.terms.secured),
     }
+    if not old_defaults:
+        settings[f"node.attr.{NODE_ATTRIBUTE}"] = "${K8S_NODE_NAME}"
     if group.zone:
         settings["node.attr.zone"] = group.zone
     if zoned:
-        settings["cluster.routing.allocation.awareness.attributes"] = "zone"
+        settings[AWARENESS] = "zone"
     return {**settings, **flat(seen.hub.config), **flat(group.node_set.config)}
 
 

@@ -88,8 +88,19 @@ class Api:
             case "POST", ["_flush", *_]:
                 return 200, {}
             case "POST", ["_cluster", "allocation", "explain"]:
-                return 200, {"can_move_to_other_node": "yes"}
+                return 200, self._explain(body)
         raise AssertionError(f"nobody has sent {method} {parts} before")
+
+    def _explain(self, asked: Mapping[str, Any]) -> dict[str, Any]:
+        """Awareness is the only obstacle that is reported."""
+        es = self.es
+        shard = next(s for s in es.shards if s.index == asked["index"])
+        source = next((i for i in shard.started if es.members[i].name == asked["current_node"]), "")
+        free = [i for i, n in es.members.items() if n.data and n.name not in es.excluded and i not in shard.nodes]
+        blocked = [i for i in free if not es.allocator.spreads(shard, es.members, i, source)]
+        deciders = [{"explanation": "there are too many copies of the shard on nodes with this attribute"}]
+        decisions = [{"node_name": es.members[i].name, "deciders": deciders} for i in blocked]
+        return {"can_move_to_other_node": "no" if blocked else "yes", "node_allocation_decisions": decisions}
 
     def _exclude(self, name: str) -> Answer:
         es = self.es

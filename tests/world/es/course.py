@@ -29,7 +29,7 @@ def unwanted(world: EsWorld) -> str:
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
     if any(p.revision != world.kubernetes.revision(name) for name in sets for p in world.kubernetes.pods_of(name)):
         return "not all pods are of the present template"
-    if es.persistent or es.transient or es.exclusions:
+    if es.temporary_settings or es.transient or es.exclusions:
         return f"left behind are {es.persistent} {es.transient} {es.exclusions}"
     if not world.formed:
         return "the cluster's identity is not written down"

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from es_operator.observation import ALLOCATION, EXCLUDED
+from es_operator.observation import ALLOCATION, AWARENESS, EXCLUDED
 from es_operator.versions import Version
 from tests.world.es.node import Disk, Node, refuses_to_start
 from tests.world.es.shards import ALL, Allocator, Shard
@@ -74,6 +74,11 @@ class Elasticsearch:
     def setting(self, name: str) -> Any:
         """A dynamic setting; transient ones win."""
         return self.transient.get(name, self.persistent.get(name))
+
+    @property
+    def temporary_settings(self) -> dict[str, Any]:
+        """Persistent settings other than awareness, which may stay for as long as the cluster lives."""
+        return {name: value for name, value in self.persistent.items() if name != AWARENESS}
 
     def round(self) -> None:
         """What the nodes do every second or so."""
@@ -169,9 +174,13 @@ class Elasticsearch:
         """Names of the nodes that no shard may be on."""
         return frozenset(str(self.setting(EXCLUDED) or "").split(","))
 
+    @property
+    def allocator(self) -> Allocator:
+        return Allocator(self.rng, aware=bool(self.setting(AWARENESS)))
+
     def allocate(self) -> None:
         """Copies go where they belong."""
-        allocator, enabled = Allocator(self.rng), str(self.setting(ALLOCATION) or ALL)
+        allocator, enabled = self.allocator, str(self.setting(ALLOCATION) or ALL)
         there = {i: n for i, n in self.members.items() if not n.ended}
         for shard in self.shards:
             if shard.nodes <= there.keys():  # else the master is about to notice that somebody has left

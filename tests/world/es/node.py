@@ -39,6 +39,8 @@ class Node:
     settings: Mapping[str, Any]
     ip: str = ""
     ended: bool = False
+    machine: str = ""
+    """The value of its attribute for the Kubernetes node; empty if it has none."""
 
     @property
     def id(self) -> str:

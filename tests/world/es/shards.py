@@ -6,6 +6,7 @@ missed one is worth nothing afterwards, and only a copy that has all writes may 
 
 from __future__ import annotations
 
+import math
 import random
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -90,6 +91,8 @@ class Allocator:
     """Decides where copies go. Sources: Elasticsearch, "Cluster-level shard allocation" and its AllocationDeciders."""
 
     rng: random.Random
+    aware: bool = False
+    """Whether allocation awareness by Kubernetes node is enabled."""
 
     def tend(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str], now: float) -> None:
         """What becomes of one shard in one round."""
@@ -99,10 +102,18 @@ class Allocator:
             return
         room = [i for i in sorted(members) if self._takes(shard, members, i, excluded)]
         if shard.missing and enabled == ALL:
-            self._build(shard, room, now)
+            self._build(shard, [i for i in room if self.spreads(shard, members, i)], now)
         leaving = [i for i in sorted(shard.started) if members[i].name in excluded and i not in shard.moving]
         if leaving and room and (enabled == ALL or (enabled == PRIMARIES and leaving[0] == shard.primary)):
-            self._move(shard, leaving[0], room, now)
+            self._move(shard, leaving[0], [i for i in room if self.spreads(shard, members, i, leaving[0])], now)
+
+    def spreads(self, shard: Shard, members: Members, node: str, source: str = "") -> bool:
+        """Whether awareness lets a node take a copy: a new one, or the one that leaves `source`."""
+        if not self.aware:
+            return True
+        machine, machines = members[node].machine, {n.machine for n in members.values() if n.data and n.machine}
+        there = sum(members[i].machine == machine for i in shard.nodes - {source})
+        return bool(machine) and there < math.ceil((shard.replicas + 1) / len(machines))
 
     def _finish(self, shard: Shard, now: float) -> None:
         for node in [n for n, due in shard.building.items() if now >= due]:

@@ -87,10 +87,10 @@ def test_allocation_left_on_primaries(write: int) -> None:
         world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
         killed_after(world, write)
         with world.connected():
-            await goes_on(world, 40)
+            await goes_on(world, 80)
             assert world.gate.killed_in is None
             await rest(ES, world)
-        assert not world.es.persistent
+        assert not world.es.temporary_settings
         assert not world.es.transient
 
     asyncio.run(case())
@@ -204,7 +204,7 @@ def test_a_person_empties_a_node(seed: int) -> None:
             await goes_on(world, 40)
             world.wish(nodeSets=edited(world, d={"count": 3}))
             await goes_on(world, 120)
-            assert world.es.persistent == {EXCLUDED: first}
+            assert world.es.temporary_settings == {EXCLUDED: first}
             assert {n.name for n in world.es.members.values() if n.data} == {f"{NAME}-es-d-{i}" for i in range(3)}
             assert not any(world.es.members[i].name == first for s in world.es.shards for i in s.started)
             del world.es.persistent[EXCLUDED]

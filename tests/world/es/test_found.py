@@ -30,7 +30,7 @@ def test_a_drained_node_gets_no_shard_while_it_ends(seed: int) -> None:
                 await world.look()
             assert f"{NAME}-es-d-2" in world.es.excluded
             await rest(ES, world)
-        assert not world.es.persistent
+        assert not world.es.temporary_settings
 
     asyncio.run(case())
 

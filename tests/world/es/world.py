@@ -119,6 +119,8 @@ class EsWorld(World[Judge]):
             self.story.say("{} ends: {}", pod.metadata.name, outcome)
             return outcome
         volume.data = outcome
+        if "node.attr.k8s_node" in settings_in(text):
+            self.es.running[uid].machine = pod.spec.node_name
         return ""
 
     def _mounted(self, template: Mapping[str, Any], before: str) -> str:

@@ -1,0 +1,49 @@
+"""Allocation awareness by Kubernetes node, against an allocator that enforces it."""
+
+import asyncio
+
+import pytest
+
+from common.kube.resource import POD
+from es_operator.observation import AWARENESS
+from es_operator.rules import awareness
+from tests.world.cluster import NAME
+from tests.world.es.course import ES
+from tests.world.es.test_cases import SEEDS, edited, settled
+from tests.world.judge import Broken
+from tests.world.play import rest
+
+
+async def two_pods_share_a_node(seed):
+    world = await settled(seed)
+    for volume in world.kubernetes.volumes.values():
+        volume.node = ""  # network storage, so that pods can move
+    with world.connected():
+        for ordinal, target in enumerate(("node-0", "node-0", "node-1")):
+            for node in world.kubernetes.nodes.values():
+                node.cordoned = node.name != target
+            world.kubernetes.end(world.api.get(POD, f"{NAME}-es-d-{ordinal}"))
+            await rest(ES, world)
+    assert world.es.setting(AWARENESS) == "k8s_node"
+    return world
+
+
+async def remove_the_pod_on_the_other_node(seed):
+    world = await two_pods_share_a_node(seed)
+    world.create_index(1)
+    with world.connected():
+        await rest(ES, world)
+        assert {world.es.members[i].machine for i in world.es.shards[-1].started} == {"node-0", "node-1"}
+        world.wish(nodeSets=edited(world, d={"count": 2}))
+        await rest(ES, world)
+
+
+@pytest.mark.parametrize("seed", SEEDS)
+def test_awareness_spreads_copies_and_does_not_stall_a_scale_down(seed):
+    asyncio.run(remove_the_pod_on_the_other_node(seed))
+
+
+def test_the_scale_down_stalls_if_awareness_stays_on(monkeypatch):
+    monkeypatch.setattr(awareness, "_obstacle", lambda *_: "")
+    with pytest.raises(Broken, match="does not come to rest"):
+        asyncio.run(remove_the_pod_on_the_other_node(0))

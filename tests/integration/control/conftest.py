@@ -39,10 +39,10 @@ def namespace(api: Any) -> Iterator[str]:
 class Process:
     """One operator process, with its log in a file."""
 
-    def __init__(self, log: Path, *arguments: str) -> None:
+    def __init__(self, log: Path, *arguments: str, module: str = "tests.toy") -> None:
         self.log = log
         self._file = log.open("w")
-        command = [sys.executable, "-m", "tests.toy", "run", "--metrics-bind-address", "127.0.0.1:0", *arguments]
+        command = [sys.executable, "-m", module, "run", "--metrics-bind-address", "127.0.0.1:0", *arguments]
         self.process = subprocess.Popen(command, cwd=ROOT, stderr=self._file, stdin=subprocess.DEVNULL)
         try:
             eventually(lambda: "Caches are filled" in self.log.read_text(), self.log.read_text)
@@ -73,9 +73,9 @@ def wire(kubeconfig: str, tmp_path: Path) -> Iterator[Wire]:
 def start(tmp_path: Path, kubeconfig: str, namespace: str) -> Iterator[Callable[..., Process]]:
     running: list[Process] = []
 
-    def run(*arguments: str, through: str = kubeconfig) -> Process:
+    def run(*arguments: str, through: str = kubeconfig, module: str = "tests.toy") -> Process:
         log = tmp_path / f"operator-{len(running)}.log"
-        running.append(Process(log, "--kubeconfig", through, "--namespace", namespace, *arguments))
+        running.append(Process(log, "--kubeconfig", through, "--namespace", namespace, *arguments, module=module))
         return running[-1]
 
     yield run

@@ -66,3 +66,14 @@ def test_a_long_note_is_cut_to_what_the_api_server_takes_which_counts_bytes(note
     assert 1000 < len(told.encode()) <= 1024
     assert told.endswith("…")
     assert note.startswith(told[:-1])
+
+
+def test_an_outage_is_one_warning():
+    told = news([UP, FINE], DOWN, Condition("Degraded", "True", "MembersDown"))
+    assert [(level, reason) for level, reason, _ in told] == [("Warning", "QuorumLost"), ("Normal", "MembersDown")]
+
+
+def test_an_incident_is_a_warning_again_only_if_it_gets_worse():
+    degraded = {"type": "Degraded", "status": "True", "reason": "MembersDown"}
+    told = news([degraded], Condition("Degraded", "True", "Replacing"), Condition("DataLost", "True", "NoData"))
+    assert [level for level, _, _ in told] == ["Normal", "Warning"]

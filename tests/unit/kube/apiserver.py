@@ -197,6 +197,8 @@ def failure(code: int, reason: str, message: str = "", **extra: Any) -> web.Resp
 def merge(old: Json, new: Json) -> Json:
     for key, value in new.items():
         old[key] = merge(old.get(key) or {}, value) if isinstance(value, dict) else value
+        if value is None:
+            del old[key]
     return old
 
 

@@ -11,7 +11,7 @@ import asyncio
 import importlib
 import logging
 import sys
-from collections.abc import Awaitable, Callable, Mapping, Sequence
+from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
 from contextlib import contextmanager
 from signal import SIGINT, SIGTERM
 from typing import TYPE_CHECKING, Any
@@ -34,6 +34,7 @@ log = logging.getLogger(__name__)
 
 SWEEP_SECONDS = 600.0
 LOG_IN_SECONDS = 600.0  # unused; public since 0.1.0
+CANCEL_INTERVAL_SECONDS = 0.5
 _KEPT_OUT = ("kubernetes", "kubernetes_asyncio", "pykube")
 
 
@@ -123,8 +124,9 @@ async def run_kopf(
     access: Access,
     stop: asyncio.Event,
     end_work: Callable[[], Awaitable[None]],
+    restart: Callable[[], Coroutine[Any, Any, None]] | None = None,
 ) -> None:
-    """Run kopf until `stop` is set, which a signal does too, or until it fails.
+    """Run kopf until `stop` is set, which a signal does too, until it fails, or until `restart` returns.
 
     `end_work` is awaited before kopf is through with stopping: it gives every other task of the process five seconds
     to end, and would let the Lease wait for that long.
@@ -165,9 +167,30 @@ async def run_kopf(
         )
         for signal in (SIGINT, SIGTERM):  # kopf has set its own in between; they stop kopf and tell nobody
             asyncio.get_running_loop().add_signal_handler(signal, stop.set)
-        await kopf.run_tasks(tasks, ignored=others)
+        if restart is not None:
+            tasks = [*tasks, asyncio.create_task(restart())]
+        reaper = asyncio.create_task(_cancel_orphans(tasks))
+        try:
+            await kopf.run_tasks(tasks, ignored=others | {reaper})
+        finally:
+            reaper.cancel()
     finally:
         await session.close()
+
+
+async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
+    """Cancel what kopf leaves running after its root tasks have ended.
+
+    When one watch fails, kopf orphans the others. They swallow the one cancellation that it sends, wait for a login
+    that never comes, and keep kopf from returning: the operator would stay up and receive no more events.
+    """
+    await asyncio.wait(roots)
+    while True:
+        for task in asyncio.all_tasks():
+            frame = getattr(task.get_coro(), "cr_frame", None)
+            if frame is not None and frame.f_globals["__name__"].startswith("kopf."):
+                task.cancel()
+        await asyncio.sleep(CANCEL_INTERVAL_SECONDS)
 
 
 def _subscribe(kopf: Any, registry: Any, kind: Kind, intake: Intake) -> None:

@@ -30,11 +30,13 @@ from common.kube.informer import FIRST_PAUSE, LONGEST_PAUSE, Pauses, Watch
 from common.kube.kubeconfig import ConfigError
 from common.kube.lease import Election
 from common.resources.crd import crds_of
+from common.resources.kind import Kind
 from common.resources.register import RegistrationError, register
 
 log = logging.getLogger(__name__)
 
 LONG_ENOUGH = 60.0  # seconds that kopf must have run for its end not to count towards the pause before the next start
+DISCOVERY_SECONDS = 2.0  # between checks for a CRD that was deleted
 
 
 async def run(operator: Operator, options: argparse.Namespace) -> int:
@@ -86,6 +88,7 @@ class _Daemon:
         self._stop = asyncio.Event()
         self._leads = asyncio.Event()
         self._failed = False
+        self._unserved: list[Kind] = []
         self._tasks: list[asyncio.Task[None]] = []
         self._intake = Intake(world, operator.kinds, controller.queue.add)
 
@@ -132,13 +135,17 @@ class _Daemon:
         """Run kopf until a signal. It ends on an ERROR in a watch, and when the API server stays away.
 
         Then it is started afresh, after a sweep for what was missed: caches and informers are as good as before.
+        A kind whose CRD was deleted is skipped until the CRD is back, so that the others are still served.
         """
         pauses = Pauses(FIRST_PAUSE, LONGEST_PAUSE)
         while not self._stop.is_set():
             began = time.monotonic()
+            served = [kind for kind in self._operator.kinds if kind not in self._unserved]
+            restart = self._until_crd_returns if self._unserved else None
             try:
-                await run_kopf(self._intake, self._operator.kinds, self._namespaces, access, self._stop, self._end_work)
-                return
+                await run_kopf(self._intake, served, self._namespaces, access, self._stop, self._end_work, restart)
+                if self._stop.is_set() or restart is None:
+                    return
             except Exception as error:
                 log.warning("kopf ended, starting it afresh", extra={"error": f"{type(error).__name__}: {error}"})
             if time.monotonic() - began > LONG_ENOUGH:
@@ -148,6 +155,19 @@ class _Daemon:
     async def _catch_up(self, pauses: Pauses) -> None:
         await pauses.next()
         await self._intake.sweep_or_log(self._client, self._namespaces)
+        self._unserved = await self._without_crd(self._operator.kinds)
+        for kind in self._unserved:
+            log.error("The CRD was deleted. Re-create it, or restart the operator", extra={"kind": kind.key})
+
+    async def _until_crd_returns(self) -> None:
+        while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs
+            await asyncio.sleep(DISCOVERY_SECONDS)
+
+    async def _without_crd(self, kinds: Sequence[Kind]) -> list[Kind]:
+        try:
+            return [kind for kind in kinds if not await self._client.serves(kind.resource)]
+        except (ApiError, OSError, TimeoutError):
+            return self._unserved
 
     async def _until_stopped(self, work: Coroutine[Any, Any, None]) -> None:
         """Do it, unless a signal comes: the Lease is to be released before the kubelet's patience is at its end."""

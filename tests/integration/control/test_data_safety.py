@@ -157,12 +157,19 @@ def test_pvcs_are_protected_from_pruning_and_keep_the_users_own_setting(user, op
     eventually(lambda: user.get(CLAIM, "data-db-0")["metadata"]["annotations"].items() >= expected)
 
 
-def test_a_deleted_crd_restarts_the_operator_which_registers_it_again(user, operator, start):
+def test_a_deleted_crd_stops_no_other_kind_and_is_served_again_when_it_is_back(user, operator):
     user.create(VAULT.resource, "db", spec={})
     user.await_replicas(VAULT, 1)
-    user.cluster.delete("apiextensions.k8s.io/v1", "CustomResourceDefinition", None, f"vaults.{GROUP}")
-    assert eventually(operator.process.poll, operator.log.read_text, seconds=60) == 1
-    operator.kill()
-    start(module="tests.vault")
-    user.create(VAULT.resource, "db", spec={"size": 3})
-    user.await_replicas(VAULT, 3)
+    crd = ("apiextensions.k8s.io/v1", "CustomResourceDefinition", None, f"vaults.{GROUP}")
+    exported = user.cluster.get(*crd)
+    user.cluster.delete(*crd)
+    eventually(lambda: "The CRD was deleted" in operator.log.read_text(), operator.log.read_text, seconds=60)
+    user.run(SNAPSHOT, "meanwhile")
+    metadata = {name: exported["metadata"][name] for name in ("name", "labels", "annotations")}
+    user.cluster.apply({"apiVersion": crd[0], "kind": crd[1], "metadata": metadata, "spec": exported["spec"]})
+    eventually(lambda: any(c["type"] == "Established" for c in user.cluster.get(*crd)["status"]["conditions"] or ()))
+    user.create(VAULT.resource, "again", spec={"size": 3})
+    eventually(lambda: user.get(STATEFUL_SET, "again"), operator.log.read_text, seconds=60)
+    user.create(VAULT.resource, "again", spec={"size": 5})
+    eventually(lambda: user.get(STATEFUL_SET, "again")["spec"]["replicas"] == 5, operator.log.read_text)
+    assert operator.stop() == 0

@@ -43,6 +43,7 @@ def terminating_claims(names: Iterable[str]) -> Condition | None:
         "PVCTerminating",
         f"PVC {claims} is being deleted, and its data can be lost as soon as its pod stops. To keep the data: "
         "(1) take a snapshot; (2) set persistentVolumeReclaimPolicy: Retain on its PersistentVolume; "
-        "(3) remove uid and resourceVersion from that PersistentVolume's spec.claimRef once the PVC is gone, "
-        "so that the next PVC of the same name binds to it.",
+        "(3) set spec.paused, delete the StatefulSet with --cascade=orphan, and delete the pod; "
+        "(4) when the PVC is gone, remove spec.claimRef.uid from the PersistentVolume; "
+        "(5) unset spec.paused. The new PVC binds to the same volume.",
     )

@@ -8,6 +8,7 @@ import msgspec
 
 from common.control.plan import Manifest
 from etcd_operator.care.signs import Sign
+from etcd_operator.evidence import lost_voters
 from etcd_operator.objects import peer_url
 from etcd_operator.observation import MOST_MEMBERS, Member, Observation, Volume
 from etcd_operator.old_log import last_v2_entry
@@ -88,7 +89,7 @@ def volume_of(
     """What became of a member's data. A member that has not joined yet has none to lose.
 
     But one that a restore was over without may have come up on the data from before, and then never joins.
-    That its pod finds none (`empty`) is proof where nothing was written down: volumes and record can be lost together.
+    Only `empty` proves a loss; see `evidence.volume_is_empty`.
     """
     held = record.held.get(pod) if record is not None else None
     if alive:
@@ -100,11 +101,11 @@ def volume_of(
         return Volume.GONE
     if held is None or held.id != member_id:
         return Volume.UNKNOWN
-    return Volume.THERE if held.volume == volume_uid else Volume.GONE
+    return Volume.THERE if held.volume == volume_uid else Volume.REPLACED
 
 
 def lost_for_good(seen: Observation, apart: Collection[str] = ()) -> tuple[int, int]:
-    """While no quorum answers: of how many voters the data is gone by the record, and of how many there are.
+    """While no quorum answers: of how many voters the data is proven to be gone, and of how many there are.
 
     The pods `apart` are taken to hold none.
     """
@@ -112,7 +113,7 @@ def lost_for_good(seen: Observation, apart: Collection[str] = ()) -> tuple[int, 
         return 0, 0
     empty = {pod.name for pod in seen.pods if pod.sign is Sign.EMPTY}
     voters = {pod: held for pod, held in seen.record.held.items() if held.voter and pod not in apart}
-    lost = {pod for pod, held in voters.items() if held.volume != seen.volume_uid(pod)}
+    lost = voters.keys() & lost_voters(seen)
     # Who finds no data where it should be, or was never seen with any, may have been a voter or not: that it was none
     # is the case in which the others are the likeliest to decide still.
     kept = voters.keys() - lost - empty
@@ -168,7 +169,8 @@ def left_voters(seen: Observation) -> dict[str, int]:
     """
     record = seen.record or Record(())
     unseen = {pod: id_ for pod, id_ in record.joined().items() if pod not in record.held}
-    kept = {pod: one for pod, one in record.held.items() if one.voter and one.volume == seen.volume_uid(pod)}
+    lost = lost_voters(seen)
+    kept = {pod: one for pod, one in record.held.items() if one.voter and pod not in lost}
     return {**unseen, **{pod: one.id or record.joined().get(pod, one.id) for pod, one in kept.items()}}
 
 
@@ -230,7 +232,14 @@ def _held_by(seen: Observation, pod: str, member: Member | None, before: Held | 
         return Held(NOBODY, uid, not member.learner)
     if before is None or before.id != member.id:
         return None
+    if member.volume is Volume.REPLACED and uid and _is_damaged(seen, pod):
+        return Held(member.id, uid, not member.learner)  # so that the new PVC is cleared if the member is replaced
     return msgspec.structs.replace(before, voter=not member.learner, promised=False)
+
+
+def _is_damaged(seen: Observation, pod: str) -> bool:
+    found = seen.pod(pod)
+    return found is not None and found.sign not in (Sign.NONE, Sign.EMPTY)
 
 
 def _bound_to(seen: Observation, pod: str, before: Held | None) -> str:

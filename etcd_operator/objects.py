@@ -20,6 +20,7 @@ from etcd_operator import flags
 from etcd_operator.api.v1 import EtcdClusterSpec, Storage
 from etcd_operator.care.notes import Notes
 from etcd_operator.care.notes import written as notes_written
+from etcd_operator.evidence import holds_last_copy
 from etcd_operator.observation import Observation
 from etcd_operator.old_log import options_for
 from etcd_operator.record import Record, written
@@ -190,18 +191,19 @@ class Objects:
         return _TEMPLATES.render("client_service", **self._shared)
 
     def budget(self) -> Manifest:
-        """As many evictions as leave a quorum. A single member on a volume may move."""
+        """As many evictions as leave a quorum. A single member may move, unless its PVC is being deleted."""
         spare = max(0, self._replicas - 1) // 2
         if self._replicas == 1 and not self._seen.ephemeral:
             spare = 1
+        pinned = any(holds_last_copy(self._seen, pod.name) for pod in self._seen.pods)
         metadata = {
             "name": self._seen.key.name,
             "namespace": self._seen.key.namespace,
             "labels": self._shared["labels"],
             "ownerReferences": [self._shared["owner"]],
         }
-        budget = disruption_budget(metadata, self._shared["selector"], spare)
-        if self._seen.ephemeral:
+        budget = disruption_budget(metadata, self._shared["selector"], 0 if pinned else spare)
+        if self._seen.ephemeral or pinned:
             # A pod that is not ready still holds the only copy of its member's data.
             del budget["spec"]["unhealthyPodEvictionPolicy"]
         return budget

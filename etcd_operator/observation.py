@@ -43,6 +43,8 @@ class Volume(Enum):
 
     THERE = "there"
     GONE = "gone"
+    REPLACED = "replaced"
+    """Its PVC is missing or has a new UID. The data may be intact: no pod has reported an empty volume."""
     STRANDED = "stranded"
     """It is on a node that has gone for good, and cannot be used on any other."""
     UNKNOWN = "unknown"
@@ -102,6 +104,8 @@ class PodSeen(Struct, frozen=True, kw_only=True):
     """Of the state that was seen: for a deletion that rests on it."""
     sign: Sign = Sign.NONE
     """What its member says is wrong with its data or its volume, where it ended again and again."""
+    found_no_data: bool = False
+    """The last exit of its member reported an empty volume. The member may have joined and written data since."""
     needs: Line | None = None
     """The minor that its member's data asks for, or more, where the member ended since it is older."""
     trust: str = ""
@@ -218,8 +222,9 @@ class Observation(Struct, frozen=True, kw_only=True):
         """
         if self.stateful_set is not None:
             return self.stateful_set.claim_spec is None
-        held = {one.volume for one in self.record.held.values()} if self.record is not None else set[str]()
-        return self.spec.storage.ephemeral and not any(claim.uid in held for claim in self.claims)
+        held = self.record.held if self.record is not None else {}
+        in_pods = any(pod.name in held and held[pod.name].volume == pod.uid for pod in self.pods)
+        return self.spec.storage.ephemeral and (in_pods or not any(claim.pod in held for claim in self.claims))
 
     @property
     def progress(self) -> Progress:

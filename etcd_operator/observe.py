@@ -29,10 +29,11 @@ from etcd_operator.auth.look import look as auth_seen
 from etcd_operator.care import notes
 from etcd_operator.care.complaints import complaint, is_overdue
 from etcd_operator.care.nodes import stranded
-from etcd_operator.care.signs import Sign, needed_by, sign_of
+from etcd_operator.care.signs import last_start_found_no_data, needed_by, sign_of
 from etcd_operator.care.volumes import expandable
 from etcd_operator.clusters import cluster_named
 from etcd_operator.consult import Consultation, consult
+from etcd_operator.evidence import volume_is_empty
 from etcd_operator.membership import volume_of
 from etcd_operator.objects import APPLICATION, CLAIM_NOTE, IMAGE_NOTE, VERSION_NOTE
 from etcd_operator.objects import CLAIM as CLAIM_NAME
@@ -223,12 +224,11 @@ def _members(
         pod = pod_at(seen.key, url) or _pod_known(seen, said, listed.id)
         answer = said.answers.get(pod)
         alive = answer is not None and answer.member_id == listed.id and answer.leader_id != 0
-        running = seen.pod(pod)
-        empty = running is not None and running.sign is Sign.EMPTY
+        empty = volume_is_empty(seen, pod, listed.id)
         volume = volume_of(
             seen.record, pod, listed.id, seen.volume_uid(pod), started=listed.started, alive=alive, empty=empty
         )
-        if volume is Volume.THERE and pod in stranded and not alive and listed.started:
+        if volume is not Volume.GONE and pod in stranded and not alive and listed.started:
             volume = Volume.STRANDED
         members.append(
             Member(
@@ -318,6 +318,7 @@ def _pod_seen(pod: Pod, stateful_set: StatefulSet | None, now: float) -> PodSeen
         address=pod.status.pod_ip,
         resource_version=pod.metadata.resource_version,
         sign=sign_of(pod),
+        found_no_data=last_start_found_no_data(pod),
         needs=needed_by(pod),
         trust=pod.metadata.annotations.get(TRUST_NOTE, ""),
     )

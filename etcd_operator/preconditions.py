@@ -15,6 +15,7 @@ from etcd_operator.calls import (
 )  # fmt: skip
 from etcd_operator.care import preconditions as care
 from etcd_operator.care.calls import CareCall
+from etcd_operator.evidence import endangered_without, holds_last_copy
 from etcd_operator.observation import Member, Observation
 from etcd_operator.rules.healing import sound_without, spoiled_members
 from etcd_operator.rules.membership import caught_up, is_lost, unclean
@@ -97,12 +98,16 @@ def _unmet_by_leaving(call: RemoveMember, member: Member, seen: Observation) -> 
         return f"without {member.pod} the members that are sound would be no majority"
     if member.learner:
         return ""
+    if not (call.lost or call.spoiled or call.unstarted) and endangered_without(seen, member):
+        return "the PVCs of the remaining members are being deleted"
     if seen.must_hand_over(member):
         return f"{member.pod} leads"
     return "" if seen.quorum_without(member) else f"without {member.pod} the members that answer would be no majority"
 
 
 def _unmet_by_restarting(member: Member, seen: Observation) -> str:
+    if holds_last_copy(seen, member.pod):
+        return f"the PVC of {member.pod} is being deleted"
     if seen.must_hand_over(member):
         return f"{member.pod} leads"
     if not seen.serves_without(member):  # also one that seems down: it may only be out of our reach

@@ -10,8 +10,8 @@ looks for its own name in the list, and if it is not there it ends with "couldn'
 cluster configuration". A pod that has its data never reads the list. (etcd: embed.PeerURLsMapAndToken is called for
 members without a WAL only; ServerConfig.hasLocalMember.)
 
-`members` says which member's data is on which volume (UID of the claim, or of the pod for an emptyDir). A member whose
-volume is another one now has lost its data, whatever the reason; no guess from timing or from pods' states is made.
+`members` says which member's data is on which volume (UID of the claim, or of the pod for an emptyDir). A new UID alone
+does not prove that the data is gone; see `evidence`.
 
 `recovery` and `restore-pending` say how far a restore is, and which pods have yet to be restored; see restore/.
 """

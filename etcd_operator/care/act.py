@@ -9,7 +9,15 @@ from common.kube.client import Client
 from common.kube.objects import Claim
 from common.kube.store import Store
 from common.workload.volumes import ask_for_more
-from etcd_operator.care.calls import CareCall, Compact, ConfirmNoVolume, Defragment, Disarm, GrowClaim
+from etcd_operator.care.calls import (
+    CareCall,
+    Compact,
+    ConfirmClaimsStay,
+    ConfirmNoVolume,
+    Defragment,
+    Disarm,
+    GrowClaim,
+)
 from etcd_operator.client import Unanswered, session
 from etcd_operator.observation import Observation
 
@@ -26,7 +34,7 @@ async def carry_out(call: CareCall, seen: Observation, client: Client, claims: S
         case Disarm(alarm=alarm):
             async with session(_address(seen, _leader(seen)), credentials=credentials) as leader:
                 await leader.disarm(alarm)
-        case ConfirmNoVolume():
+        case ConfirmNoVolume() | ConfirmClaimsStay():
             return
         case GrowClaim(claim=name, uid=uid, size=size):
             await ask_for_more(client, claims, seen.key.namespace, name, uid, size)

@@ -39,6 +39,12 @@ class ConfirmNoVolume(CareCall, frozen=True):
     """Its UID; empty where there is to be none."""
 
 
+class ConfirmClaimsStay(CareCall, frozen=True):
+    """A live read that changes nothing: the PVCs of these pods are not being deleted."""
+
+    pods: tuple[str, ...]
+
+
 class Disarm(CareCall, frozen=True):
     """Clear an alarm whose cause is mended."""
 

@@ -4,7 +4,16 @@ from __future__ import annotations
 
 from common.workload.quantity import to_bytes
 from etcd_operator.care.alarm import NOSPACE
-from etcd_operator.care.calls import CareCall, Compact, ConfirmNoVolume, Defragment, Disarm, GrowClaim
+from etcd_operator.care.calls import (
+    CareCall,
+    Compact,
+    ConfirmClaimsStay,
+    ConfirmNoVolume,
+    Defragment,
+    Disarm,
+    GrowClaim,
+)
+from etcd_operator.evidence import releases_data
 from etcd_operator.observation import ClaimSeen, Member, Observation
 
 
@@ -27,6 +36,8 @@ def unmet(call: CareCall, seen: Observation) -> str:
         made = seen.stateful_set.uid if seen.stateful_set is not None else ""
         same = made == call.stateful_set
         return "" if same and seen.never_stored else "a volume came after all, or the StatefulSet is another one"
+    if isinstance(call, ConfirmClaimsStay):
+        return next((f"the PVC of {pod} is being deleted" for pod in call.pods if releases_data(seen, pod)), "")
     if seen.leader is None:
         return "no quorum answers"
     match call:

@@ -62,6 +62,13 @@ def sign_of(pod: Pod) -> Sign:
     return Sign.BROKEN if crashed else Sign.NONE
 
 
+def last_start_found_no_data(pod: Pod) -> bool:
+    """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
+    container = _container(pod)
+    ended = container.state.terminated or container.last_state.terminated
+    return ended is not None and _EMPTY.search(ended.message) is not None
+
+
 def needed_by(pod: Pod) -> Line | None:
     """The least minor that knows what the pod's member has on its volume, where it ended because it is older.
 
@@ -76,8 +83,12 @@ def needed_by(pod: Pod) -> Line | None:
 
 def _last_words(pod: Pod) -> tuple[str, int | None]:
     """And with what the member exited. Nothing where it runs, or did not end often enough."""
-    container = next((c for c in pod.status.container_statuses if c.name == "etcd"), ContainerStatus("etcd"))
+    container = _container(pod)
     ended = container.state.terminated or container.last_state.terminated
     if container.state.running is not None or ended is None or container.restart_count < ENOUGH:
         return "", 0
     return ended.message, ended.exit_code
+
+
+def _container(pod: Pod) -> ContainerStatus:
+    return next((c for c in pod.status.container_statuses if c.name == "etcd"), ContainerStatus("etcd"))

@@ -22,7 +22,7 @@ class ConfirmStopped(RestoreCall, frozen=True):
 
 
 class ConfirmLoss(RestoreCall, frozen=True):
-    """A majority's volumes are other ones than those written down, or none; and no quorum answers."""
+    """The new volumes of these voters are empty, no quorum answers, and stopping the pods releases no PVC."""
 
     lost: tuple[str, ...]
 

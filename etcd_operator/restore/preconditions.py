@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from etcd_operator.evidence import lost_voters, releases_data
 from etcd_operator.observation import Observation
 from etcd_operator.restore.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped, ConfirmVolume, RestoreCall
 from etcd_operator.restore.course import rebuild_at_work
@@ -27,7 +28,9 @@ def _unfit(seen: Observation, id_: str) -> str:
         return ""
     if known.is_finished(id_):
         return "it was done before"
-    return "another one is under way" if known.restoring is not None or rebuild_at_work(seen) else ""
+    if known.restoring is not None or rebuild_at_work(seen):
+        return "another one is under way"
+    return _releases_claims(seen)
 
 
 def _none_wanted(seen: Observation) -> bool:
@@ -39,6 +42,9 @@ def _not_lost(seen: Observation, lost: tuple[str, ...]) -> str:
         return "a quorum answers"
     if seen.denying:
         return "members are there, and do not tell the operator how they are"
-    held = seen.record.held if seen.record is not None else {}
-    back = [pod for pod in lost if pod not in held or held[pod].volume == seen.volume_uid(pod)]
-    return f"the volume of {', '.join(back)} is there again" if back else ""
+    back = [pod for pod in lost if pod not in lost_voters(seen)]
+    return f"the volume of {', '.join(back)} is there again" if back else _releases_claims(seen)
+
+
+def _releases_claims(seen: Observation) -> str:
+    return next((f"the PVC of {p.name} is being deleted" for p in seen.pods if releases_data(seen, p.name)), "")

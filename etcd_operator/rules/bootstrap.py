@@ -2,7 +2,11 @@
 
 from __future__ import annotations
 
-from common.control.plan import Delete, Plan
+import msgspec
+
+from common.control.plan import Delete, Plan, Step
+from etcd_operator.care.calls import ConfirmClaimsStay
+from etcd_operator.evidence import releases_data, unverified_voters
 from etcd_operator.membership import lost_for_good, survivors_may_decide
 from etcd_operator.observation import Observation, PodSeen
 from etcd_operator.rules.auth import members_deny
@@ -25,15 +29,21 @@ def free_stuck_pods(seen: Observation) -> Plan | None:
 
     A StatefulSet keeps such pods for ever, also after its template was mended (kubernetes/kubernetes #67250). Only pods
     whose container does not run are taken (it may have started since: hence the resourceVersion), and none that holds
-    data in itself once there may be some.
+    data in itself once there may be some, or that keeps a terminating PVC from being deleted.
     """
     if seen.known or (seen.ephemeral and seen.bootstrapped and not seen.progress.unserved):
         return None
-    stuck = [p for p in seen.pods if p.outdated and p.complaint and not p.terminating]
+    stuck = [
+        p for p in seen.pods if p.outdated and p.complaint and not p.terminating and not releases_data(seen, p.name)
+    ]
     if not stuck:
         return None
     why = f"{named([p.name for p in stuck])} cannot start from an outdated template"
-    return steps("Starting", why, *(_delete(seen, p) for p in stuck))
+    plan = steps("Starting", why, *(_delete(seen, p) for p in stuck))
+    if seen.ephemeral or seen.never_stored:
+        return plan
+    confirm = Step(ConfirmClaimsStay(tuple(p.name for p in stuck)), why, quiet=True)
+    return msgspec.structs.replace(plan, steps=(confirm, *plan.steps))
 
 
 def bootstrap(seen: Observation) -> Plan | None:
@@ -47,7 +57,7 @@ def await_quorum(seen: Observation) -> Plan | None:
     """No quorum answers. All pods down at once is not a loss: their volumes are there, so wait for them.
 
     Earlier operators deleted pods here and lost the data [coreos/etcd-operator #1323, #1467, #1684, #1972, #2110]. Only
-    when the volumes of a majority are gone by the record is it a loss, and then only a person can say what to do: any
+    when the volumes of a majority are proven to be empty is it a loss, and then only a person can say what to do: any
     way on from there forgets writes that were acknowledged.
     """
     if seen.known:
@@ -70,6 +80,12 @@ def await_quorum(seen: Observation) -> Plan | None:
             "ForeignData",
             f"{named(seen.foreign)} answers with the data of another cluster than the one that was written down; if a "
             f"person restored that by hand, delete the ConfigMap {seen.key.name}-members, and it is taken on",
+        )
+    if unverified := unverified_voters(seen):
+        return wait(
+            "WaitingForMembers",
+            f"No quorum answers. The PVC of {named(unverified)} was deleted or recreated; waiting for the pod to start "
+            f"and report whether the data is still there{seen.complaints}",
         )
     said = f"no quorum answers; the volumes are there, so the members are waited for{seen.complaints}"
     return wait("WaitingForMembers", said)

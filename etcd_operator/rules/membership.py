@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.control.condition import timestamp
 from common.control.plan import Action, Delete, Plan
 from etcd_operator.calls import AddLearner, MoveLeader, PromoteMember, RemoveMember
+from etcd_operator.evidence import endangered_without
 from etcd_operator.membership import dirty
 from etcd_operator.objects import peer_url
 from etcd_operator.observation import Member, Observation, Volume
@@ -25,8 +26,7 @@ def replace_lost_member(seen: Observation) -> Plan | None:
 
     It is taken out of the list first and added again as a learner at a later look: so quorum is counted without it
     meanwhile. Not while the others could not decide without it; then only a person may.
-    A member that was never seen with a volume and stays silent is replaced too: if it had data after all, the others
-    have it as well.
+    A member that missed a restore and has not joined the restored cluster is replaced too: it has none of its data.
     Source: etcd, "Runtime reconfiguration: replace a failed machine"; coreos/etcd-operator #1972.
     """
     lost = next((m for m in seen.members if is_lost(m)), None)
@@ -40,11 +40,11 @@ def replace_lost_member(seen: Observation) -> Plan | None:
 
 
 def is_lost(member: Member) -> bool:
-    """It does not answer, and its data is gone for good; or nobody ever saw where that would be."""
+    """It does not answer, and its data is gone for good; or etcd reports that it never joined after a restore."""
     if not member.pod or member.alive:
         return False
     if member.volume is Volume.UNKNOWN:
-        return member.silent_long and not member.learner
+        return not member.started and member.silent_long and not member.learner
     return member.volume in (Volume.GONE, Volume.STRANDED)
 
 
@@ -180,6 +180,8 @@ def shrink(seen: Observation) -> Plan | None:
     member = max(surplus, key=lambda m: m.ordinal)
     if not seen.quorum_without(member):
         return wait("QuorumAtRisk", f"without {member.pod} the members that answer would be no majority")
+    if endangered := endangered_without(seen, member):
+        return wait("QuorumAtRisk", f"Cannot remove {member.pod}: the PVC of {named(endangered)} is being deleted")
     if seen.must_hand_over(member):
         return hand_over(seen, member, "Resizing")
     if seen.settling:
@@ -212,7 +214,7 @@ def drop_leftovers(seen: Observation) -> Plan | None:
         and not c.terminating
         and seen.member_of(c.pod) is None
     ]
-    if not left:
+    if not left or endangered_without(seen):
         return None
     actions = (Delete("v1", "PersistentVolumeClaim", seen.key.namespace, c.name, c.uid) for c in left)
     return steps("Resizing", f"{named([c.pod for c in left])} was taken out", *actions)

@@ -11,8 +11,9 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.plan import Action, Apply, Plan, Reason, Step
+from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
 from etcd_operator.api.restore import RestoreFrom
+from etcd_operator.evidence import lost_voters, releases_data
 from etcd_operator.membership import (
     left_voters,
     loss_is_certain,
@@ -23,14 +24,13 @@ from etcd_operator.membership import (
 )  # fmt: skip
 from etcd_operator.objects import members
 from etcd_operator.observation import Observation
-from etcd_operator.record import Held
 from etcd_operator.restore.asked import id_of, source_of, wish_of
 from etcd_operator.restore.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
 from etcd_operator.restore.course import quorum_is_back
 from etcd_operator.restore.jobs import begin, rebuilding_job
 from etcd_operator.restore.progress import Finished, Progress, Rebuild
 from etcd_operator.restore.seen import Survivor
-from etcd_operator.rules.outcome import SOON, UNWELL, named, wait
+from etcd_operator.rules.outcome import SOON, UNWELL, named, steps, wait
 from etcd_operator.rules.restore import account, choose_for
 
 CONFIRM_SECONDS = 10.0
@@ -64,7 +64,7 @@ def rebuild(seen: Observation) -> Plan | None:
 
 
 def _mend(seen: Observation, all_lost: bool) -> Plan | None:
-    gone = tuple(sorted(pod for pod, held in _voters(seen).items() if held.volume != seen.volume_uid(pod)))
+    gone = lost_voters(seen)
     since = seen.progress.doubted_since
     said = f"the data of {named(gone)} is gone"
     if not since:
@@ -72,6 +72,12 @@ def _mend(seen: Observation, all_lost: bool) -> Plan | None:
         return _write(seen, doubted, Reason("QuorumLost", f"{said}; looked at once more before the cluster is rebuilt"))
     if seen.now - since < (CONFIRM_SECONDS if loss_is_certain(seen) else ELECTION_SECONDS):
         return wait("QuorumLost", f"{said}; looked at once more before the cluster is rebuilt", SOON)
+    if pinned := [pod.name for pod in seen.pods if releases_data(seen, pod.name)]:
+        return wait(
+            "QuorumLost",
+            f"{said}. Not rebuilding: the PVC of {named(pinned)} is being deleted and would go with the pod. "
+            "The AtRisk condition says how to keep the data",
+        )
     if all_lost:
         return _from_snapshot(seen, gone)
     if seen.ephemeral:
@@ -128,7 +134,7 @@ def _stop(seen: Observation, one: Rebuild) -> Plan:
 def _force(seen: Observation, one: Rebuild) -> Plan:
     """A Job starts etcd on the survivor's volume with --force-new-cluster; again is harmless before anybody joins."""
     if seen.volume_uid(one.survivor) != one.volume:
-        return wait("DataLost", f"the volume of {one.survivor}, which the cluster was being rebuilt from, is gone too")
+        return _cancel(seen, one)
     run = seen.restores.run(one.id, "rebuild")
     if run is not None and run.succeeded:
         after = msgspec.structs.replace(one, after=run.outcome.revision)
@@ -140,8 +146,21 @@ def _force(seen: Observation, one: Rebuild) -> Plan:
         return wait("RebuildFailed", f"{one.survivor}: {run.why}; {kept}")
     why = f"a cluster of one is made of {one.survivor}"
     note = f"; {run.complaint}" if run is not None and run.complaint else ""
-    steps = begin(rebuilding_job(seen, one), run, why)
-    return Plan(steps=steps, reasons=(Reason("Rebuilding", why + note),), look_again=UNWELL)
+    return Plan(
+        steps=begin(rebuilding_job(seen, one), run, why), reasons=(Reason("Rebuilding", why + note),), look_again=UNWELL
+    )
+
+
+def _cancel(seen: Observation, one: Rebuild) -> Plan:
+    """Start the members again, because only a pod can report what the survivor's new PVC holds."""
+    why = f"Cancelling the rebuild: the PVC of {one.survivor} was deleted or recreated"
+    run = seen.restores.run(one.id, "rebuild")
+    if run is None:
+        return _write(seen, msgspec.structs.replace(seen.progress, rebuild=None), Reason("Rebuilding", why))
+    if run.ending:
+        return wait("Rebuilding", why, SOON)
+    job = Delete("batch/v1", "Job", seen.key.namespace, run.name, run.uid, propagation="Foreground")
+    return steps("Rebuilding", why, job)
 
 
 def _start(seen: Observation, one: Rebuild) -> Plan:
@@ -168,16 +187,11 @@ def _next(seen: Observation, one: Rebuild, stage: str, why: str, *looks: Action)
 
 def _write(seen: Observation, now: Progress, reason: Reason, *looks: Action) -> Plan:
     record = msgspec.structs.replace(next_record(seen), recovery=now)
-    steps = (
+    written = (
         *(Step(look, reason.message, quiet=True) for look in looks),
         Step(Apply(members(seen, record)), reason.message),
     )
-    return Plan(steps=steps, reasons=(reason,), look_again=SOON)
-
-
-def _voters(seen: Observation) -> dict[str, Held]:
-    held = seen.record.held if seen.record is not None else {}
-    return {pod: h for pod, h in held.items() if h.voter}
+    return Plan(steps=written, reasons=(reason,), look_again=SOON)
 
 
 def _knowledge(survivor: Survivor) -> tuple[int, int]:

@@ -14,6 +14,7 @@ from common.control.plan import Action, Apply, Plan, Reason, Step
 from common.snapshot.spec import Where
 from common.workload.owner import owner_reference
 from etcd_operator.auth import notes
+from etcd_operator.evidence import releases_data
 from etcd_operator.membership import next_record
 from etcd_operator.objects import auth_notes, members, peer_url
 from etcd_operator.observation import Observation
@@ -63,6 +64,8 @@ def _begin(seen: Observation) -> Plan | None:
     """
     wish = next(iter(seen.restores.wishes), None)
     if wish is None or seen.record is None or any(pod.overdue for pod in seen.pods):
+        return None
+    if any(releases_data(seen, pod.name) for pod in seen.pods):
         return None
     run = seen.restores.run(wish.id, "choose")
     if run is None or not run.succeeded or run.outcome.chosen is None:

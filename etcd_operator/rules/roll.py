@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.control.plan import Action, Delete, Plan
 from etcd_operator.calls import RemoveMember, RestartMember
+from etcd_operator.evidence import holds_last_copy
 from etcd_operator.observation import Member, Observation, PodSeen
 from etcd_operator.rules.membership import caught_up, hand_over, was_added
 from etcd_operator.rules.outcome import SOON, named, steps, wait
@@ -21,7 +22,7 @@ def replace_stuck_pods(seen: Observation) -> Plan | None:
     emptyDir only one whose member has not joined yet: any other may hold data.
     """
     for pod in seen.pods:
-        if not pod.outdated or not pod.complaint or pod.terminating:
+        if not pod.outdated or not pod.complaint or pod.terminating or _is_pinned(seen, pod):
             continue
         member = seen.member_of(pod.name)
         joined = member is not None and (member.started or not was_added(seen, member))
@@ -56,6 +57,8 @@ def roll(seen: Observation) -> Plan | None:
     if any(p.terminating for p in seen.pods):
         return wait(code, f"{named([p.name for p in seen.pods if p.terminating])} restarts{seen.complaints}")
     pairs = [(p, m) for p in outdated if (m := seen.member_of(p.name)) is not None]
+    pinned = [p.name for p, _ in pairs if _is_pinned(seen, p)]
+    pairs = [(p, m) for p, m in pairs if p.name not in pinned]
     broken = next(((p, m) for p, m in pairs if not m.alive and (not p.ready or p.name in seen.denying)), None)
     if broken is not None and _spared(seen, broken[1]):
         return _restart(seen, *broken)
@@ -68,12 +71,24 @@ def roll(seen: Observation) -> Plan | None:
     if unwell or unready or seen.leader is None:
         who = named(unwell or unready) or "a leader"
         return wait(code, f"{who} must be well before the next one restarts{seen.complaints}", SOON)
+    if pinned:
+        return wait(
+            "RestartWouldLoseData",
+            f"Not restarting {named(pinned)}: the PVC is being deleted and would go with the pod. "
+            "The AtRisk condition says how to keep the data",
+        )
     if not pairs:
         return None
     pod, member = max(pairs, key=lambda pair: (not pair[0].ready, not pair[1].leader, pair[1].ordinal))
     if seen.must_hand_over(member):
         return hand_over(seen, member, code)
     return _restart(seen, pod, member)
+
+
+def _is_pinned(seen: Observation, pod: PodSeen) -> bool:
+    """The pod of a voter must stay while it alone keeps a needed PVC from being deleted."""
+    member = seen.member_of(pod.name)
+    return member is not None and not member.learner and holds_last_copy(seen, pod.name)
 
 
 def _spared(seen: Observation, member: Member) -> bool:

@@ -53,8 +53,9 @@ def test_a_member_that_is_only_down_is_waited_for() -> None:
     assert reasons(seen) == ["MembersDown"]
 
 
-def test_a_member_never_seen_with_data_is_replaced_once_it_was_silent_for_long() -> None:
-    assert next_actions(cluster("abc", silent="c")) == ["RemoveMember db-2"]
+def test_a_member_never_seen_with_data_is_not_replaced_for_being_silent() -> None:
+    seen = cluster("abc", silent="c")
+    assert (next_actions(seen), reasons(seen)) == ([], ["MembersDown"])
 
 
 def test_the_volume_of_a_member_never_seen_with_data_counts_as_used() -> None:

@@ -118,7 +118,7 @@ async def test_a_container_that_is_not_made_for_minutes_is_told_and_then_made_ot
     assert await complaint({"reason": "PodInitializing"}, scheduled="1969-12-31T00:00:00Z") == ""  # it restores
     first = cluster("abc", known=False, outdated="abc", complaints={"a": said})
     first = msgspec.structs.replace(first, record=Record(()))
-    assert next_actions(first) == ["Delete Pod db-0"]
+    assert next_actions(first) == ["ConfirmClaimsStay", "Delete Pod db-0"]
 
 
 def test_pods_that_nobody_makes_are_told() -> None:

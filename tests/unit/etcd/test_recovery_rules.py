@@ -260,8 +260,12 @@ def test_no_job_is_made_on_another_volume_than_the_survivors() -> None:
     seen = rebuilding("Forcing")
     other = tuple(msgspec.structs.replace(c, uid="new") if c.pod == "db-0" else c for c in seen.claims)
     plan = analyze(msgspec.structs.replace(seen, claims=other))
-    assert plan.reasons[0].code == "DataLost"
+    assert written_by(plan).rebuild is None
     assert "Job" not in [s.action.object["kind"] for s in plan.steps if isinstance(s.action, Apply)]
+    running = rebuilding("Forcing", RunSeen(name="j", uid="7", id="q", part="rebuild"))
+    plan = analyze(msgspec.structs.replace(running, claims=other))
+    assert looks(plan) == [Delete("batch/v1", "Job", "default", "j", "7", propagation="Foreground")]
+    assert written_by(plan).rebuild is not None
 
 
 def test_a_failed_job_leaves_all_as_it_is() -> None:

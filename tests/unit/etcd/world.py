@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+from msgspec.structs import replace
+
 from common.control.operator import Key
 from common.control.plan import Apply, Plan, Step
 from common.kube.objects import Meta
@@ -110,6 +112,7 @@ def cluster(
                 uid=f"pod-{m}",
                 outdated=m in outdated,
                 complaint=(complaints or {}).get(m, ""),
+                found_no_data=m in lost,
                 address=f"10.0.0.{_number(m)}",
                 ready=m not in unready + down + lost + silent + unstarted + dirty,
             )
@@ -125,6 +128,12 @@ def cluster(
         cluster_id=7 if known else 0,
         protocol=protocol if known else Protocol(),
     )
+
+
+def terminating(seen: Observation, members: str) -> Observation:
+    """The same cluster after the PVCs of these members were deleted."""
+    pods = {_pod(m) for m in members}
+    return replace(seen, claims=tuple(replace(c, terminating=c.pod in pods) for c in seen.claims))
 
 
 def _version(text: str) -> Version:

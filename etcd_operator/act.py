@@ -5,7 +5,7 @@ Every call can be cut off anywhere and made again: what is done already is left 
 
 from __future__ import annotations
 
-from functools import partial
+from collections.abc import Mapping
 
 from common.certificates.calls import DropAuthority, TlsCall
 from common.certificates.desk import Desk
@@ -15,7 +15,6 @@ from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.resource import CLAIM, POD
 from common.resources.kind import CustomResource
-from common.workload.owner import owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.auth.calls import AuthCall, MakeRootPassword
 from etcd_operator.auth.effects import Registrar
@@ -27,14 +26,16 @@ from etcd_operator.calls import (
     PromoteMember,
     RemoveMember,
     RestartMember,
+    SetSecretOwner,
     TurnLog,
 )  # fmt: skip
 from etcd_operator.care.act import carry_out
 from etcd_operator.care.calls import CareCall
 from etcd_operator.client import TooSoon, session
-from etcd_operator.objects import OPERATOR, certificate_secret
+from etcd_operator.objects import OPERATOR, Manifest, certificate_secret
 from etcd_operator.observation import Observation
 from etcd_operator.observe import observe_live
+from etcd_operator.ownership import secret_owner, set_secret_owner
 from etcd_operator.preconditions import done, unmet
 from etcd_operator.restore.calls import RestoreCall
 from etcd_operator.restore.preconditions import objection
@@ -59,6 +60,9 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         raise Unmet(f"{key} is gone")
     if isinstance(call, TlsCall):
         await _certify(call, key, resource, world, client)
+        return
+    if isinstance(call, SetSecretOwner):
+        await set_secret_owner(call, resource, world, client)
         return
     seen = await observe_live(key, resource, world, client)
     if isinstance(call, RestoreCall):
@@ -94,8 +98,10 @@ async def _certify(call: TlsCall, key: Key, resource: CustomResource, world: Wor
 
 def desk(key: Key, resource: CustomResource, world: World, client: Client) -> Desk:
     """Where the certificates of one cluster are made."""
-    owner = owner_reference(resource.kind.resource, resource.metadata)
-    shape = partial(certificate_secret, key, owner)
+
+    def shape(name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> Manifest:
+        return certificate_secret(key, secret_owner(resource, name), name, annotations, data)
+
     return Desk(OPERATOR, key, resource, wanted(key, hub_of(resource).spec), shape, world, client)
 
 

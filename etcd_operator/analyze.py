@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.decide import refused_but
-from common.control.plan import Apply, Call, Plan, Refused, Step, healing, together
+from common.control.decide import refused_but, rejected
+from common.control.plan import Apply, Call, Condition, Plan, Refused, Step, healing, together
 from common.control.snapshots.rules import snapshot_figures, snapshot_news
 from etcd_operator.calls import PromoteMember
 from etcd_operator.care.complaints import CREATED_WITHIN
@@ -34,6 +34,7 @@ from etcd_operator.rules.recovery import rebuild
 from etcd_operator.rules.refuse import CHECKS
 from etcd_operator.rules.restore import restore, tidy
 from etcd_operator.rules.roll import replace_stuck_pods, roll
+from etcd_operator.rules.secrets import set_secret_owners
 from etcd_operator.rules.settle import await_members, settle
 from etcd_operator.rules.snapshots import described, snapshot_steps
 from etcd_operator.rules.strangers import note_strangers, remove_stranger_that_never_came, strangers_are_listed
@@ -43,7 +44,7 @@ from etcd_operator.rules.volumes import grow_volumes, of_another_make, renew_sta
 
 NOTICES = (members_deny, space_is_short, volume_is_full, volumes_cannot_grow, strangers_are_listed)
 """What is said beside what is done."""
-BESIDE = (note_strangers, keep_auth, grow_volumes)
+BESIDE = (note_strangers, keep_auth, set_secret_owners, grow_volumes)
 """Rules that wait for no other, and that no other waits for. Their calls come last: a wish that the API server or etcd
 refuses, again and again, must not keep a member from being replaced. Volumes are the last of them: a quota of storage
 may not let them grow for months, and nobody's password may wait for that."""
@@ -60,7 +61,7 @@ all that a member needs who takes the place of a lost one."""
 
 
 def analyze(seen: Observation) -> Plan:
-    """The next safe steps for one cluster. Pure. Raises Refused where only a person can go on."""
+    """The next safe steps for one cluster. Pure. Raises Refused for a new cluster whose spec is invalid."""
     if (held := paused(seen)) is not None:
         return _reported(seen, held)
     if (held := await_former(seen)) is not None:
@@ -69,7 +70,7 @@ def analyze(seen: Observation) -> Plan:
         for check in (*CHECKS, *TLS_CHECKS, refuse_auth_wish):
             check(seen)
     except Refused as refused:
-        return refused_but(refused, renew_at_least(seen))
+        return _rejected(seen, refused)
     if (anew := correct_first_volumes(seen)) is not None:
         return msgspec.structs.replace(_reported(seen, anew), look_again=anew.look_again)
     now = release(seen)
@@ -91,6 +92,18 @@ def analyze(seen: Observation) -> Plan:
     more = tuple(r for r in said if r is not None and r not in plan.reasons)
     plan = msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
     return _reported(seen, plan)
+
+
+def _rejected(seen: Observation, refused: Refused) -> Plan:
+    """Renew certificates and report how the members are. Raises Refused for a cluster that does not exist yet."""
+    renewal = renew_at_least(seen)
+    if seen.stateful_set is None and not seen.pods:
+        return refused_but(refused, renewal)
+    health = bootstrap(seen) or await_quorum(seen) or await_members(seen) or settle(seen)
+    plan = _reported(seen, together([renewal or Plan(), health]))
+    blocked = Condition("Progressing", "False", refused.reason.code, refused.reason.message)
+    conditions = tuple(blocked if c.type == blocked.type else c for c in plan.conditions)
+    return rejected(refused.reason, msgspec.structs.replace(plan, conditions=conditions), refused.look_again)
 
 
 def _upkeep(seen: Observation, objects: Objects, why: str) -> tuple[Step, ...]:

@@ -67,3 +67,11 @@ class RestartMember(Call, frozen=True):
     pod: str
     uid: str
     id: int
+
+
+class SetSecretOwner(Call, frozen=True):
+    """Add or remove the resource as the owner of a Secret."""
+
+    secret: str
+    resource_version: str
+    owned: bool

@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from common.control.claim_protection import template_annotations
 from common.control.operator import Key
 from common.resources.fields import Resources
 from common.workload.budget import disruption_budget
@@ -109,7 +110,7 @@ def notes(seen: Observation, notes: Notes) -> Manifest:
 
 
 def certificate_secret(
-    key: Key, owner: Mapping[str, Any], name: str, annotations: Mapping[str, str], data: Mapping[str, str]
+    key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
 ) -> Manifest:
     """A Secret with a certificate. Only effects ask for one: no plan holds a key."""
     return _TEMPLATES.render(
@@ -118,7 +119,7 @@ def certificate_secret(
     )  # fmt: skip
 
 
-def password_secret(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> Manifest:
+def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
     """A Secret with a password. Only effects ask for one."""
     return _TEMPLATES.render(
         "password_secret", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
@@ -224,8 +225,18 @@ class Objects:
             template=self._pod_template(),
             claim=None if self._seen.ephemeral else self._claim(),
             when_deleted=storage.when_deleted,
-            claim_notes={terms.NOTE: terms.PEERS} if self._seen.tls.terms.peer else {},
+            claim_notes=self._claim_annotations(),
         )
+
+    def _claim_annotations(self) -> dict[str, str]:
+        live = self._seen.stateful_set
+        protection = template_annotations(None) if live is None else live.prune_protection
+        return {**protection, **({terms.NOTE: terms.PEERS} if self._seen.tls.terms.peer else {})}
+
+    def _token(self) -> str:
+        """A recreated resource has a new UID, which must not restart the members."""
+        live = self._seen.stateful_set
+        return (live.token if live is not None else "") or f"{self._seen.key.name}-{self._seen.meta.uid}"
 
     def _terms(self) -> dict[str, str]:
         holding = self._seen.tls.terms
@@ -256,7 +267,7 @@ class Objects:
             **self._shared,
             image=self._image,
             domain=domain_of(seen.key.name, seen.key.namespace, seen.spec.cluster_domain),
-            token=f"{seen.key.name}-{seen.meta.uid}",
+            token=self._token(),
             flags=[
                 *flags.arguments(self._version, options, frozenset(environment(user))),
                 *tls_arguments(seen.tls.terms, self._version, seen.key, seen.spec),

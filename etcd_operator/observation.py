@@ -135,6 +135,10 @@ class SetSeen(Struct, frozen=True, kw_only=True):
     """Of its claim template; None for one whose members use an emptyDir."""
     asked: dict[str, Any] | None = None
     """The claim that it was made for, without what the API server or a webhook added; None where nobody noted it."""
+    prune_protection: dict[str, str] = {}
+    """The annotations against pruning that its claim template has."""
+    token: str = ""
+    """The initial cluster token in its pod template."""
     service_name: str = ""
     pod_management: str = ""
     terminating: bool = False
@@ -176,6 +180,8 @@ class Observation(Struct, frozen=True, kw_only=True):
     unsettled_since: float = 0.0
     """Seconds since the epoch at which the status began to say that something is under way or wrong; 0 where it does
     not."""
+    was_short_of_members: bool = False
+    """The previous status reported members as down or lost."""
     stateful_set: SetSeen | None = None
     record: Record | None = None
     """What was written down of the members; None before the first look."""
@@ -200,6 +206,8 @@ class Observation(Struct, frozen=True, kw_only=True):
     expandable: bool | None = None
     """Whether volumes that are too small can grow; None where none is, or where it is not known."""
     missing_secrets: tuple[str, ...] = ()
+    secrets: tuple[Meta, ...] = ()
+    """The Secrets that carry this cluster's labels."""
     monitored: bool = False
     """The API server serves PodMonitors."""
     snapshots: SnapshotsSeen = SnapshotsSeen()

@@ -9,6 +9,7 @@ from typing import Any
 import msgspec
 from msgspec import Struct, UnsetType
 
+from common.control.claim_protection import template_annotations
 from common.control.condition import epoch
 from common.control.operator import Key, World
 from common.control.predecessor import made_by_another
@@ -130,6 +131,7 @@ async def _seen(key: Key, resource: CustomResource, world: World, there: Objects
         rival=_rival(key, resource.metadata, world),
         now=world.now,
         unsettled_since=_unsettled_since(resource.status),
+        was_short_of_members=_was_short_of_members(resource.status),
         stateful_set=made,
         record=record,
         pods=pods,
@@ -143,6 +145,7 @@ async def _seen(key: Key, resource: CustomResource, world: World, there: Objects
         protocol=said.protocol,
         notes=notes.read(_data(there.notes)) if there.notes is not None else notes.Notes(),
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
+        secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=snapshots_of(key, resource, world, secrets_for_snapshots(hub.spec), WORDS),
         restores=restores_of(key, resource, world, hub.spec.snapshots, there.stateful_set, said),
         monitored=world.store(CRD).get("", POD_MONITORS) is not None,
@@ -193,6 +196,11 @@ def _unsettled_since(status: dict[str, Any]) -> float:
     """By what was said of it before; 0 where all was as wanted."""
     busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
+
+
+def _was_short_of_members(status: dict[str, Any]) -> bool:
+    degraded = (c.get("reason") for c in status.get("conditions") or () if c.get("type") == "Degraded")
+    return next(degraded, "") in ("MembersDown", "QuorumLost", "LearnerStuck")
 
 
 def _is_former(restoring: Restoration | None, cluster_id: int) -> bool:
@@ -284,6 +292,8 @@ def _set_seen(found: StatefulSet | None) -> SetSeen | None:
         restore_image=restore_image(spec.get("template", {})),
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_asked(notes.get(CLAIM_NOTE, "")),
+        prune_protection=template_annotations(found),
+        token=_token(spec.get("template", {})),
         settled=_template_seen(found),
         service_name=spec.get("serviceName", ""),
         pod_management=spec.get("podManagementPolicy", ""),
@@ -292,6 +302,12 @@ def _set_seen(found: StatefulSet | None) -> SetSeen | None:
         terms=terms.read(notes.get(terms.NOTE, "")),
         trust=_template_notes(spec).get(TRUST_NOTE, ""),
     )
+
+
+def _token(template: dict[str, Any]) -> str:
+    containers = template.get("spec", {}).get("containers") or ()
+    flags = (arg.partition("=") for c in containers if c["name"] == "etcd" for arg in c.get("args") or ())
+    return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
 
 
 def _asked(note: str) -> dict[str, Any] | None:

@@ -33,6 +33,7 @@ from etcd_operator.api import v1_restore, v1_snapshot, v1beta1, v1beta2, v1beta2
 from etcd_operator.clusters import CLUSTERS
 from etcd_operator.objects import OPERATOR as NAME
 from etcd_operator.observe import observe
+from etcd_operator.ownership import state
 from etcd_operator.restore import by_hand as restores
 from etcd_operator.snapshots import backup, by_hand
 
@@ -78,4 +79,5 @@ OPERATOR = Operator(
     act=ROLES.act,
     affected=affected,
     shape_status=shape_status,
+    state=state,
 )

@@ -6,6 +6,8 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.auth.wish import root_secret
+from etcd_operator.tls.terms import authority_of
 
 
 def secrets_of(pod_template: Mapping[str, Any]) -> list[str]:
@@ -44,3 +46,8 @@ def _mapping(value: Any) -> Mapping[str, Any]:
 
 def _mappings(value: Any) -> list[Mapping[str, Any]]:
     return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
+
+
+def credential_secrets(cluster: str) -> tuple[str, str]:
+    """The generated Secrets that clients depend on: the CA and the root password."""
+    return authority_of(cluster), root_secret(cluster)

@@ -4,15 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
+from common.control.claim_protection import terminating_claims
 from common.control.condition import timestamp
 from common.control.plan import Condition, Plan
 from common.control.snapshots.drills import drill_condition, drill_status
 from common.control.snapshots.rules import snapshot_condition, snapshot_status
 from etcd_operator.api import v1beta1
+from etcd_operator.evidence import releases_data
 from etcd_operator.flags import CLIENT_PORT, unknown_to
 from etcd_operator.objects import environment, pod_selector
 from etcd_operator.observation import Member, Observation, SetSeen, Volume
-from etcd_operator.restore.asked import id_of_field
+from etcd_operator.restore.asked import FIELD, id_of_field
 from etcd_operator.restore.progress import MOST_FINISHED
 from etcd_operator.rules.auth import why_not
 from etcd_operator.tls import terms
@@ -67,7 +69,7 @@ def _progressing(plan: Plan) -> Condition:
 
 
 def _degraded(seen: Observation, plan: Plan) -> Condition:
-    """Something is wrong that does not (yet) stop service."""
+    """Whether something is wrong. The reason is Healthy only if a quorum answers and no member is down."""
     for reason in plan.reasons:
         if reason.code in {"QuorumAtRisk", "RestartWouldLoseData", *_STUCK, *_FAILED}:
             return Condition("Degraded", "True", reason.code, reason.message)
@@ -78,10 +80,25 @@ def _degraded(seen: Observation, plan: Plan) -> Condition:
         return Condition(
             "Degraded", "True", "ForeignData", f"{', '.join(seen.foreign)} holds the data of another cluster"
         )
-    silent = [m.pod for m in seen.members if m.pod and _is_down(m)]
-    if silent:
-        return Condition("Degraded", "True", "MembersDown", f"no answer from {', '.join(silent)}")
-    return Condition("Degraded", "False", "Healthy", "no member is down" if seen.known else "")
+    return _member_health(seen) if seen.known else _outage(seen)
+
+
+def _member_health(seen: Observation) -> Condition:
+    if down := [m.pod for m in seen.members if m.pod and _is_down(m)]:
+        return Condition("Degraded", "True", "MembersDown", f"no answer from {', '.join(down)}")
+    if seen.was_short_of_members and len(seen.voters) < seen.spec.size:
+        return Condition("Degraded", "True", "MembersDown", f"Only {len(seen.voters)} of {seen.spec.size} members vote")
+    if starting := [m.pod for m in seen.voters if m.pod and not m.alive]:
+        return Condition("Degraded", "Unknown", "MembersStarting", f"No answer yet from {', '.join(starting)}")
+    return Condition("Degraded", "False", "Healthy", "no member is down")
+
+
+def _outage(seen: Observation) -> Condition:
+    restoring = seen.progress.restoring
+    if not seen.bootstrapped or (restoring is not None and restoring.asked_by == FIELD):
+        return Condition("Degraded", "False", "Creating", "The cluster has not started yet")
+    cause = "a restore" if restoring is not None else "a rebuild" if seen.progress.rebuild is not None else ""
+    return Condition("Degraded", "True", "MembersDown", f"The members are down for {cause}" if cause else "No quorum")
 
 
 def _alarm_names(seen: Observation) -> list[str]:
@@ -109,6 +126,8 @@ def _warnings(seen: Observation, plan: Plan) -> list[Condition]:
 
 def _risks(seen: Observation) -> list[tuple[str, str]]:
     risks = []
+    if (terminating := terminating_claims(_endangered_claims(seen))) is not None:
+        risks.append((terminating.reason, terminating.message))
     if seen.ephemeral:
         risks.append(
             ("EphemeralStorage", "the data is in emptyDirs: a member loses its data with its pod, and all data is lost "
@@ -134,6 +153,12 @@ def _risks(seen: Observation) -> list[tuple[str, str]]:
             ("CertificateExpires", f"the first of the certificates expires at {timestamp(seen.tls.expires)}; renew it")
         )
     return risks
+
+
+def _endangered_claims(seen: Observation) -> list[str]:
+    """Terminating PVCs, except those of members that were removed."""
+    in_use = [claim for claim in seen.claims if releases_data(seen, claim.pod)]
+    return [c.name for c in in_use if not seen.known or seen.member_of(c.pod) is not None]
 
 
 def _fixed_fields(seen: Observation) -> list[str]:

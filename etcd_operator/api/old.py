@@ -72,8 +72,9 @@ def shared_status(status: Mapping[str, Any]) -> dict[str, Any]:
     members = status.get("members")
     phase = status.get("phase", "")
     shaped = {k: v for k, v in status.items() if k in _SHARED}
-    shaped["phase"] = {"Pending": "Creating", "Paused": "Running", "": "Failed"}.get(phase, phase)
     shaped["reason"] = _reason(status)
+    unreported = "Failed" if shaped["reason"] else "Creating"
+    shaped["phase"] = {"Pending": "Creating", "Paused": "Running", "": unreported}.get(phase, phase)
     if isinstance(members, list):
         shaped["controlPaused"] = phase == "Paused"
         shaped["members"] = {

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
+from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
 from common.resources.embedded import check_claim_spec
 from common.resources.fields import (
@@ -150,6 +151,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     service_name: Annotated[str, doc("Service for clients.")] = ""
     client_port: int = 0
     selector: Annotated[str, doc("Label selector of the members' pods.")] = ""
+    last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = []
     observed_generation: int = 0
 
@@ -174,4 +176,7 @@ KIND = Kind(
     columns=COLUMNS,
     scale=Scale(".spec.size", ".status.size", ".status.selector"),
     doc="An etcd cluster.",
+    revision=2,
+    accepted_spec="status",
+    live_status=("phase", "size", "readyMembers", "members", "alarms"),
 )

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from etcd_operator.api.restore import RestoreFrom
 from etcd_operator.api.v1 import EtcdClusterSpec
 
@@ -57,5 +57,6 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
+    one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A snapshot of an etcd cluster that is put back.",
 )

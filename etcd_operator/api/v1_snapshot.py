@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from common.snapshot.spec import Destination
 
 
@@ -53,5 +53,6 @@ KIND = Kind(
         AGE,
     ),
     family="snapshot",
+    one_shot=OneShot(),
     doc="A snapshot of an etcd cluster, taken by hand.",
 )

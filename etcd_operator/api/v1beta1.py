@@ -226,5 +226,7 @@ KIND = Kind(
     ),
     to_hub=to_hub,
     preserve_unknown=True,
+    accepted_spec="status",
+    live_status=("size", "members"),
     doc="An etcd cluster, as the first coreos/etcd-operator knew it.",
 )

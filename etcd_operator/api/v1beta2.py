@@ -171,5 +171,7 @@ KIND = Kind(
     to_hub=to_hub,
     revision=2,
     preserve_unknown=True,
+    accepted_spec="status",
+    live_status=("size", "members"),
     doc="An etcd cluster, as coreos/etcd-operator knew it.",
 )

@@ -9,7 +9,7 @@ from msgspec import Meta, Struct, field
 
 from common.kube.resource import Resource
 from common.resources.fields import Embedded, ObjectName, Text, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 
 
 class S3Source(Struct, rename="camel", frozen=True, kw_only=True):
@@ -70,6 +70,15 @@ def refusal(status: Mapping[str, Any]) -> Mapping[str, Any] | None:
     return next((c for c in conditions if c["type"] == "Accepted" and c["status"] == "False"), None)
 
 
+def _phase(status: Mapping[str, Any]) -> str:
+    """A periodic backup never ends, and a refused one has not begun."""
+    if status.get(PERIODIC) or refusal(status) is not None:
+        return ""
+    return "Succeeded" if status.get("succeeded") else "Failed" if status.get("Reason") else ""
+
+
+PERIODIC = "periodic"
+"""Status field that is true for a series of backups."""
 _TRANSLATED = {
     "reason": "Reason",
     "version": "etcdVersion",
@@ -90,5 +99,6 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     family="backup",
+    one_shot=OneShot(phase=_phase),
     doc="A backup of an etcd cluster, or a series of them, as coreos/etcd-operator knew it.",
 )

@@ -11,7 +11,7 @@ from msgspec import Struct, field
 
 from common.kube.resource import Resource
 from common.resources.fields import Embedded, ObjectName, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from etcd_operator.api.v1beta2_backup import S3Source
 
 
@@ -45,5 +45,6 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     family="restore",
+    one_shot=OneShot(overwrites=lambda resource: resource.metadata.name, reuses_name=True),
     doc="A backup of an etcd cluster that is put back, as coreos/etcd-operator knew it.",
 )

@@ -41,6 +41,7 @@ from etcd_operator.auth.wish import Wanted, wanted
 from etcd_operator.client import session
 from etcd_operator.credentials import Credentials
 from etcd_operator.objects import OPERATOR, auth_notes, password_secret
+from etcd_operator.ownership import secret_owner
 
 PASSWORD = "password"  # noqa: S105 - the key of a Secret
 PASSWORD_BYTES = 24
@@ -70,7 +71,8 @@ class Registrar:
         if await read_secret(self._client, self._key.namespace, name) is not None:
             return
         value = base64.b64encode(secrets.token_urlsafe(PASSWORD_BYTES).encode()).decode()
-        answer = await self._client.create(password_secret(self._key, self._owner, name, {PASSWORD: value}))
+        owner = secret_owner(self._resource, name)
+        answer = await self._client.create(password_secret(self._key, owner, name, {PASSWORD: value}))
         store = self._world.store(SECRET)
         if store.decode is not None:
             store.put(store.decode(answer))

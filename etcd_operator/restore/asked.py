@@ -14,6 +14,8 @@ from etcd_operator.restore.seen import Source, Wish
 Taken = tuple[Destination, str]
 """Where an EtcdSnapshot went, and its key."""
 ID_LENGTH = 12
+FIELD = "spec.restoreFrom"
+"""Who asks for the restore that a new cluster starts from."""
 
 
 def id_of(*words: str) -> str:

@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.control.create import MADE_BY, CreateCluster, create, create_cluster
+from common.control.one_shot import block
 from common.control.operator import Key, World
 from common.control.plan import Call, Condition, Plan, Reason, Step
 from common.control.snapshots.by_hand import OVER, ended, since_first_told, under_way
@@ -22,7 +23,6 @@ from common.workload.image import operators_image
 from common.workload.owner import is_of_former, owner_reference
 from common.workload.plain import plain
 from common.workload.quantity import to_bytes
-from etcd_operator import record as records
 from etcd_operator.api import v1, v1beta2_restore
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
@@ -33,7 +33,16 @@ from etcd_operator.objects import CLAIM as CLAIM_NAME
 from etcd_operator.observation import MOST_MEMBERS
 from etcd_operator.restore.asked import id_of_field
 from etcd_operator.restore.jobs import Place, begin, choose
-from etcd_operator.restore.look import cluster_of, of_before, runs_of, taken_in, wish_for, wishes_for
+from etcd_operator.restore.look import (
+    cluster_of,
+    of_before,
+    progress_in,
+    repeated_by,
+    runs_of,
+    taken_in,
+    wish_for,
+    wishes_for,
+)
 from etcd_operator.restore.outcome import VOLUME_FULL
 from etcd_operator.restore.progress import Finished, Progress
 from etcd_operator.restore.room import lacking
@@ -71,6 +80,8 @@ class Sight(Struct, frozen=True, kw_only=True):
     hindrance: str = ""
     """Why the cluster would not take it up now, however good the snapshot is."""
     progress: Progress = Progress()
+    repeats: Finished | None = None
+    """The finished restore that this resource seems to be a copy of."""
     run: RunSeen | None = None
     missing_secret: str = ""
     volumes: tuple[int, ...] = ()
@@ -124,7 +135,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
         waits_for=first.by_hand if first is not None and first.by_hand != key.name else "",
         hindrance=_hindrance(cluster_key, cluster, spec, world),
         started=members is not None,
-        progress=_progress(members),
+        progress=progress_in(members),
+        repeats=repeated_by(resource, wish, world),
         run=next((r for r in runs_of(cluster_key, world) if (r.id, r.part) == (wish.id, "choose")), None),
         missing_secret="" if there else str(secret),
         volumes=_volumes(world, key.namespace, name),
@@ -164,6 +176,10 @@ def analyze(seen: Sight) -> Plan:
         if seen.run is not None and seen.run.ended and not seen.run.succeeded:
             return _under_way(seen, "Verifying", f"{seen.run.why}; {seen.cluster} waits")
         return _under_way(seen, "Verifying", f"{seen.cluster} chooses the snapshot that it starts from")
+    if seen.repeats is not None:
+        return block(
+            "AlreadyRestored", f"{seen.cluster} was restored from {seen.repeats.source} at {seen.repeats.time}"
+        )
     return _choosing(seen, seen.place)
 
 
@@ -251,9 +267,15 @@ def _ended(status: Mapping[str, Any]) -> Condition:
 def _hindrance(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: World) -> str:
     if spec.paused:
         return f"{key.name} is paused, and nothing is done to it: take spec.paused out"
-    for condition in cluster.status.get("conditions") or ():
-        if condition.get("type") == "Accepted" and condition.get("status") == "False":
-            return f"{key.name} has to be mended first: {condition.get('message', '')}"
+    conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
+    accepted = conditions.get("Accepted", {})
+    continues = cluster.submitted is not None and conditions.get("Progressing", {}).get("reason") != accepted.get(
+        "reason"
+    )
+    if accepted.get("status") == "False" and not continues:
+        return f"{key.name} has to be mended first: {accepted.get('message', '')}"
+    if deleted := [claim.metadata.name for claim in world.owned(key, CLAIM) if claim.metadata.deletion_timestamp]:
+        return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
     pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
     hanging = next((p for p in pods if is_overdue(p, world.now)), None)
     if hanging is None:
@@ -269,9 +291,3 @@ def _volumes(world: World, namespace: str, name: str) -> tuple[int, ...]:
 def _version(made: StatefulSet | None, spec: EtcdClusterSpec) -> str:
     noted = made.metadata.annotations.get(VERSION_NOTE, "") if made is not None else ""
     return noted or spec.version.removeprefix("v")
-
-
-def _progress(members: Body | None) -> Progress:
-    if members is None or isinstance(members.data, msgspec.UnsetType):
-        return Progress()
-    return records.read(msgspec.json.decode(members.data, type=dict[str, str])).recovery

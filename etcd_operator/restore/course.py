@@ -10,8 +10,11 @@ from etcd_operator.versions import Version
 
 
 def awaits_restore(seen: Observation) -> bool:
-    """A new cluster that is to start from a snapshot, and may not start without it."""
-    return seen.spec.restore_from is not None and (seen.untouched or seen.progress.awaits)
+    """A new cluster that is to start from a snapshot, and may not start without it.
+
+    It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
+    """
+    return seen.spec.restore_from is not None and not seen.claims and (seen.untouched or seen.progress.awaits)
 
 
 def quorum_is_back(seen: Observation) -> bool:
@@ -50,7 +53,7 @@ def progressed(seen: Observation, *, doubtful: bool) -> Progress:
         return Progress(awaits=seen.spec.restore_from is not None)
     return msgspec.structs.replace(
         now,
-        awaits=now.awaits and seen.spec.restore_from is not None,
+        awaits=awaits_restore(seen),
         restoring=_answered(seen, now.restoring),
         lasting=now.lasting if now.lasting is not None and seen.spec.size <= len(now.lasting.members) else None,
         doubted_since=now.doubted_since if doubtful and not seen.known else 0.0,

@@ -5,18 +5,23 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from typing import Any
 
+import msgspec
+
 from common.control.condition import epoch
 from common.control.create import MADE_BY
 from common.control.job_pods import complaint, jobs_of, last_words
+from common.control.one_shot import may_run
 from common.control.operator import Key, World
 from common.control.snapshots.drills import DrillSeen, DrillsSeen
 from common.control.snapshots.look import cron_jobs_of
 from common.control.snapshots.seen import SCHEDULE
 from common.kube.compare import HASH
-from common.kube.objects import Job, Pod, StatefulSet
+from common.kube.objects import Body, Job, Pod, StatefulSet
+from common.kube.resource import CONFIG_MAP
 from common.resources.kind import CustomResource
 from common.snapshot.spec import Destination, SnapshotSchedule
 from common.workload.image import operators_image
+from etcd_operator import record as records
 from etcd_operator.api import v1_restore, v1_snapshot, v1beta2_restore
 from etcd_operator.api.hub import spec_of
 from etcd_operator.clusters import cluster_named
@@ -24,6 +29,8 @@ from etcd_operator.consult import Consultation
 from etcd_operator.restore.asked import id_of, source_of, wish_of
 from etcd_operator.restore.jobs import APPLICATION, ID, MEMBER, PART
 from etcd_operator.restore.outcome import Outcome, read
+from etcd_operator.restore.progress import Finished, Progress
+from etcd_operator.restore.repeats import earlier_run
 from etcd_operator.restore.seen import RestoreSeen, RunSeen, Source, Survivor, Wish
 from etcd_operator.restore.v1beta2 import source_of_backup
 from etcd_operator.snapshots.of_cluster import default_destination
@@ -74,7 +81,7 @@ def wishes_for(
     schedules: Sequence[SnapshotSchedule],
     taken: Mapping[str, tuple[Destination, str]],
 ) -> list[Wish]:
-    """EtcdRestores of a cluster that are not over, oldest first; not the one that made it by its template."""
+    """EtcdRestores of a cluster that may still run, oldest first; not the one that made it by its template."""
     asked = [
         resource
         for kind in KINDS
@@ -82,10 +89,29 @@ def wishes_for(
         if resource.spec is not None
         and cluster_of(resource) == cluster.name
         and not is_over(resource)
+        and may_run(resource, world)
         and resource.metadata.uid != owner.metadata.annotations.get(MADE_BY)
     ]
     asked.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
-    return [wish_for(r, schedules, taken) for r in asked]
+    wishes = ((r, wish_for(r, schedules, taken)) for r in asked)
+    return [wish for r, wish in wishes if repeated_by(r, wish, world) is None]
+
+
+def repeated_by(resource: CustomResource, wish: Wish, world: World) -> Finished | None:
+    """The restore of release 0.1.0 that a resource would repeat, if any."""
+    namespace = resource.metadata.namespace
+    progress = progress_in(world.store(CONFIG_MAP).get(namespace, f"{cluster_of(resource)}-members"))
+    if not progress.finished:
+        return None
+    existing = {id_of(other.metadata.uid) for kind in KINDS for other in world.custom[kind.key].of(namespace)}
+    return earlier_run(resource, wish.source, progress, existing)
+
+
+def progress_in(members: Body | None) -> Progress:
+    """What a cluster's ConfigMap records of restores."""
+    if members is None or isinstance(members.data, msgspec.UnsetType):
+        return Progress()
+    return records.read(msgspec.json.decode(members.data, type=dict[str, str])).recovery
 
 
 def cluster_of(resource: CustomResource) -> str:

@@ -56,6 +56,8 @@ class Finished(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=
     """One that has come to its end."""
 
     id: str
+    asked_by: str = ""
+    """Empty for a rebuild, and for a restore that release 0.1.0 recorded."""
     time: str
     source: str
     """The survivor's pod, or the snapshot's key."""

@@ -31,7 +31,7 @@ from etcd_operator.restore.jobs import begin, rebuilding_job
 from etcd_operator.restore.progress import Finished, Progress, Rebuild
 from etcd_operator.restore.seen import Survivor
 from etcd_operator.rules.outcome import SOON, UNWELL, named, steps, wait
-from etcd_operator.rules.restore import account, choose_for
+from etcd_operator.rules.restore import account, choose_for, with_loss_event
 
 CONFIRM_SECONDS = 10.0
 """Between the first sight of a loss and the live look that it is acted on."""
@@ -177,7 +177,7 @@ def _start(seen: Observation, one: Rebuild) -> Plan:
         last_id=one.id,
         finished=seen.progress.with_finished(done),
     )
-    return _write(seen, now, Reason("Rebuilding", account(done)))
+    return with_loss_event(_write(seen, now, Reason("Rebuilding", account(done))), done)
 
 
 def _next(seen: Observation, one: Rebuild, stage: str, why: str, *looks: Action) -> Plan:

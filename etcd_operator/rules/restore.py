@@ -10,7 +10,7 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.plan import Action, Apply, Plan, Reason, Step
+from common.control.plan import Action, Apply, News, Plan, Reason, Step
 from common.snapshot.spec import Where
 from common.workload.owner import owner_reference
 from etcd_operator.auth import notes
@@ -19,7 +19,7 @@ from etcd_operator.membership import next_record
 from etcd_operator.objects import auth_notes, members, peer_url
 from etcd_operator.observation import Observation
 from etcd_operator.record import Record
-from etcd_operator.restore.asked import id_of_field, source_of, wish_of
+from etcd_operator.restore.asked import FIELD, id_of_field, source_of, wish_of
 from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.restore.course import awaits_restore, rebuild_at_work
 from etcd_operator.restore.jobs import begin, choosing_job, tidying_job
@@ -52,7 +52,7 @@ def _first_start(seen: Observation) -> Plan:
     assert asked is not None  # noqa: S101 - awaits_restore
     prefix = f"{seen.key.namespace}/{seen.key.name}"
     source = source_of(asked, prefix, seen.spec.snapshots, seen.restores.taken)
-    wish = wish_of(id_of_field(seen.meta.uid, asked), "spec.restoreFrom", source)
+    wish = wish_of(id_of_field(seen.meta.uid, asked), FIELD, source)
     return _choose(seen, wish, job_is_ours=True)
 
 
@@ -134,6 +134,7 @@ def _start(seen: Observation, one: Restoration) -> Plan:
     after = max((m.revision for m in seen.members), default=0)
     done = Finished(
         id=one.id,
+        asked_by=one.asked_by,
         time=timestamp(seen.now),
         source=one.chosen.key,
         before=one.before,
@@ -148,7 +149,13 @@ def _start(seen: Observation, one: Restoration) -> Plan:
         leftovers=() if seen.ephemeral else one.members,
         finished=now.with_finished(done),
     )
-    return _write(seen, (ended, account(done)))
+    return with_loss_event(_write(seen, (ended, account(done))), done, overwritten=one.asked_by != FIELD)
+
+
+def with_loss_event(plan: Plan, done: Finished, *, overwritten: bool = True) -> Plan:
+    """The plan that records the end of a restore or rebuild, with one Warning about the writes that it dropped."""
+    news = (News("Warning", "DataRolledBack", account(done)),) if overwritten else ()
+    return msgspec.structs.replace(plan, news=news)
 
 
 def account(done: Finished) -> str:

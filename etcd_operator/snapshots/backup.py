@@ -14,7 +14,7 @@ from common.resources.kind import LONGEST_LABEL, CustomResource
 from common.snapshot.spec import Destination, Retention
 from common.workload.jobs import cron_job, cron_job_name, job, job_of
 from common.workload.owner import owner_reference
-from etcd_operator.api.v1beta2_backup import KIND, BackupPolicy, BackupSpec, refusal
+from etcd_operator.api.v1beta2_backup import KIND, PERIODIC, BackupPolicy, BackupSpec, refusal
 from etcd_operator.flags import CLIENT_PORT
 from etcd_operator.snapshots.jobs import LONGEST_SECONDS, Errand, Source, task
 from etcd_operator.snapshots.look import WORDS
@@ -133,7 +133,9 @@ def _errand(seen: Wish, policy: BackupPolicy) -> Errand:
 
 def _reported(seen: Wish, steps: tuple[Step, ...], *, periodic: bool) -> Plan:
     run = seen.snapshots.newest_of(SCHEDULE) if periodic else _single(seen)
-    status = {k: v for k, v in seen.status.items() if k not in ("conditions", "observedGeneration")}
+    status = {k: v for k, v in seen.status.items() if k not in ("conditions", "observedGeneration", PERIODIC)}
+    if periodic:
+        status[PERIODIC] = True
     if run is None or run.running:
         if not periodic and _is_over(seen.status):
             return Plan(steps, status=status, conditions=(_condition(status),))

@@ -53,7 +53,7 @@ RELEASE = (
     Stage("upgrade", "make upgrade-test", ("tests/upgrade",)),
     Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three")),
     _e2e("etcd-clusters", "etcd", "etcd coreos_cases healing maintenance forward"),
-    _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth"),
+    _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-upgrades", "etcd", "upgrade old_releases figures"),
     _e2e("es-clusters", "es", "clusters extras"),
     _e2e("es-backup-security", "es", "snapshots security"),

@@ -104,7 +104,7 @@ def test_no_pod_with_an_empty_dir_is_deleted_once_it_may_hold_data() -> None:
     assert next_actions(msgspec.structs.replace(seen, pods=pods)) == []
 
 
-@pytest.mark.parametrize(("silent_seconds", "degraded"), [(4.0, "False"), (1000.0, "True")])
+@pytest.mark.parametrize(("silent_seconds", "degraded"), [(4.0, "Unknown"), (1000.0, "True")])
 def test_a_member_that_starts_for_the_first_time_is_not_reported_as_down(silent_seconds: float, degraded: str) -> None:
     seen = cluster("abc", silent="c")
     members = tuple(msgspec.structs.replace(m, pod_seconds=silent_seconds) if not m.alive else m for m in seen.members)

@@ -7,7 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
-from common.control.plan import Delete, Refused
+from common.control.plan import Delete
 from common.kube.objects import Claim
 from common.workload.claims import volume_claim
 from etcd_operator.analyze import analyze
@@ -102,8 +102,9 @@ def test_no_volume_that_came_is_ever_given_up() -> None:
             assert unmet(ConfirmNoVolume("sts" if now.stateful_set else ""), now)
     assert unmet(ConfirmNoVolume("sts"), seen) == ""
     assert unmet(ConfirmNoVolume(""), seen)
-    with pytest.raises(Refused, match="cannot be made smaller"):
-        analyze(cluster("abc", storage={"size": "4Gi"}))
+    shrunk = analyze(cluster("abc", storage={"size": "4Gi"}))
+    assert (shrunk.rejects_spec, shrunk.steps) == (True, ())
+    assert "cannot be made smaller" in shrunk.reasons[0].message
 
 
 def test_volumes_that_came_when_the_stateful_set_had_gone_get_it_back() -> None:

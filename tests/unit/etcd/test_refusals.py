@@ -38,7 +38,8 @@ def test_a_variable_that_the_operator_sets() -> None:
 
 
 def test_a_volume_that_would_shrink() -> None:
-    assert refusal(cluster("abc", storage={"size": "4Gi"})) == "StorageShrinks"
+    plan = analyze(cluster("abc", storage={"size": "4Gi"}))
+    assert (plan.rejects_spec, plan.reasons[0].code, plan.steps) == (True, "StorageShrinks", ())
     seen = cluster("abc", lost="c")
     first, *others = seen.claims
     grown = msgspec.structs.replace(first, requested=4 * first.requested)

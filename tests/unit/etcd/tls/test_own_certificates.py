@@ -66,7 +66,7 @@ async def test_a_certificate_is_renewed_also_while_a_mistake_keeps_the_resource_
         for days, calls in ((30, []), (61, [Certify])):
             seen = msgspec.structs.replace(await play.see(), now=play.now + days * DAY, spec=shrunk)
             plan = analyze(seen)
-            assert (plan.refused, plan.reasons[0].code) == (True, "StorageShrinks")
+            assert (plan.rejects_spec, plan.reasons[0].code) == (True, "StorageShrinks")
             assert [type(step.action) for step in plan.steps] == calls
             assert plan.look_again
 

@@ -7,6 +7,7 @@ from typing import Any
 import msgspec
 import pytest
 
+from common.control.claim_protection import PRUNE_PROTECTION
 from common.control.plan import Refused
 from etcd_operator.analyze import analyze
 from etcd_operator.api.security import TLS
@@ -75,7 +76,8 @@ def test_without_tls_a_pod_is_as_it_always_was() -> None:
     assert "annotations" not in template["metadata"]
     assert "volumes" not in template["spec"]
     assert "tls" not in str(template)
-    assert "annotations" not in applied(new(), "StatefulSet")["spec"]["volumeClaimTemplates"][0]["metadata"]
+    (claim,) = applied(new(), "StatefulSet")["spec"]["volumeClaimTemplates"]
+    assert claim["metadata"]["annotations"] == PRUNE_PROTECTION
 
 
 def test_only_members_are_admitted_as_members() -> None:
@@ -148,7 +150,7 @@ def test_members_on_old_volumes_are_spoken_to_as_they_were() -> None:
     with pytest.raises(Refused, match="speak TLS with each other"):
         refuse_volumes_with_tls(claimed(True, mode="Off"))
     claim = applied(new(tls=OWN), "StatefulSet")["spec"]["volumeClaimTemplates"][0]
-    assert claim["metadata"]["annotations"] == {terms.NOTE: terms.PEERS}
+    assert claim["metadata"]["annotations"] == {**PRUNE_PROTECTION, terms.NOTE: terms.PEERS}
 
 
 @pytest.mark.parametrize(

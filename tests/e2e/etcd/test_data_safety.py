@@ -1,0 +1,132 @@
+"""Ordinary cluster operations lose no data. The tests use only the public API, so they also run against 0.1.0."""
+
+import time
+
+from deploy.install.waiting import State, eventually
+from tests.e2e.etcd.conftest import V1
+from tests.e2e.etcd.test_restore import STORAGE, VERSION, ask, keys_of, schedules
+
+CLAIM = "PersistentVolumeClaim"
+WITHIN_SECONDS = 120
+BINDING_SECONDS = 40  # 0.1.0 starts its restore after about 20
+
+
+def exported(found):
+    """An object as a backup tool creates it again: without UID, owners and status."""
+    metadata = {key: found["metadata"].get(key, {}) for key in ("name", "labels", "annotations")}
+    return {"apiVersion": found["apiVersion"], "kind": found["kind"], "metadata": metadata, "spec": found["spec"]}
+
+
+def delete(etcd, api_version, kind, name):
+    etcd.cluster.delete(api_version, kind, etcd.namespace, name)
+    gone = lambda: State(etcd.cluster.get(api_version, kind, etcd.namespace, name) is None, f"{name} exists")  # noqa: E731
+    eventually(gone, WITHIN_SECONDS, f"the deletion of {kind} {name}")
+
+
+def pod_uids(etcd):
+    return {name: pod["metadata"]["uid"] for name, pod in etcd.pods().items()}
+
+
+def test_imported_restore_does_not_run_again(etcd, bucket):
+    etcd.create(size=1, version=VERSION, storage=STORAGE, snapshots=schedules(bucket))
+    keys = keys_of(etcd)
+    keys.put("key", "in the snapshot")
+    taken = ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    ask(etcd, "EtcdRestore", "back", clusterName=etcd.name, source={"key": taken["key"]})
+    etcd.settle(1)
+    keys.put("key", "newer")
+    pods = pod_uids(etcd)
+
+    backup = exported(etcd.cluster.get(V1, "EtcdRestore", etcd.namespace, "back"))
+    delete(etcd, V1, "EtcdRestore", "back")
+    etcd.cluster.apply(backup, etcd.namespace)
+
+    def succeeded():
+        status = etcd.cluster.get(V1, "EtcdRestore", etcd.namespace, "back").get("status", {})
+        return State(status.get("phase") == "Succeeded", str(status))
+
+    eventually(succeeded, WITHIN_SECONDS, "the status of the imported restore")
+    assert keys.get("key") == "newer"
+    assert pod_uids(etcd) == pods
+
+
+def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator):
+    cluster, namespace = etcd.cluster, etcd.namespace
+    etcd.create(
+        size=1, version=VERSION, storage=STORAGE, snapshots=schedules(bucket), recovery={"quorumLoss": "Rebuild"}
+    )
+    keys = keys_of(etcd)
+    keys.put("key", "in the snapshot")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    keys.put("key", "newer")
+    claim = exported(cluster.get("v1", CLAIM, namespace, "data-db-0"))
+    claim["metadata"]["annotations"] = {}
+
+    def patch_volume(**spec):
+        cluster.patch("v1", "PersistentVolume", None, claim["spec"]["volumeName"], {"spec": spec})
+
+    patch_volume(persistentVolumeReclaimPolicy="Retain")
+    try:
+        operator.take_away()
+        delete(etcd, "apps/v1", "StatefulSet", etcd.name)
+        delete(etcd, "v1", CLAIM, "data-db-0")
+        cluster.apply(claim, namespace)
+        operator.bring_back()
+        time.sleep(BINDING_SECONDS)  # the claim stays Pending while the volume refers to the previous one
+        while_pending = etcd.read()["status"]
+        patch_volume(claimRef={"uid": None, "resourceVersion": None})
+        etcd.settle(1)
+    finally:
+        patch_volume(persistentVolumeReclaimPolicy="Delete")
+
+    assert keys.get("key") == "newer"
+    conditions = {c["type"]: c["status"] for c in while_pending["conditions"]}
+    assert (conditions["Available"], conditions["Degraded"], conditions.get("DataLost")) == ("False", "True", None)
+
+
+def test_pod_with_the_last_copy_on_a_terminating_claim_is_not_restarted(etcd):
+    etcd.create(size=1, version=VERSION, storage=STORAGE)
+    keys = keys_of(etcd)
+    keys.put("key", "only copy")
+    pods = pod_uids(etcd)
+
+    etcd.cluster.delete("v1", CLAIM, etcd.namespace, "data-db-0")
+    etcd.edit(podTemplate={"metadata": {"labels": {"team": "storage"}}})
+
+    def decided():
+        progressing = etcd.condition("Progressing")
+        return State(progressing["reason"] == "RestartWouldLoseData" or pod_uids(etcd) != pods, str(progressing))
+
+    eventually(decided, WITHIN_SECONDS, "the decision about the restart")
+    assert pod_uids(etcd) == pods
+    assert keys.get("key") == "only copy"
+    at_risk = etcd.condition("AtRisk")
+    assert at_risk["status"] == "True"
+    assert "data-db-0" in at_risk["message"]
+
+
+def test_lost_member_is_replaced_while_an_edit_is_invalid(etcd, operator):
+    etcd.create(size=3, version=VERSION, storage=STORAGE)
+    keys = keys_of(etcd)
+    keys.put("key", "kept")
+
+    def member_ids():
+        return {member["name"]: member["id"] for member in etcd.read()["status"]["members"]}
+
+    before = member_ids()
+    container = {"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "mine"}]}
+    etcd.edit(podTemplate={"spec": {"containers": [container]}})
+    eventually(lambda: State(etcd.condition("Accepted")["status"] == "False", "accepted"), WITHIN_SECONDS)
+    operator.take_away()
+    etcd.lose_volume("db-1")
+    operator.bring_back()
+
+    def replaced():
+        reported, ready = etcd.read()["status"]["readyMembers"], etcd.ready()
+        is_new = member_ids().get("db-1", before["db-1"]) != before["db-1"]
+        words = f"{ready} pods are ready; the status says {reported} and {etcd.condition('Degraded')['reason']}"
+        return State(is_new and reported == ready == 3, words)
+
+    eventually(replaced, WITHIN_SECONDS, "the replacement of db-1")
+    assert etcd.condition("Accepted")["reason"] == "ReservedVariable"
+    assert keys.get("key") == "kept"

@@ -83,7 +83,7 @@ class Bookkeeper:
         self, resource: CustomResource, plan: Plan, status: dict[str, Any]
     ) -> tuple[CustomResource, dict[str, Any]]:
         """Record the outcome first: a user who sees the status may export or delete the resource at once."""
-        if resource.kind.accepted_spec and not plan.rejects_spec:
+        if resource.kind.accepted_spec and _accepts(plan):
             resource, status = await self._record_spec(resource, status)
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
@@ -183,11 +183,13 @@ class Bookkeeper:
         return written
 
 
+def _accepts(plan: Plan) -> bool:
+    return not (plan.rejects_spec or plan.provisional)
+
+
 def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
     """The first spec has no predecessor to fall back to, so it is recorded with the status at no extra cost."""
-    return (
-        not plan.rejects_spec and bool(accepted_spec.stored(resource)) and accepted_spec.pending(resource) is not None
-    )
+    return _accepts(plan) and bool(accepted_spec.stored(resource)) and accepted_spec.pending(resource) is not None
 
 
 def _key(resource: CustomResource) -> Key:

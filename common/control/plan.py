@@ -101,6 +101,8 @@ class Plan(msgspec.Struct, frozen=True):
     """What metrics show of this cluster, by their names without `triad_`; metrics.FIGURES has them all."""
     refused: bool = False
     """True where only a person can go on; the first reason says what to do."""
+    provisional: bool = False
+    """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
 
     @property
     def rejects_spec(self) -> bool:

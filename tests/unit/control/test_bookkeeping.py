@@ -49,6 +49,15 @@ async def test_an_edit_is_recorded_before_its_first_step():
     assert at_first_step[0] == accepted(VAULT, {"size": 5})[accepted_spec.FIELD]
 
 
+async def test_a_provisional_plan_does_not_replace_the_accepted_spec():
+    api, three = ApiServer(), accepted(VAULT, {"size": 3})
+    operator = replace(OPERATOR, analyze=lambda _: Plan(provisional=True))
+    async with working(api, operator) as (controller, world):
+        await submit(api, controller, world, VAULT, {"size": 5}, dict(three))
+        await until(lambda: "observedGeneration" in live(api, VAULT)["status"])
+    assert live(api, VAULT)["status"].items() >= three.items()
+
+
 async def test_a_restore_is_marked_before_its_first_step():
     api, at_first_step = ApiServer(), []
 

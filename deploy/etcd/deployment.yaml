@@ -165,6 +165,10 @@ spec:
         app.kubernetes.io/name: etcd-operator
     spec:
       serviceAccountName: etcd-operator
+      # Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+      tolerations:
+        - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
+        - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
       securityContext:
         runAsNonRoot: true
         runAsUser: 65532

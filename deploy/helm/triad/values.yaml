@@ -56,7 +56,10 @@ prometheus:
 
 # Placement of the operators' pods. The same keys under etcd, elasticsearch or prometheus replace these.
 nodeSelector: {}
-tolerations: []
+# Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+tolerations:
+  - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
+  - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
 affinity: {}
 topologySpreadConstraints: []
 priorityClassName: ""

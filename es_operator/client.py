@@ -95,6 +95,12 @@ class Client:
         body = await self._of_master(f"/_cat/nodes?format=json&full_id=true&h={columns}") or ()
         return tuple(Node(n["name"], n["id"], n["node.role"], n["master"] == "*", n["version"], n["ip"]) for n in body)
 
+    async def has_plugin(self, plugin: str) -> dict[str, bool]:
+        """Whether each node that answers has a plugin or a module of this name."""
+        path = "/_nodes/plugins?timeout=2s&filter_path=nodes.*.name,nodes.*.plugins.name,nodes.*.modules.name"
+        nodes = (await self.must("GET", path)).get("nodes", {}).values()
+        return {n["name"]: {"name": plugin} in (*n.get("plugins", ()), *n.get("modules", ())) for n in nodes}
+
     async def state(self) -> State:
         """What the elected master keeps of the cluster as a whole; empty while there is none."""
         votes = "metadata.cluster_coordination"

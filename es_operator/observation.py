@@ -2,10 +2,8 @@
 
 from __future__ import annotations
 
-from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import cached_property
-from typing import Literal, TypeVar
+from typing import Literal
 
 from msgspec import Struct, field
 
@@ -17,28 +15,29 @@ from common.workload.claims import VolumeClaim
 from common.workload.told import Told
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.auth.seen import NO_AUTH, AuthSeen
-from es_operator.exclusions import Exclusions, exclusions
-from es_operator.health import Health
+from es_operator.cluster_state import (
+    ALLOCATION,
+    AWARENESS,
+    CLOSED,
+    EXCLUDED,
+    MINIMUM_MASTERS,
+    NO_CLUSTER,
+    Cluster,
+    Copy,
+)
 from es_operator.keystore.notes import KeystoreSeen
 from es_operator.last_words import version_of_data
 from es_operator.layout import Group, Layout
-from es_operator.nodes import Node, may_hold
 from es_operator.snapshots.seen import SnapshotsSeen
 from es_operator.surroundings import Beside, Notes, Surroundings
 from es_operator.tls.seen import NO_CERTIFICATES, Certificates
 from es_operator.tls.terms import OFF, Terms
-from es_operator.upgrade.seen import Survey
 from es_operator.versions import Version, versions_of
-from es_operator.votes import Votes
-from es_operator.watermark import Disk, Watermark
 
-K = TypeVar("K", bound=Hashable)
-NO_CLUSTER = "_na_"  # the UUID that a node gives before it has ever been in a cluster
-ALLOCATION = "cluster.routing.allocation.enable"
-EXCLUDED = "cluster.routing.allocation.exclude._name"
-AWARENESS = "cluster.routing.allocation.awareness.attributes"
-MINIMUM_MASTERS = "discovery.zen.minimum_master_nodes"
-CLOSED = "CLOSED"  # state of copies of a closed index that Elasticsearch does not look after
+__all__ = [
+    "ALLOCATION", "AWARENESS", "CLOSED", "EXCLUDED", "MINIMUM_MASTERS", "NO_CLUSTER",
+    "Claim", "Cluster", "Copy", "Observation", "Pod", "Record", "Workload",
+]  # fmt: skip
 
 
 class Record(Struct, frozen=True):
@@ -138,115 +137,6 @@ class Claim(VolumeClaim, frozen=True, kw_only=True):
     """Seconds since the epoch."""
     of_pod: bool = False
     """It goes with its pod, which is taken away."""
-
-
-class Copy(Struct, frozen=True):
-    """A copy of a shard."""
-
-    index: str
-    shard: str
-    state: str
-    node: str = ""
-    primary: bool = False
-    target: str = ""
-    """The node that it moves to."""
-    why: str = ""
-    """For what reason it has no place, in Elasticsearch's word; told only where the cluster is not green."""
-    since: float = 0.0
-    """When it lost that, in seconds since the epoch."""
-
-
-class Cluster(Struct, frozen=True, kw_only=True, dict=True):
-    """What Elasticsearch itself answers."""
-
-    uuid: str
-    health: Health | None = None
-    """None while no master is elected."""
-    nodes: tuple[Node, ...] = ()
-    settings: dict[str, str] = field(default_factory=dict)
-    """Dynamic settings, flat; transient ones win."""
-    votes: Votes = Votes()
-    copies: tuple[Copy, ...] | None = None
-    """Asked for only when a node is to go."""
-    disks: tuple[Disk, ...] = ()
-    watermark: Watermark = Watermark()
-    """Asked for with the disks."""
-    least_copies: dict[str, int] = field(default_factory=dict)
-    """Of indices that have as many as there are nodes for them. Asked for with the disks."""
-    tiers: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """Which data tiers indices prefer. Asked for only when a node is to restart and a copy has no place."""
-    explanation: str = ""
-    """Why a shard cannot leave a draining node, as Elasticsearch explains it."""
-    snapshots: tuple[str, ...] = ()
-    """Snapshots that are being taken. Asked for only when a node is to restart."""
-    survey: Survey | None = None
-    """Asked for only when another major version is wanted."""
-    full: tuple[str, ...] = ()
-    """Indices that take no writes, because a disk with a copy of them was nearly full."""
-    has_room_again: bool = False
-    """Whether no disk is any more. Asked for only where nobody but the operator lets such indices take writes again."""
-
-    @property
-    def formed(self) -> bool:
-        """Whether there is an elected master."""
-        return self.uuid not in ("", NO_CLUSTER) and self.health is not None
-
-    def node(self, name: str) -> Node | None:
-        """The joined node of this name."""
-        return next((n for n in self.nodes if n.name == name), None)
-
-    def homes(self, index: str) -> Sequence[Node]:
-        """The nodes on which an index may get copies: those of its tier that are not to go.
-
-        One that a person excluded is among them: he can let it have some again.
-        """
-        return [n for n in may_hold(self.tiers.get(index, ()), self.nodes) if n.name not in self.excluded]
-
-    def may_hold_what_is_missing(self, name: str) -> bool:
-        """On red a node that just came back may have the only copy of a shard, which the master has yet to find."""
-        node, healthy = self.node(name), self.health is not None and self.health.status != "red"
-        return not healthy and (node is None or node.data)
-
-    @cached_property
-    def exclusions(self) -> Exclusions:
-        """Which nodes get no shard."""
-        return exclusions(self.settings.get(EXCLUDED, ""))
-
-    @property
-    def excluded(self) -> frozenset[str]:
-        """The nodes that the operator moves shards away from."""
-        return self.exclusions.ours
-
-    @property
-    def allocation(self) -> str:
-        """Which shards may be allocated: all, primaries, new_primaries or none."""
-        return self.settings.get(ALLOCATION, "all")
-
-    @cached_property
-    def _by_node(self) -> dict[str, list[Copy]]:
-        found = _grouped(self.copies or (), lambda copy: copy.node)
-        for copy in (c for c in self.copies or () if c.target):
-            found.setdefault(copy.target, []).append(copy)
-        return found
-
-    @cached_property
-    def _by_shard(self) -> dict[tuple[str, str], list[Copy]]:
-        return _grouped(self.copies or (), lambda copy: (copy.index, copy.shard))
-
-    def copies_on(self, node: str) -> Sequence[Copy]:
-        """The copies that a node holds, and those that move to it: it may have all of them a moment later."""
-        return self._by_node.get(node, ())
-
-    def copies_of(self, one: Copy) -> Sequence[Copy]:
-        """All copies of a shard, this one and unassigned ones too."""
-        return self._by_shard.get((one.index, one.shard), ())
-
-
-def _grouped(copies: Iterable[Copy], by: Callable[[Copy], K]) -> dict[K, list[Copy]]:
-    groups: dict[K, list[Copy]] = defaultdict(list)
-    for copy in copies:
-        groups[by(copy)].append(copy)
-    return groups
 
 
 class Observation(Struct, frozen=True, kw_only=True, dict=True):

@@ -8,6 +8,7 @@ from contextlib import suppress
 import msgspec
 
 from common.control.operator import Key, World
+from common.control.plan import Reason
 from common.control.predecessor import made_by_another
 from common.kube.resource import SECRET, STATEFUL_SET
 from common.resources.kind import CustomResource
@@ -20,6 +21,7 @@ from es_operator.auth.look import look as users_of
 from es_operator.caches import from_caches
 from es_operator.client import Client, Failed, NotAnswering, Rejected, connected
 from es_operator.credentials import Credentials
+from es_operator.keystore.s3_plugin import PLUGIN, is_bundled, keys_withheld
 from es_operator.layout import OPERATOR
 from es_operator.metrics import CLUSTERS
 from es_operator.observation import Cluster, Copy, Observation
@@ -39,7 +41,15 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     return await _with_growth(await _with_cluster(await secured_now(key, resource, world), world), world)
 
 
-async def _with_cluster(seen: Observation, world: World) -> Observation:
+async def s3_keys_withheld(key: Key, resource: CustomResource, world: World) -> Reason | None:
+    """Why a snapshot or a restore may not add S3 keys to a cluster's keystore; None if it may."""
+    seen = from_caches(key, resource, world)
+    if is_bundled(seen):
+        return None
+    return keys_withheld(await _with_cluster(await with_security(seen, resource, world), world, needs_s3=True))
+
+
+async def _with_cluster(seen: Observation, world: World, *, needs_s3: bool = False) -> Observation:
     """With what its nodes answer."""
     key = seen.key
     if predecessor := await _predecessor(seen, world):
@@ -55,12 +65,25 @@ async def _with_cluster(seen: Observation, world: World) -> Observation:
             raise Rejected("the operator's own password is being made")
         async with connected(addresses, known) as client:
             cluster = await ask(client, seen)
+            if cluster is not None and cluster.formed and (needs_s3 or _uses_s3_keys(seen)):
+                cluster = await _with_s3_plugin(client, cluster, seen)
         if cluster is not None and not cluster.uuid:
             cluster = Cluster(uuid=await _remembered_uuid(seen, known))
     except Rejected:
         return msgspec.structs.replace(seen, rejected=True)  # for a moment: what is known of its health still stands
     CLUSTERS.saw(key, world, cluster.health if cluster else None)
     return msgspec.structs.replace(seen, cluster=cluster)
+
+
+def _uses_s3_keys(seen: Observation) -> bool:
+    return bool(seen.s3_secrets or (seen.keystore is not None and seen.keystore.origins))
+
+
+async def _with_s3_plugin(client: Client, cluster: Cluster, seen: Observation) -> Cluster:
+    if not is_bundled(msgspec.structs.replace(seen, cluster=cluster)):
+        with suppress(NotAnswering, Failed):
+            return msgspec.structs.replace(cluster, s3_plugin=await client.has_plugin(PLUGIN))
+    return cluster
 
 
 async def _remembered_uuid(seen: Observation, known: Credentials | None) -> str:

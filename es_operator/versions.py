@@ -81,6 +81,11 @@ class Version(NamedTuple):
         return self.api >= Version(7, 0, 0)
 
     @property
+    def bundles_s3(self) -> bool:
+        """repository-s3 is a module from 8.0 on. Before, and in OpenSearch, it is a plugin."""
+        return self.api >= Version(8, 0, 0)
+
+    @property
     def secures_itself(self) -> bool:
         """From 8.0 on security is on unless it is turned off."""
         return self.api >= Version(8, 0, 0)

@@ -13,6 +13,8 @@ class KeepKeys(Call, frozen=True):
 
     secrets: tuple[str, ...]
     formats: tuple[int, ...]
+    remove_s3_keys: bool = False
+    """Write it without any S3 keys, because a node might not start with them."""
 
 
 class MoveKeys(Call, frozen=True):

@@ -40,7 +40,8 @@ async def keep_keys(call: KeepKeys, key: Key, resource: CustomResource, world: W
         raise Conflict(409, "Changed", f"the Secret {layout.keystore} is of an earlier cluster, which is about to go")
     known = notes.read(before.metadata.annotations) if before is not None else KeystoreSeen()
     held = _held(before)
-    sources = {name: await read_secret(client, key.namespace, name) for name in {*known.origins, *call.secrets}}
+    needed = () if call.remove_s3_keys else {*known.origins, *call.secrets}
+    sources = {name: await read_secret(client, key.namespace, name) for name in needed}
     origins, wanted = _wanted(held, known, sources)
     given = [await _must_read(client, key.namespace, name) for name in resource.hub.secure_settings]
     own, settings = secure_settings(given, held[SEED])

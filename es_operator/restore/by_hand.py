@@ -11,7 +11,7 @@ from common.control.condition import timestamp
 from common.control.create import CreateCluster, create, create_cluster
 from common.control.job_pods import complaint, jobs_of, last_words
 from common.control.operator import Key, World
-from common.control.plan import Apply, Call, Condition, Plan, Step
+from common.control.plan import Apply, Call, Condition, Plan, Reason, Step
 from common.control.snapshots.by_hand import OVER, ended, since_first_told, under_way
 from common.control.snapshots.look import missing
 from common.kube.client import Client
@@ -32,7 +32,7 @@ from es_operator.restore.jobs import APPLICATION, Place, task
 from es_operator.restore.progress import percent_back
 from es_operator.restore.result import Result, read
 from es_operator.restore.source import place_of
-from es_operator.snapshots.by_hand import keys_first, keystore_in
+from es_operator.snapshots.by_hand import keys_first, keystore_in, withheld_from
 from es_operator.snapshots.jobs import Source
 from es_operator.snapshots.of_cluster import source_of
 
@@ -66,6 +66,7 @@ class Sight(Struct, frozen=True, kw_only=True):
     place: Place | str = ""
     """Where the snapshots are, or why that is not known."""
     keystore: KeystoreSeen | None = None
+    keys_withheld: Reason | None = None
     missing_secrets: tuple[str, ...] = ()
     run: Run | None = None
     percent: str = ""
@@ -85,6 +86,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
     secret = place.destination.secret_name if isinstance(place, Place) else None
     run = _run(cluster_key, job_of(resource.metadata, JOB), world)
     under_way = run is not None and not run.ended and not run.complaint
+    pending = resource.status.get("phase") not in OVER
     return msgspec.structs.replace(
         sight,
         source=source_of(
@@ -99,6 +101,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
         formed=bool(cluster.status.get("clusterUUID")),
         place=place,
         keystore=keystore_in(world, key.namespace, layout.keystore),
+        keys_withheld=await withheld_from(cluster_key, cluster, secret, world) if pending else None,
         missing_secrets=missing(key, world, [secret] if secret else []),
         run=run,
         percent=await percent_back(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
@@ -138,7 +141,7 @@ def analyze(seen: Sight) -> Plan:
         return _under_way(seen, "Pending", f"the Secret {seen.missing_secrets[0]} is not there; create it")
     if not seen.formed:
         return _under_way(seen, "Pending", f"{seen.spec.cluster_name} has not elected a master yet")
-    if (later := keys_first(seen.keystore, seen.place.destination)) is not None:
+    if (later := keys_first(seen.keystore, seen.place.destination, seen.keys_withheld)) is not None:
         return _under_way(seen, "Pending", later.reasons[0].message, later.steps)
     client = seen.keystore.client(seen.place.destination.secret_name) if seen.keystore is not None else None
     wanted = task(seen.source, seen.place, client or "", seen.spec, seen.key.name, seen.meta.uid)

@@ -5,6 +5,7 @@ from __future__ import annotations
 from common.control.plan import Plan, Reason, Step
 from es_operator.keystore.calls import KeepKeys, MoveKeys
 from es_operator.keystore.file import format_of
+from es_operator.keystore.s3_plugin import keys_withheld
 from es_operator.observation import Observation
 
 AT_ONCE = 0.1  # seconds; what the operator wrote itself brings no look
@@ -39,13 +40,18 @@ def keystore_step(seen: Observation) -> Step | None:
     call, known = _keep_keys(seen), seen.keystore
     if known is not None:
         origins = known.origins
-        unread = [n for n, version in seen.s3_secrets.items() if n not in origins or origins[n].version != version]
+        if call.remove_s3_keys and any(origin.client for origin in origins.values()):
+            return Step(call, "Removing the S3 keys from the keystore: a node lacks the plugin repository-s3")
+        unread = [n for n in call.secrets if n not in origins or origins[n].version != seen.s3_secrets[n]]
         if not unread and known.formats.issuperset(call.formats):
             return None
-    why = "keys for snapshots go into the nodes' keystore" if seen.s3_secrets else "nodes get a keystore"
+    why = "keys for snapshots go into the nodes' keystore" if call.secrets else "nodes get a keystore"
     return Step(call, why, alone=True)
 
 
 def _keep_keys(seen: Observation) -> KeepKeys:
     versions = [v for v in (seen.version, seen.record.version if seen.record else None) if v is not None]
-    return KeepKeys(tuple(sorted(seen.s3_secrets)), tuple(sorted({format_of(version) for version in versions})))
+    formats = tuple(sorted({format_of(version) for version in versions}))
+    if keys_withheld(seen) is not None:
+        return KeepKeys((), formats, remove_s3_keys=True)
+    return KeepKeys(tuple(sorted(seen.s3_secrets)), formats)

@@ -11,6 +11,7 @@ from common.control.snapshots.seen import CONDITION
 from common.snapshot.schedule import complaint
 from common.workload.jobs import job_name
 from es_operator.api.snapshots import IndexSchedule, SnapshotTaken
+from es_operator.keystore.s3_plugin import MISSING, keys_withheld
 from es_operator.observation import Observation
 from es_operator.snapshots.of_cluster import default_destination, schedule_name, scheduled, snapshot_job, trial
 from es_operator.versions import Version
@@ -67,6 +68,8 @@ def _good_since(seen: Observation, moment: float) -> bool:
 
 def schedules_condition(seen: Observation) -> Condition | None:
     """How the schedules fare; first whether there are keys at all."""
+    if seen.s3_secrets and (withheld := keys_withheld(seen)) is not None:
+        return Condition(CONDITION, "False" if withheld.code == MISSING else "Unknown", withheld.code, withheld.message)
     origins = seen.keystore.origins if seen.keystore is not None else {}
     for schedule in seen.hub.snapshots:
         origin = origins.get(schedule.destination.secret_name or "")

@@ -8,7 +8,7 @@ import msgspec
 from msgspec import Struct
 
 from common.control.operator import Key, World
-from common.control.plan import Apply, Call, Plan, Refused, Step
+from common.control.plan import Apply, Call, Plan, Reason, Refused, Step
 from common.control.snapshots.by_hand import OVER, reported, said, waits
 from common.control.snapshots.look import missing, runs_of
 from common.control.snapshots.seen import Said
@@ -28,7 +28,7 @@ from es_operator.keystore.calls import KeepKeys
 from es_operator.keystore.effects import keep_keys
 from es_operator.keystore.notes import KeystoreSeen
 from es_operator.layout import layout_of
-from es_operator.observe import is_secured
+from es_operator.observe import is_secured, s3_keys_withheld
 from es_operator.snapshots.jobs import Errand, Source, task
 from es_operator.snapshots.look import WORDS
 from es_operator.snapshots.of_cluster import default_destination, source_of
@@ -52,6 +52,7 @@ class Wish(Struct, frozen=True, kw_only=True):
     """How the cluster is reached; None where there is none."""
     destination: Destination | None = None
     keystore: KeystoreSeen | None = None
+    keys_withheld: Reason | None = None
     run: RunSeen | None = None
     missing_secrets: tuple[str, ...] = ()
 
@@ -70,6 +71,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Wish:
     owner = owner_reference(KIND.resource, resource.metadata)
     destination = spec.destination or default_destination(hub.snapshots)
     secret = destination.secret_name if destination is not None else None
+    pending = resource.status.get("phase") not in OVER
     return Wish(
         key=key,
         meta=resource.metadata,
@@ -86,6 +88,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Wish:
         ),
         destination=destination,
         keystore=keystore_in(world, key.namespace, layout.keystore),
+        keys_withheld=await withheld_from(cluster_key, cluster, secret, world) if pending else None,
         run=next((r for r in runs_of(cluster_key, world, WORDS) if r.name == job_of(resource.metadata, JOB)), None),
         missing_secrets=missing(key, world, [secret] if secret else []),
     )
@@ -106,6 +109,14 @@ def keystore_in(world: World, namespace: str, name: str) -> KeystoreSeen | None:
     return msgspec.structs.replace(known, origins=origins)
 
 
+async def withheld_from(key: Key, cluster: CustomResource, secret: str | None, world: World) -> Reason | None:
+    """Why the keys of a Secret cannot be added to a cluster's keystore; None if they can, or are there already."""
+    keystore = keystore_in(world, key.namespace, layout_of(key, cluster, cluster.hub).keystore)
+    if keystore is None or keystore.client(secret) is not None:
+        return None
+    return await s3_keys_withheld(key, cluster, world)
+
+
 def analyze(seen: Wish) -> Plan:
     """Make the Job once, and report it. Raises Refused where only a person can go on."""
     if seen.status.get("phase") in OVER:
@@ -122,7 +133,7 @@ def analyze(seen: Wish) -> Plan:
         return waits("NoDestination", f"say where to: in spec.destination, or in {seen.spec.cluster_name}'s schedules")
     if seen.missing_secrets:
         return waits("SecretMissing", f"the Secret {seen.missing_secrets[0]} is not there; create it")
-    if (later := keys_first(seen.keystore, seen.destination)) is not None:
+    if (later := keys_first(seen.keystore, seen.destination, seen.keys_withheld)) is not None:
         return later
     client = seen.keystore.client(seen.destination.secret_name) if seen.keystore is not None else None
     wanted = Errand(
@@ -135,7 +146,7 @@ def analyze(seen: Wish) -> Plan:
     return waits("Starting", "its Job is made", Step(Apply(made), "a snapshot is taken"))
 
 
-def keys_first(keystore: KeystoreSeen | None, destination: Destination) -> Plan | None:
+def keys_first(keystore: KeystoreSeen | None, destination: Destination, withheld: Reason | None = None) -> Plan | None:
     """Wait until the nodes' keystore has the destination's keys; None where it does."""
     secret = destination.secret_name
     if keystore is None:
@@ -145,6 +156,8 @@ def keys_first(keystore: KeystoreSeen | None, destination: Destination) -> Plan 
     origin = keystore.origins.get(secret)
     if origin is not None:
         return waits("SecretIncomplete", origin.complaint)
+    if withheld is not None:
+        return waits(withheld.code, withheld.message)
     step = Step(KeepKeys((secret,), ()), "keys for the snapshot go into the nodes' keystore")
     return waits("KeysMissing", f"the keys of {secret} go into the nodes' keystore", step)
 

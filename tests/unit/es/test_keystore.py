@@ -193,3 +193,11 @@ async def test_a_secret_without_keys_is_named(monkeypatch: pytest.MonkeyPatch) -
         _, origin = await there.keep()
         assert origin is not None
         assert (origin.client, "access-key and secret-key" in origin.complaint) == ("", True)
+
+
+async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with stage(monkeypatch) as there:
+        await there.give(access_key="a", secret_key="b")
+        before, _ = await there.keep()
+        await keep_keys(KeepKeys((), (7,), remove_s3_keys=True), KEY, there.resource, there.world, there.client)
+        assert opened((await there.secret()).data[file_of(7)], 7) == {SEED: before[SEED]}

@@ -81,6 +81,11 @@ class Version(NamedTuple):
         return self.api >= Version(7, 0, 0)
 
     @property
+    def has_feature_states(self) -> bool:
+        """From 7.12 on, a snapshot's system indices are restored together with its global state by default."""
+        return self.api >= Version(7, 12, 0)
+
+    @property
     def bundles_s3(self) -> bool:
         """repository-s3 is a module from 8.0 on. Before, and in OpenSearch, it is a plugin."""
         return self.api >= Version(8, 0, 0)

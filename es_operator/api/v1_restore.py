@@ -7,10 +7,12 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Label, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.fields import Conditions, Label, doc, matching
+from common.resources.kind import AGE, Column, Kind, OneShot
 from es_operator.api.snapshots import Indices, RestoreFrom
 from es_operator.api.v1 import ElasticsearchClusterSpec
+
+FeatureName = Annotated[str, matching("[A-Za-z][-A-Za-z0-9_.]*"), Meta(max_length=63)]
 
 
 class Rename(Struct, rename="camel", frozen=True, kw_only=True):
@@ -33,6 +35,14 @@ class ElasticsearchRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True
         bool,
         doc("Also templates, pipelines and persistent settings; what they say of allocation is taken out again."),
     ] = False
+    feature_states: Annotated[
+        list[FeatureName],
+        doc("Features whose system indices are replaced with those of the snapshot, such as security or kibana."),
+        Meta(max_length=50),
+    ] = []
+    skip_safety_snapshot: Annotated[
+        bool, doc("Overwrite closed indices, global state and feature states without saving them first.")
+    ] = False
     template: Annotated[
         ElasticsearchClusterSpec | None,
         doc("The cluster to make where there is none of that name; else it is ignored."),
@@ -47,6 +57,8 @@ class ElasticsearchRestoreStatus(Struct, rename="camel", frozen=True, kw_only=Tr
     key: Annotated[str, doc("The snapshot that was chosen.")] = ""
     indices: Annotated[int, doc("How many indices were put back.")] = 0
     progress: Annotated[str, doc("Part of the data that is back, in percent.")] = ""
+    safety_snapshot: Annotated[str, doc("The snapshot of the data that this restore overwrote.")] = ""
+    undo: Annotated[str, doc("How to undo this restore, if it overwrote data.")] = ""
     start_time: str = ""
     completion_time: str = ""
     conditions: Conditions = []
@@ -70,5 +82,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
+    revision=2,
+    one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
     doc="A snapshot of an Elasticsearch cluster that is put back.",
 )

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from common.snapshot.spec import Destination
 from es_operator.api.snapshots import Indices
 
@@ -58,5 +58,6 @@ KIND = Kind(
         AGE,
     ),
     family="snapshot",
+    one_shot=OneShot(),
     doc="A snapshot of an Elasticsearch cluster, taken by hand.",
 )

@@ -34,7 +34,8 @@ from es_operator.restore.result import Result, read
 from es_operator.restore.source import place_of
 from es_operator.snapshots.by_hand import keys_first, keystore_in, withheld_from
 from es_operator.snapshots.jobs import Source
-from es_operator.snapshots.of_cluster import source_of
+from es_operator.snapshots.of_cluster import default_destination, source_of
+from es_operator.snapshots.place import repository_of
 
 JOB = "esrestore"
 SOON = 3.0  # seconds between looks at how far it is
@@ -70,6 +71,8 @@ class Sight(Struct, frozen=True, kw_only=True):
     missing_secrets: tuple[str, ...] = ()
     run: Run | None = None
     percent: str = ""
+    safety_repository: str = ""
+    """The repository of the cluster's first schedule, if it has one."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
@@ -86,6 +89,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
     secret = place.destination.secret_name if isinstance(place, Place) else None
     run = _run(cluster_key, job_of(resource.metadata, JOB), world)
     under_way = run is not None and not run.ended and not run.complaint
+    own = default_destination(cluster.hub.snapshots)
     pending = resource.status.get("phase") not in OVER
     return msgspec.structs.replace(
         sight,
@@ -104,6 +108,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
         keys_withheld=await withheld_from(cluster_key, cluster, secret, world) if pending else None,
         missing_secrets=missing(key, world, [secret] if secret else []),
         run=run,
+        safety_repository=repository_of(cluster_key, cluster.metadata.uid, own).name if own is not None else "",
         percent=await percent_back(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
     )
 
@@ -144,7 +149,9 @@ def analyze(seen: Sight) -> Plan:
     if (later := keys_first(seen.keystore, seen.place.destination, seen.keys_withheld)) is not None:
         return _under_way(seen, "Pending", later.reasons[0].message, later.steps)
     client = seen.keystore.client(seen.place.destination.secret_name) if seen.keystore is not None else None
-    wanted = task(seen.source, seen.place, client or "", seen.spec, seen.key.name, seen.meta.uid)
+    wanted = task(
+        seen.source, seen.place, client or "", seen.spec, seen.key.name, seen.meta.uid, seen.safety_repository
+    )
     step = Step(Apply(job(job_of(seen.meta, JOB), wanted)), "indices are put back")
     return _under_way(seen, "Restoring", "the snapshot is chosen", (step,))
 
@@ -191,7 +198,28 @@ def _ended(seen: Sight, result: Result, *, succeeded: bool = False) -> Plan:
     status |= {"key": result.key, "indices": result.indices, "completionTime": timestamp(seen.now)}
     if succeeded:
         status["progress"] = "100%"
+    if result.safety_snapshot:
+        status |= {"safetySnapshot": result.safety_snapshot, "undo": _undo(seen.spec, result.safety_snapshot)}
+    elif result.unprotected:
+        why = (
+            "spec.skipSafetySnapshot is set"
+            if seen.spec.skip_safety_snapshot
+            else "the cluster has no working schedule"
+        )
+        status["undo"] = f"This restore cannot be undone. No safety snapshot was taken because {why}."
     return Plan(status=status, conditions=(_over(status),))
+
+
+def _undo(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
+    fields = [f"clusterName: {spec.cluster_name}", f"source.key: {snapshot}"]
+    if spec.include_global_state:
+        fields.append("includeGlobalState: true")
+    if spec.feature_states:
+        fields.append(f"featureStates: [{', '.join(spec.feature_states)}]")
+    return (
+        "To undo this restore, close the indices that it replaced and create an ElasticsearchRestore with "
+        f"{', '.join(fields)}. Indices that it added are not removed."
+    )
 
 
 def _over(status: dict[str, Any]) -> Condition:

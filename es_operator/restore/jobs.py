@@ -49,9 +49,19 @@ class Place(Struct, frozen=True, kw_only=True):
     below: str = ""
     """The newest repository below this path, where it is not known exactly."""
     key: str = ""
+    earlier_paths: bool = False
+    """`base_path` ends in the resource's UID, so the same cluster may have snapshots under earlier ones."""
 
 
-def task(source: Source, place: Place, client: str, spec: ElasticsearchRestoreSpec, name: str, uid: str) -> Task:
+def task(
+    source: Source,
+    place: Place,
+    client: str,
+    spec: ElasticsearchRestoreSpec,
+    name: str,
+    uid: str,
+    safety_repository: str = "",
+) -> Task:
     """The one run. Its repository is named for the resource, so that a second pod finds what the first one began."""
     rename, to = spec.rename, place.destination
     given: list[tuple[str, str | None]] = [
@@ -65,8 +75,15 @@ def task(source: Source, place: Place, client: str, spec: ElasticsearchRestoreSp
         *(("--index", pattern) for pattern in spec.indices),
         ("--rename-pattern", rename.pattern if rename is not None else None),
         ("--rename-replacement", rename.replacement if rename is not None else None),
+        *(("--feature-state", feature) for feature in spec.feature_states),
+        ("--safety-repository", None if spec.skip_safety_snapshot else safety_repository or None),
     ]
-    flags = [f for f, on in (("--path-style", to.path_style), ("--global-state", spec.include_global_state)) if on]
+    switches = {
+        "--path-style": to.path_style,
+        "--global-state": spec.include_global_state,
+        "--earlier-paths": place.earlier_paths,
+    }
+    flags = [flag for flag, on in switches.items() if on]
     key = source.key
     return Task(
         program="restore",

@@ -10,12 +10,12 @@ import msgspec
 
 from common.control.errand import bucket_options, place_of, run, termination_log_option
 from common.snapshot.failure import FOR_A_PERSON
-from es_operator.restore.put_back import EXISTS, INCOMPLETE, MISSING, Wish, put_back
+from es_operator.restore.put_back import EXISTS, INCOMPLETE, MISSING, UNSUPPORTED, Wish, put_back
 from es_operator.restore.result import Result
 from es_operator.snapshots.api import PLUGIN_MISSING
 from es_operator.snapshots.take import PATIENCE_SECONDS
 
-HOPELESS = FOR_A_PERSON | {PLUGIN_MISSING, MISSING, EXISTS, INCOMPLETE}
+HOPELESS = FOR_A_PERSON | {PLUGIN_MISSING, MISSING, EXISTS, INCOMPLETE, UNSUPPORTED}
 
 
 def main(arguments: Sequence[str]) -> int:
@@ -47,6 +47,9 @@ def parser() -> argparse.ArgumentParser:
     known.add_argument("--rename-pattern", default="")
     known.add_argument("--rename-replacement", default="")
     known.add_argument("--global-state", action="store_true")
+    known.add_argument("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME")
+    known.add_argument("--safety-repository", default="", metavar="NAME", help="save what is overwritten there first")
+    known.add_argument("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
     known.add_argument("--patience", type=float, default=PATIENCE_SECONDS, metavar="SECONDS")
     termination_log_option(known)
     return known
@@ -67,4 +70,7 @@ def wish_of(options: argparse.Namespace) -> Wish:
         rename_pattern=options.rename_pattern,
         rename_replacement=options.rename_replacement,
         global_state=options.global_state,
+        feature_states=tuple(options.feature_states),
+        safety_repository=options.safety_repository,
+        earlier_paths=options.earlier_paths,
     )

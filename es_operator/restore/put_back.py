@@ -14,6 +14,8 @@ from msgspec import Struct
 
 from common.snapshot.failure import Failure
 from common.snapshot.s3 import Bucket, Place
+from es_operator.restore import safety
+from es_operator.restore.earlier_paths import earlier_paths
 from es_operator.restore.result import Result
 from es_operator.snapshots.api import Snapshot, Snapshots
 from es_operator.snapshots.repository import ensure, through_outages
@@ -22,6 +24,7 @@ from es_operator.snapshots.take import PATIENCE_SECONDS, asked
 log = logging.getLogger(__name__)
 
 MISSING, INCOMPLETE, EXISTS = "SnapshotMissing", "RestoreIncomplete", "IndexExists"
+UNSUPPORTED = "FeatureStatesUnsupported"
 POLL_SECONDS = 2.0
 LATEST, SNAPSHOT = "index.latest", "snap-"
 """Every repository has this object at its top, and one that begins so for each snapshot."""
@@ -52,17 +55,35 @@ class Wish(Struct, frozen=True, kw_only=True):
     rename_pattern: str = ""
     rename_replacement: str = ""
     global_state: bool = False
+    feature_states: tuple[str, ...] = ()
+    safety_repository: str = ""
+    """Where the safety snapshot goes; empty to take none."""
+    earlier_paths: bool = False
+    """If `base_path` has no such snapshot, try the paths that the cluster had under earlier UIDs."""
 
 
 async def put_back(wish: Wish, patience: float = PATIENCE_SECONDS) -> Result:
     """Restore, and return when every shard is back. Raises Failure."""
-    async with asked(wish.host, patience) as (snapshots, _):
+    async with asked(wish.host, patience) as (snapshots, cluster_uuid):
         base = await asyncio.to_thread(lambda: newest_below(Bucket(wish.place), wish)) if wish.below else wish.base_path
-        return await put_back_into(snapshots, wish, base)
+        try:
+            return await put_back_into(snapshots, wish, base)
+        except Failure as failed:
+            if failed.reason != MISSING or not wish.earlier_paths:
+                raise
+            for path in await asyncio.to_thread(lambda: earlier_paths(Bucket(wish.place), base, cluster_uuid)):
+                try:
+                    return await put_back_into(snapshots, wish, path)
+                except Failure as earlier:
+                    if earlier.reason != MISSING:
+                        raise
+            raise
 
 
 async def put_back_into(snapshots: Snapshots, wish: Wish, base: str) -> Result:
     """The same, into a cluster that answers, from a repository that is known."""
+    if wish.feature_states and not snapshots.version.has_feature_states:
+        raise Failure(UNSUPPORTED, "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead.")
     settings = {
         "bucket": wish.place.bucket,
         "base_path": base,
@@ -76,15 +97,24 @@ async def put_back_into(snapshots: Snapshots, wish: Wish, base: str) -> Result:
     try:
         chosen = choose(await snapshots.list_(wish.repository, wish.key or "*"), wish, base)
         log.info("The snapshot is chosen", extra={"snapshot": chosen.snapshot, "state": chosen.state})
+        overwrites = bool(wish.global_state or wish.feature_states)
         if not await _began(snapshots, wish.repository):
+            closed = await safety.closed_indices(snapshots)
+            # The new names follow from a Java regular expression, so any closed index may be a target.
+            targets = closed if wish.rename_pattern else closed.intersection(chosen.indices)
+            overwrites = overwrites or bool(targets)
+            if overwrites and await safety.is_registered(snapshots, wish.safety_repository):
+                await safety.take(snapshots, wish.safety_repository, safety.name_for(wish.repository), targets)
             await _begin(snapshots, wish, chosen)
+        saved = safety.name_for(wish.repository)
+        saved = saved if await safety.exists(snapshots, wish.safety_repository, saved) else ""
         if wish.global_state:  # also where another pod began: it may have ended before it came to this
             await _free_allocation(snapshots)
-        names = await _ended(snapshots, wish.repository)
+        names = await _ended(snapshots, wish.repository, saved)
     finally:
         with contextlib.suppress(Failure):
             await snapshots.forget(wish.repository)
-    return Result(key=chosen.snapshot, indices=len(names))
+    return Result(key=chosen.snapshot, indices=len(names), safety_snapshot=saved, unprotected=overwrites and not saved)
 
 
 def newest_below(bucket: Bucket, wish: Wish) -> str:
@@ -111,7 +141,10 @@ def _seconds(before: str) -> float:
 def choose(found: Sequence[Snapshot], wish: Wish, base: str) -> Snapshot:
     """The one that is named, else the newest good one. A partial one only where it is named."""
     before = _seconds(wish.before)
-    fit = [s for s in found if (wish.key or s.state == "SUCCESS") and s.taken < before]
+    usable = (
+        found if wish.key else [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
+    )
+    fit = [s for s in usable if s.taken < before]
     if not fit:
         what = wish.key or "no good snapshot"
         raise Failure(MISSING, f"{what} is in {wish.place.bucket}/{base}" if not wish.key else f"{what} is not there")
@@ -126,6 +159,9 @@ async def _begin(snapshots: Snapshots, wish: Wish, chosen: Snapshot) -> None:
         "include_global_state": wish.global_state,
         "ignore_index_settings": OF_OTHER_NODES,
     }
+    if snapshots.version.has_feature_states and (wish.global_state or wish.feature_states):
+        # Otherwise global state replaces the live system indices, whatever `indices` and the renaming say.
+        body["feature_states"] = list(wish.feature_states) or ["none"]
     if wish.rename_pattern:
         # An alias on both the old and the renamed index would double what searches find.
         body |= {
@@ -206,14 +242,17 @@ async def _began(snapshots: Snapshots, repository: str) -> bool:
     return bool(await _recovered(snapshots, repository) or await _given_up(snapshots, repository))
 
 
-async def _ended(snapshots: Snapshots, repository: str) -> list[str]:
+async def _ended(snapshots: Snapshots, repository: str, safety_snapshot: str = "") -> list[str]:
     # another process's work: nothing tells of its end
     while await through_outages(lambda: _under_way(snapshots, repository)):  # noqa: ASYNC110
         await asyncio.sleep(POLL_SECONDS)
     names = await _recovered(snapshots, repository)
     lost = sorted({*await _given_up(snapshots, repository), *await _without_shards(snapshots, names)})
     if lost:
-        raise Failure(INCOMPLETE, f"{', '.join(lost[:10])} did not come back whole; see _cluster/allocation/explain")
+        undo = f". The previous data is in the snapshot {safety_snapshot}" if safety_snapshot else ""
+        raise Failure(
+            INCOMPLETE, f"{', '.join(lost[:10])} did not come back whole; see _cluster/allocation/explain{undo}"
+        )
     return names
 
 

@@ -11,6 +11,10 @@ class Result(Ended, frozen=True, kw_only=True):
     key: str = ""
     """The snapshot that was chosen."""
     indices: int = 0
+    safety_snapshot: str = ""
+    """The snapshot of what the restore overwrote."""
+    unprotected: bool = False
+    """It may have overwritten data, and took no safety snapshot."""
 
 
 def read(message: str) -> Result | None:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from common.control.operator import World
+from common.control.operator import Key, World
+from common.resources.kind import CustomResource
 from common.snapshot.spec import Destination
 from es_operator.api import v1_snapshot
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
@@ -27,9 +28,7 @@ def place_of(spec: ElasticsearchRestoreSpec, namespace: str, world: World) -> Pl
     if destination is None and found is not None and found[1].spec is not None:
         destination = default_destination(found[1].hub.snapshots)
         if destination is not None:
-            key, cluster = found
-            path = repository_of(key, cluster.metadata.uid, destination).base_path
-            return Place(destination=destination, base_path=path, key=source.key or "")
+            return _own_place(*found, destination, source.key or "")
     if destination is None:
         return f"say where the snapshots are: in spec.source.destination, or in the schedules of {name}"
     return _place(destination, f"{namespace}/{name}", source.key or "")
@@ -49,8 +48,15 @@ def _taken_by_hand(name: str, namespace: str, world: World) -> Place | str:
         )
     if found is None:
         return _place(destination, f"{namespace}/{snapshot.spec.cluster_name}", str(status["key"]))
-    path = repository_of(found[0], found[1].metadata.uid, destination).base_path
-    return Place(destination=destination, base_path=path, key=str(status["key"]))
+    return _own_place(*found, destination, str(status["key"]))
+
+
+def _own_place(key: Key, cluster: CustomResource, destination: Destination, snapshot: str) -> Place:
+    """Only a Job that has the keys can read which cluster a path belongs to."""
+    uid = cluster.metadata.uid
+    path = repository_of(key, uid, destination).base_path
+    earlier = path.endswith(f"/{uid}") and destination.secret_name is not None
+    return Place(destination=destination, base_path=path, key=snapshot, earlier_paths=earlier)
 
 
 def _place(destination: Destination, below: str, key: str) -> Place:

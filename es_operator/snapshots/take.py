@@ -91,7 +91,7 @@ async def take_from(
     if wish.only_repository:
         return base, []
     name = await _begin(snapshots, wish, owner, clock())
-    done = await _ended(snapshots, wish.repository, name)
+    done = await await_snapshot(snapshots, wish.repository, name)
     deleted, newest, warning = await _tidy(snapshots, wish, owner, clock())
     _refuse_incomplete(done)
     log.info("The snapshot is taken", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
@@ -156,7 +156,7 @@ def name_of(wish: Wish, now: float) -> str:
     return f"{moment:%Y%m%dt%H%M%Sz}-{wish.label}"
 
 
-async def _ended(snapshots: Snapshots, repository: str, name: str) -> Snapshot:
+async def await_snapshot(snapshots: Snapshots, repository: str, name: str) -> Snapshot:
     """Wait for it. The Job's own limit ends the wait; the snapshot goes on then, and the next run finds it."""
     pause, longest = POLL_SECONDS
     while True:

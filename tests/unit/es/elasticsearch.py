@@ -49,6 +49,11 @@ class Elasticsearch:
         self.damaged: set[str] = set()
         """Indices whose files in the repository are: their shards are given up, and no recovery is listed any more."""
         self.bodies: list[Any] = []
+        self.closed: set[str] = set()
+        self.unsaved: set[str] = set()
+        """Indices that a snapshot skips although they are named."""
+        self.paths_with_snapshots: set[str] | None = None
+        """None: the snapshots are in every repository."""
 
     async def ask(self, method: str, path: str, body: Any = None, timeout: float = 0.0) -> Answer:
         path = path.partition("?")[0]
@@ -85,8 +90,9 @@ class Elasticsearch:
                 return 200, DONE
             case "POST", ["_snapshot", name, "_verify"]:
                 return self._verify(name)
-            case "GET", ["_snapshot", _, names]:
-                return 200, {"snapshots": [self._shown(s) for n, s in self.snapshots.items() if _fits(s, n, names)]}
+            case "GET", ["_snapshot", name, names]:
+                stored = {} if self._is_empty(name) else self.snapshots
+                return 200, {"snapshots": [self._shown(s) for n, s in stored.items() if _fits(s, n, names)]}
             case "PUT", ["_snapshot", _, name]:
                 return self._take(name, body)
             case "DELETE", ["_snapshot", _, name]:
@@ -101,6 +107,8 @@ class Elasticsearch:
             case ["_recovery"]:
                 source = {n: {"repository": r} for n, r in self.restored.items() if n not in self.damaged}
                 return {n: {"shards": [{"stage": "DONE", "source": s}]} for n, s in source.items()}
+            case ["_cluster", "state", "metadata"]:
+                return {"metadata": {"indices": {name: {"state": "close"} for name in self.closed}}}
             case ["_cluster", "health"]:
                 return {"indices": {n: {"status": "green"} for n in self.restored}}
             case ["_cluster", "state", "routing_table"]:
@@ -111,6 +119,10 @@ class Elasticsearch:
                 }
                 return {"routing_table": {"indices": {n: {"shards": {"0": [s]}} for n, s in shards.items()}}}
         return {}
+
+    def _is_empty(self, repository: str) -> bool:
+        paths = self.paths_with_snapshots
+        return paths is not None and self.repositories[repository]["settings"]["base_path"] not in paths
 
     def _is_busy(self) -> bool:
         self.busy -= 1
@@ -134,7 +146,8 @@ class Elasticsearch:
             return error(503, "concurrent_snapshot_execution_exception", "a snapshot is already running")
         self.clock += 60
         self.snapshots[name] = {
-            "snapshot": name, "state": "IN_PROGRESS", "version": "8.19.0", "indices": ["a", "b"],
+            "snapshot": name, "state": "IN_PROGRESS", "version": "8.19.0",
+            "indices": sorted({"a", "b", *self.closed} - self.unsaved),
             "start_time_in_millis": int(self.clock * 1000), "metadata": body.get("metadata"),
             "shards": {"total": 4, "failed": 1, "successful": 3},
             "failures": [{"index": "a", "shard_id": 0, "reason": "primary shard is not allocated"}],

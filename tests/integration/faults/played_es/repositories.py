@@ -40,7 +40,7 @@ class Repositories:
             case "GET", ["_cluster", "state", "customs"]:
                 going = {r for i, r in self.put_back.items() if (i, r) not in self._back()}
                 return 200, {"restore": {"snapshots": [{"repository": name} for name in sorted(going)]}}
-            case "GET", ["_cluster", "state", "routing_table"]:
+            case "GET", ["_cluster", "state", "routing_table" | "metadata"]:
                 return 200, {}
             case "GET", ["_cluster", "health"] if "level=indices" in query:
                 return 200, {"indices": {s.index: {"status": "green" if s.started else "red"} for s in self.es.shards}}

@@ -8,13 +8,13 @@ from common.control.plan import Refused
 from prom_operator.api.shared import Argument
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.configuration.retention import DEFAULT_RETENTION
 from prom_operator.configuration.version import Version
 from prom_operator.servers.web import FILE
 
 CONFIGURATION = "/etc/prometheus/config_out/prometheus.env.yaml"
 DATABASE = "/prometheus"
 WEB_FOLDER = "/etc/prometheus/web_config"
-DEFAULT_RETENTION = "24h"
 METADATA = "metadata-wal-records"
 """Feature without which Prometheus refuses a remote write of message version 2.0."""
 

@@ -78,7 +78,7 @@ def _text(seen: Observation, folders: list[str], values: Values, fragments: Sequ
     try:
         if seen.is_agent:
             return agent_configuration(seen.name, seen.context, fragments, values)
-        return configuration(seen.name, seen.spec, seen.context, fragments, folders, values)
+        return configuration(seen.name, seen.spec, seen.context, fragments, folders, values, seen.retention)
     except LeftOut as wrong:
         raise Refused(wrong.code, f"spec.{wrong.message}") from None
 

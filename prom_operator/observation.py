@@ -12,6 +12,7 @@ from prom_operator.configuration.context import Context
 from prom_operator.configuration.fragment import Monitor
 from prom_operator.configuration.left_out import LeftOut, Who
 from prom_operator.configuration.parts import COUNTS
+from prom_operator.configuration.retention import FIRST_IN_FILE, retention_section
 from prom_operator.configuration.version import Version, parse
 from prom_operator.names import AGENT, SERVER, Names
 from prom_operator.servers.reloader import variables
@@ -58,6 +59,27 @@ class Observation(ServersSeen, frozen=True, kw_only=True, dict=True):
         assert self.version is not None  # noqa: S101 - refused before
         own = variables(self.spec.containers) | {"SHARD"}
         return Context(self.meta.namespace, self.version, self.shard_count, self.spec, own)
+
+    @cached_property
+    def version_without_retention_flags(self) -> Version | None:
+        """The newest version among prometheus-operator's pods that may have their retention in the file only.
+
+        It can differ from `version`: where spec.version is not set, each operator has its own default.
+        """
+        adopted = (parse(one.version) for one in self.running if one.adopted and not self.is_agent)
+        return max((one for one in adopted if one is not None and one >= FIRST_IN_FILE), default=None)
+
+    @cached_property
+    def retention(self) -> dict[str, Any] | None:
+        """The retention section of the configuration file."""
+        running = [version for one in self.running if (version := parse(one.version)) is not None]
+        needed = self.version_without_retention_flags is not None
+        return retention_section(self.spec, self.context.version, running, needed)
+
+    @property
+    def retains_shards(self) -> bool:
+        """Whether shards above spec.shards keep running, so that their data can still be queried."""
+        return (self.spec.shard_retention_policy or {}).get("whenScaled") == "Retain"
 
     @property
     def job_files(self) -> int:

@@ -8,7 +8,7 @@ from msgspec import Meta, field
 
 from common.kube.resource import Resource
 from common.resources.embedded import check_claim
-from common.resources.fields import Conditions, Duration, Embedded, EmbeddedList, doc
+from common.resources.fields import Conditions, Duration, Embedded, EmbeddedList, IntOrText, doc
 from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.scraping import (
     AlertingSpec,
@@ -258,6 +258,9 @@ class PrometheusSpec(Servers, frozen=True):
     ] = ()
     retention: Duration = ""
     retention_size: str = ""
+    retention_percentage: Annotated[
+        IntOrText | None, doc("Maximum share of the volume that the data may use, from 0 to 100 (Prometheus 3.11).")
+    ] = None
     disable_compaction: bool = False
     allow_overlapping_blocks: bool = False
     enable_admin_api: bool = field(default=False, name="enableAdminAPI")
@@ -318,5 +321,5 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
-    revision=2,
+    revision=3,
 )

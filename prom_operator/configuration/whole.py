@@ -34,6 +34,7 @@ def configuration(
     fragments: Sequence[Fragment],
     rule_files: Sequence[str],
     values: Values,
+    retention: dict[str, Any] | None = None,
 ) -> str:
     """A server's file as text. Raises LeftOut for what is wrong with the Prometheus itself."""
     check_classes(context, values)
@@ -47,7 +48,7 @@ def configuration(
     if spec.rule_selector is not None:
         before["rule_files"] = list(rule_files)
     after: dict[str, Any] = {
-        "storage": _storage(spec, context),
+        "storage": _storage(spec, context, retention),
         "alerting": alerting(
             spec.alerting,
             context,
@@ -185,13 +186,16 @@ def _remote_write(context: Context, values: Values) -> list[dict[str, Any]] | No
     return [remote.write(one, i, context, values) for i, one in enumerate(ends)] or None
 
 
-def _storage(spec: PrometheusSpec, context: Context) -> dict[str, Any] | None:
+def _storage(spec: PrometheusSpec, context: Context, retention: dict[str, Any] | None) -> dict[str, Any] | None:
     most = spec.exemplars.max_size if spec.exemplars is not None else None
     said = {
         "exemplars": None if most is None else {"max_exemplars": whole(most, "exemplars.maxSize")},
         **(_out_of_order(context) or {}),
     }
-    return since.known(said, since.STORAGE, context.version) or None
+    storage = since.known(said, since.STORAGE, context.version)
+    if retention is not None:
+        storage["tsdb"] = {**storage.get("tsdb", {}), "retention": retention}
+    return storage or None
 
 
 def _out_of_order(context: Context) -> dict[str, Any] | None:

@@ -15,6 +15,7 @@ from prom_operator.report import conditions_of
 from prom_operator.rules.files import refresh, surplus
 from prom_operator.rules.inherited import give_up, inheritance, left_behind
 from prom_operator.rules.recreate import unchangeable
+from prom_operator.rules.retention import refuse_mixed_retention
 from prom_operator.rules.roll import one_shard_at_a_time
 from prom_operator.rules.verdicts import verdicts
 from prom_operator.servers import governing
@@ -27,6 +28,7 @@ def apply(seen: Observation) -> Plan:
     wanted = list(objects.stateful_sets(seen, built))
     # A shard more would be ours, and could not share that file with theirs.
     inherits = inheritance(seen, wanted, files, [*web_files, seen.shard_count] if web_files else [])
+    refuse_mixed_retention(seen, inherits.kept)
     if (plan := give_up(seen, inherits)) is not None:
         return plan
     if not inherits.kept:

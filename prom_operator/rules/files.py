@@ -16,12 +16,14 @@ def surplus(seen: ServersSeen, mounted: set[tuple[str, str]], stateful_sets: Seq
     """Shards above the wanted number, and files that no pod mounts any more.
 
     Files wait until every pod is of the wanted template: an older one that restarts would look for them in vain.
+    A retained shard keeps its template, so it keeps the files too.
     """
-    for shard in seen.shards:
-        if shard.number >= seen.shard_count:
-            resource = STATEFUL_SET
-            why = f"{seen.shard_count} shards are wanted"
-            yield Step(Delete(resource.api_version, resource.kind, seen.meta.namespace, shard.name, shard.uid), why)
+    extra = [shard for shard in seen.shards if shard.number >= seen.shard_count]
+    if extra and seen.retains_shards:
+        return
+    for shard in extra:
+        delete = Delete(STATEFUL_SET.api_version, STATEFUL_SET.kind, seen.meta.namespace, shard.name, shard.uid)
+        yield Step(delete, f"{seen.shard_count} shards are wanted")
     if not rolled(seen, stateful_sets) or not seen.replaced:
         return
     for one in seen.owned:

@@ -7,4 +7,4 @@ from prom_operator.observation import Observation
 
 def not_acted_on(seen: Observation) -> tuple[str, ...]:
     """Their paths."""
-    return ("spec.shardRetentionPolicy",) if seen.spec.shard_retention_policy else ()
+    return ("spec.shardRetentionPolicy.retain",) if (seen.spec.shard_retention_policy or {}).get("retain") else ()

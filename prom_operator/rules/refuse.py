@@ -10,6 +10,7 @@ from prom_operator.configuration.size import size
 from prom_operator.configuration.version import Version, parse
 from prom_operator.observation import MOST_SHARDS, Observation
 from prom_operator.rules.naming import refuse_name
+from prom_operator.rules.retention import refuse_invalid_percentage
 from prom_operator.rules.volumes import refuse_shrinking
 
 OLDEST = Version(2, 0, 0)
@@ -25,6 +26,7 @@ def refuse_invalid(seen: Observation) -> None:
     """Raises Refused for the first thing that is wrong."""
     for check in (_shards, _name, _version, _agent, _web, _going_back, _times, _sizes, refuse_shrinking):
         check(seen)
+    refuse_invalid_percentage(seen)
 
 
 def _shards(seen: Observation) -> None:

@@ -21,7 +21,7 @@ def one_shard_at_a_time(seen: ServersSeen, wanted: Sequence[Manifest]) -> tuple[
     that is not well has nothing to lose, and goes first: the change may be what mends it.
     """
     changing = [m for m in wanted if not rolled(seen, [m])]
-    live = {shard.name: shard for shard in seen.shards}
+    live = {shard.name: shard for shard in seen.shards if shard.number < seen.shard_count or not seen.retains_shards}
     rolling = [s.name for s in live.values() if not s.at_rest and s.name not in _names(changing)]
     first = min(_names(changing), key=lambda name: (live[name].at_rest, live[name].number), default="")
     waiting = _names(changing) - (set() if rolling else {first})

@@ -59,9 +59,14 @@ def _mounts(volumes: Iterable[Any]) -> Iterator[tuple[str, str]]:
                     yield kind, named.get("secretName") or named.get("name", "")
 
 
+def pod_version(labels: Mapping[str, str]) -> str:
+    """The version that a pod with these labels runs."""
+    return str(labels.get("app.kubernetes.io/version", ""))
+
+
 def version_label(template: Mapping[str, Any]) -> str:
     """The version that its pods run."""
-    return str((template.get("metadata", {}).get("labels") or {}).get("app.kubernetes.io/version", ""))
+    return pod_version(template.get("metadata", {}).get("labels") or {})
 
 
 def owner_of(seen: Object) -> Key | None:

@@ -17,13 +17,14 @@ from common.kube.resource import CLAIM, CONFIG_MAP, NAMESPACE, POD, SECRET, SERV
 from common.resources.kind import CustomResource
 from common.workload import told
 from common.workload.claims import volume_claim
+from common.workload.names import KIND
 from common.workload.volumes import may_grow
 from prom_operator import names
 from prom_operator.configuration.references import NOT_READ, Reference, Value
 from prom_operator.reads import Reads
 from prom_operator.seen import referred
-from prom_operator.servers.inherited import inherited, version_label
-from prom_operator.servers.seen import OwnedSeen, PodSeen, ServersSeen, ServiceSeen, ShardSeen
+from prom_operator.servers.inherited import inherited, pod_version, version_label
+from prom_operator.servers.seen import OwnedSeen, PodSeen, RunningVersion, ServersSeen, ServiceSeen, ShardSeen
 from prom_operator.servers.storage import requested
 
 Seen = TypeVar("Seen", bound=ServersSeen)
@@ -76,6 +77,10 @@ def servers(
         "unread": unread,
         "shards": tuple(shards(key, world)),
         "pods": tuple(pods(key, world)),
+        "pod_versions": frozenset(
+            RunningVersion(pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
+            for pod in world.owned(key, POD)
+        ),
         "owned": tuple(owned(key, world)),
         "service": service(key, world, service_name),
         "carried_out": carried_out(resource),

@@ -65,6 +65,14 @@ class PodSeen(Struct, frozen=True, kw_only=True):
     """What it was last told to fetch."""
 
 
+class RunningVersion(Struct, frozen=True):
+    """The application version of a pod or of a StatefulSet's template."""
+
+    version: str
+    adopted: bool
+    """It was created by prometheus-operator."""
+
+
 class OwnedSeen(Struct, frozen=True):
     """An owned object that may have become surplus."""
 
@@ -107,6 +115,8 @@ class ServersSeen(Struct, frozen=True, kw_only=True, dict=True):
     """What has to be read first."""
     shards: tuple[ShardSeen, ...] = ()
     pods: tuple[PodSeen, ...] = ()
+    pod_versions: frozenset[RunningVersion] = frozenset()
+    """Of all its pods, in any phase."""
     claims: tuple[VolumeClaim, ...] = ()
     expandable: bool | None = None
     """Whether claims that are too small can grow; None where none is, or where nobody knows."""
@@ -127,6 +137,16 @@ class ServersSeen(Struct, frozen=True, kw_only=True, dict=True):
     def shard_count(self) -> int:
         """StatefulSets that are wanted."""
         return 1
+
+    @property
+    def retains_shards(self) -> bool:
+        """Whether StatefulSets above that number are kept."""
+        return False
+
+    @property
+    def running(self) -> frozenset[RunningVersion]:
+        """The versions that run now or that an existing StatefulSet would start."""
+        return self.pod_versions | {RunningVersion(s.version, s.inherited is not None) for s in self.shards}
 
     @property
     def stateful_sets(self) -> Sequence[str]:

@@ -240,8 +240,8 @@ def test_the_service_is_shared() -> None:
 
 
 def test_fields_that_nothing_is_done_with_are_named() -> None:
-    plan = Cluster(prometheus(shardRetentionPolicy={"whenScaled": "Retain"}, **EVERYTHING)).plan()
-    assert condition(plan, "FieldsNotActedOn").message.endswith("spec.shardRetentionPolicy")
+    plan = Cluster(prometheus(shardRetentionPolicy={"retain": {"retentionPeriod": "3d"}}, **EVERYTHING)).plan()
+    assert condition(plan, "FieldsNotActedOn").message.endswith("spec.shardRetentionPolicy.retain")
     assert not [c for c in Cluster(prometheus()).plan().conditions if c.type == "FieldsNotActedOn"]
 
 

@@ -12,16 +12,20 @@ from common.control.plan import Call
 from common.kube.annotate import annotate_pod
 from common.kube.client import Client
 from common.kube.errors import Conflict
+from common.kube.objects import Object
 from common.kube.resource import CLAIM, CONFIG_MAP, SECRET, STATEFUL_SET, Resource
 from common.workload.volumes import ask_for_more
 from prom_operator import names
 from prom_operator.calls import (
+    ConfirmClaims,
     CreateConfiguration,
     DropKeys,
     GrowClaim,
     KeepPods,
+    PauseRollout,
     ReadReferences,
     RefreshPods,
+    ResumeRollout,
     TellVerdicts,
 )
 from prom_operator.configuration.references import Reference
@@ -55,8 +59,30 @@ async def act(call: Call, key: Key, world: World, client: Client, reads: Reads) 
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
             await _patch(resource, name, dropped, key, world, client)
+        case ConfirmClaims(claims=claims):
+            await _confirm_claims(claims, key, client)
+        case PauseRollout(partition=partition, previous=previous):
+            await _patch(STATEFUL_SET, call.stateful_set, _rollout(call, partition, str(previous)), key, world, client)
+        case ResumeRollout(partition=partition):
+            await _patch(STATEFUL_SET, call.stateful_set, _rollout(call, partition, None), key, world, client)
         case _:
             raise TypeError(f"not a call of this operator: {type(call).__name__}")
+
+
+async def _confirm_claims(claims: tuple[str, ...], key: Key, client: Client) -> None:
+    for live in await asyncio.gather(*(client.get_as(CLAIM, key.namespace, name, Object) for name in claims)):
+        if live is not None and live.metadata.deletion_timestamp is not None:
+            raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
+
+
+def _rollout(call: PauseRollout | ResumeRollout, partition: int | None, annotation: str | None) -> dict[str, Any]:
+    annotations = {names.PAUSED_ROLLOUT: annotation}
+    patch: dict[str, Any] = {
+        "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations}
+    }
+    if partition is not None:
+        patch["spec"] = {"updateStrategy": {"rollingUpdate": {"partition": partition}}}
+    return patch
 
 
 async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:

@@ -12,7 +12,7 @@ from prom_operator.api.shared import LabelSelector
 from prom_operator.api.v1 import Servers
 from prom_operator.names import OF
 from prom_operator.reads import Reads
-from prom_operator.seen import SOURCE_OF, Dependent
+from prom_operator.seen import SOURCE_OF, Dependent, in_effect
 from prom_operator.selection import SELECTED, selectors, selects
 from prom_operator.selector import matches
 
@@ -40,9 +40,9 @@ def affected(resource: Resource, old: Any, new: Any, world: World, reads: Reads)
 
 def _prometheuses(world: World) -> Iterator[tuple[Key, Servers]]:
     for kind in OF:
-        for one in world.custom[kind].all():
+        for key, one in in_effect(kind, world):
             if isinstance(one.spec, Servers):
-                yield Key(kind, one.metadata.namespace, one.metadata.name), one.spec
+                yield key, one.spec
 
 
 Taker = tuple[Key, LabelSelector | None, LabelSelector | None]

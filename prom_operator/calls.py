@@ -67,3 +67,30 @@ class DropKeys(Call, frozen=True):
     name: str
     uid: str
     keys: tuple[str, ...]
+
+
+class ConfirmClaims(Call, frozen=True):
+    """Read PVCs from the API server, and stop the plan if one of them is being deleted."""
+
+    claims: tuple[str, ...]
+
+
+class PauseRollout(Call, frozen=True):
+    """Raise the partition of a StatefulSet so that its controller replaces no pod."""
+
+    stateful_set: str
+    uid: str
+    resource_version: str
+    partition: int
+    previous: int
+    """The partition to restore later; it is stored in an annotation."""
+
+
+class ResumeRollout(Call, frozen=True):
+    """Undo PauseRollout."""
+
+    stateful_set: str
+    uid: str
+    resource_version: str
+    partition: int | None
+    """None if the update strategy has no partition any more."""

@@ -29,6 +29,8 @@ TEMPLATE = "triad.dev/template"
 
 CLAIM = "triad.dev/claim"
 """Annotation of StatefulSets: digest of the claim of each replica, for the same reason."""
+PAUSED_ROLLOUT = "triad.dev/partition-before-pause"
+"""Annotation of a StatefulSet whose rollouts are paused for a Terminating PVC: the partition to restore."""
 
 
 class Names(Struct, frozen=True, kw_only=True):

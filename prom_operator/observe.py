@@ -15,7 +15,7 @@ from prom_operator.configuration.references import Reference, references_in
 from prom_operator.names import OF, Names
 from prom_operator.observation import Observation
 from prom_operator.reads import Reads
-from prom_operator.seen import referred
+from prom_operator.seen import in_effect, referred
 from prom_operator.servers import look
 
 
@@ -37,7 +37,7 @@ async def observe(key: Key, resource: CustomResource, world: World, reads: Reads
         unreadable=tuple(unreadable),
         told=taken.told(key, world, reads),
         configured=_configured(key, names, world),
-        sidecars=any(_has_sidecar(one) for one in world.custom[key.kind].all() if _beside(key, one)),
+        sidecars=any(_has_sidecar(one) for _, one in in_effect(key.kind, world) if _beside(key, one)),
     )
     return await look.with_claims(seen, world)
 

@@ -61,6 +61,7 @@ from prom_operator.seen import (
 from prom_operator.selection import SELECTED
 from prom_operator.servers.inherited import owner_of
 from prom_operator.snapshots import wish as snapshot
+from prom_operator.state import state
 
 _OURS = f"{MANAGED_BY}={names.OPERATOR}"
 _OTHERS = f"{MANAGED_BY}!={names.OPERATOR}"
@@ -79,7 +80,7 @@ WATCHES: tuple[Watch[Any], ...] = (
     Watch(POD, Pod, label_selector=_OURS, key_of=owner_of),
     _owned(JOB, Job),
     _owned(CRON_JOB, Body),
-    Watch(CLAIM, Claim, label_selector=_OURS),
+    Watch(CLAIM, Claim, label_selector=_OURS, key_of=owner_of),
     _owned(SECRET, Body),
     _owned(CONFIG_MAP, Body),
     _owned(SERVICE, Body),
@@ -125,6 +126,7 @@ def operator(reads: Reads | None = None) -> Operator:
         act=roles.act,
         affected=touched,
         dependents=(*SELECTED, V1ALPHA1, V1BETA1),
+        state=state,
     )
 
 

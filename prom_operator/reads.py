@@ -66,10 +66,12 @@ class Reads:
             value = None if answer is None else _value(reference.source, answer.data, reference.key)
             self._held[reference] = Held(state.metadata.uid, version_of(state.metadata.resource_version), value)
 
-    def refers(self, key: Key, references: Iterable[Reference]) -> None:
-        """Note what a Prometheus refers to now."""
+    def refers(self, key: Key, references: Iterable[Reference], *, keep_previous: bool = False) -> None:
+        """Note what a Prometheus refers to now, instead of or in addition to what it referred to before."""
         now = frozenset((r.source, r.namespace, r.name) for r in references)
         before = self._by_key.get(key, frozenset())
+        if keep_previous:
+            now |= before
         self._by_key[key] = now
         if now == before:
             return

@@ -2,18 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
 import msgspec
 from msgspec import Raw
 
-from common.control.operator import World
+from common.control.operator import Key, World
 from common.kube.objects import Meta, Object
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.resources.decode import decode
-from common.resources.kind import Kind
+from common.resources.kind import CustomResource, Kind
 from prom_operator.alerting_rules.rule_file import RuleSet
 from prom_operator.alertmanager.configuration.contribution import TeamConfig
 from prom_operator.api.alertmanager_config import V1ALPHA1
@@ -33,6 +33,13 @@ _KEPT_IN = {"Secret": (REFERRED_SECRET, SECRET), "ConfigMap": (REFERRED_CONFIG_M
 SOURCE_OF: Mapping[Resource, Source] = {
     REFERRED_SECRET: "Secret", SECRET: "Secret", REFERRED_CONFIG_MAP: "ConfigMap", CONFIG_MAP: "ConfigMap",
 }  # fmt: skip
+
+
+def in_effect(kind: str, world: World) -> Iterator[tuple[Key, CustomResource]]:
+    """The resources of a kind, each with its last accepted spec while an edit is rejected."""
+    for one in world.custom[kind].all():
+        key = Key(kind, one.metadata.namespace, one.metadata.name)
+        yield key, world.resource(key) or one
 
 
 def referred(source: Source, namespace: str, name: str, world: World) -> Object | None:

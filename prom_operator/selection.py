@@ -7,7 +7,7 @@ from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MON
 from prom_operator.api.rules import PROMETHEUS_RULE, PROMETHEUS_RULE_KIND
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG_KIND
 from prom_operator.api.shared import LabelSelector
-from prom_operator.api.v1 import PrometheusSpec, Servers
+from prom_operator.api.v1 import Servers
 
 MONITORS = (SERVICE_MONITOR_KIND, POD_MONITOR_KIND, PROBE_KIND, SCRAPE_CONFIG_KIND)
 """Types that scrape jobs are made from, in the order of the jobs."""
@@ -31,6 +31,6 @@ def selectors(resource: Resource, spec: Servers) -> tuple[LabelSelector | None, 
     return getattr(spec, f"{prefix}_selector", None), getattr(spec, f"{prefix}_namespace_selector", None)
 
 
-def unmanaged(spec: PrometheusSpec) -> bool:
+def unmanaged(spec: Servers) -> bool:
     """Nothing at all is selected: then the user writes the configuration, and the operator leaves it alone."""
     return all(selectors(kind.resource, spec)[0] is None for kind in MONITORS)

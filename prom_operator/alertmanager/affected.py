@@ -11,6 +11,7 @@ from prom_operator.affected import looking_into, selecting, sharing
 from prom_operator.alertmanager import names
 from prom_operator.api.alertmanager import KIND, AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.seen import in_effect
 
 
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
@@ -27,9 +28,9 @@ def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[K
 
 
 def _alertmanagers(world: World) -> Iterator[tuple[Key, AlertmanagerSpec]]:
-    for one in world.custom[KIND.key].all():
+    for key, one in in_effect(KIND.key, world):
         if isinstance(one.spec, AlertmanagerSpec):
-            yield Key(KIND.key, one.metadata.namespace, one.metadata.name), one.spec
+            yield key, one.spec
 
 
 def _based_on(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpec]]) -> Iterator[Key]:

@@ -7,10 +7,10 @@ from prom_operator.alertmanager import names
 from prom_operator.alertmanager.observation import Observation
 from prom_operator.alertmanager.rules.apply import apply
 from prom_operator.alertmanager.rules.refuse import refuse_invalid
-from prom_operator.rules.course import course
-from prom_operator.servers.report import reporting, status
+from prom_operator.rules.analysis import analysis
+from prom_operator.servers.report import status
 
 
 def analyze(seen: Observation) -> Plan:
-    """The plan for one Alertmanager. Pure. Raises Refused where only a person can go on."""
-    return reporting(seen, course(seen, refuse_invalid, apply), status(seen, names.pod_selector(seen.name)))
+    """The plan for one Alertmanager. Pure."""
+    return analysis(seen, refuse_invalid, apply, lambda one: status(one, names.pod_selector(one.name)))

@@ -9,7 +9,7 @@ from msgspec.structs import fields
 from common.kube.resource import Resource
 from common.resources.fields import doc
 from common.resources.kind import Column, Kind, Scale
-from prom_operator.api.v1 import HOW_THEY_ARE, PrometheusSpec, PrometheusStatus, Servers
+from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, PrometheusSpec, PrometheusStatus, Servers
 
 PROMETHEUS_AGENT = Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgent", "prometheusagents")
 
@@ -41,4 +41,6 @@ KIND = Kind(
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=2,
     family="agent",
+    accepted_spec="annotation",
+    live_status=LIVE_STATUS,
 )

@@ -20,7 +20,7 @@ from prom_operator.api.shared import (
     SecretOrConfigMap,
     check_number,
 )  # fmt: skip
-from prom_operator.api.v1 import HOW_THEY_ARE, Storage
+from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 ALERTMANAGER = Resource("monitoring.coreos.com", "v1", "Alertmanager", "alertmanagers")
@@ -209,4 +209,6 @@ KIND = Kind(
     preserve_unknown=True,
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",
+    accepted_spec="annotation",
+    live_status=LIVE_STATUS,
 )

@@ -14,7 +14,7 @@ from prom_operator.api.pods import PodWishes
 from prom_operator.api.scraping import RemoteWrite
 from prom_operator.api.shared import Argument, LabelSelector, Part, SecretKey, TlsConfig, check_number
 from prom_operator.api.thanos import DEFAULT_VERSION
-from prom_operator.api.v1 import HOW_THEY_ARE, ObjectReference, RulesExcluded, Storage
+from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, ObjectReference, RulesExcluded, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 THANOS_RULER = Resource("monitoring.coreos.com", "v1", "ThanosRuler", "thanosrulers")
@@ -94,4 +94,6 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     family="ruler",
+    accepted_spec="annotation",
+    live_status=LIVE_STATUS,
 )

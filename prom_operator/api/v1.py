@@ -306,6 +306,8 @@ HOW_THEY_ARE = (
     Column("Paused", ".status.paused", "boolean", priority=1),
 )
 """Columns of all kinds that run servers."""
+LIVE_STATUS = ("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas", "shardStatuses")
+"""Their status fields that count pods."""
 
 KIND = Kind(
     resource=PROMETHEUS,
@@ -322,4 +324,6 @@ KIND = Kind(
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
     revision=3,
+    accepted_spec="annotation",
+    live_status=LIVE_STATUS,
 )

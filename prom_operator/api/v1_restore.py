@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Embedded, Label, ObjectName, doc, matching
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from common.snapshot.spec import Destination
 
 TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
@@ -66,5 +66,6 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
+    one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
     doc="A Prometheus made from a snapshot in S3.",
 )

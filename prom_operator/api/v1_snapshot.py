@@ -11,7 +11,7 @@ from msgspec import Struct
 
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, ObjectName, doc
-from common.resources.kind import AGE, Column, Kind
+from common.resources.kind import AGE, Column, Kind, OneShot
 from common.snapshot.spec import CronSchedule, Destination, Retention
 
 
@@ -77,5 +77,6 @@ KIND = Kind(
         AGE,
     ),
     family="snapshot",
+    one_shot=OneShot(),
     doc="Snapshots of a Prometheus in S3.",
 )

@@ -11,15 +11,12 @@ from prom_operator.affected import looking_into, selecting, sharing
 from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.thanos_ruler import KIND, ThanosRulerSpec
 from prom_operator.ruler import names
+from prom_operator.seen import in_effect
 
 
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
     """Their keys. What they refer to is known to Reads."""
-    found = [
-        (Key(KIND.key, one.metadata.namespace, one.metadata.name), one.spec)
-        for one in world.custom[KIND.key].all()
-        if isinstance(one.spec, ThanosRulerSpec)
-    ]
+    found = [(key, one.spec) for key, one in in_effect(KIND.key, world) if isinstance(one.spec, ThanosRulerSpec)]
     if resource == PROMETHEUS_RULE:
         return selecting(old, new, world, [(k, s.rule_selector, s.rule_namespace_selector) for k, s in found])
     if resource == NAMESPACE:

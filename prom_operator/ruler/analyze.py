@@ -7,10 +7,10 @@ from prom_operator.ruler import names
 from prom_operator.ruler.observation import Observation
 from prom_operator.ruler.rules.apply import apply
 from prom_operator.ruler.rules.refuse import refuse_invalid
-from prom_operator.rules.course import course
-from prom_operator.servers.report import reporting, status
+from prom_operator.rules.analysis import analysis
+from prom_operator.servers.report import status
 
 
 def analyze(seen: Observation) -> Plan:
-    """The plan for one ThanosRuler. Pure. Raises Refused where only a person can go on."""
-    return reporting(seen, course(seen, refuse_invalid, apply), status(seen, names.pod_selector(seen.name)))
+    """The plan for one ThanosRuler. Pure."""
+    return analysis(seen, refuse_invalid, apply, lambda one: status(one, names.pod_selector(one.name)))

@@ -9,10 +9,11 @@ from msgspec.structs import replace
 
 from common.control.plan import Apply, Condition, Delete, Plan, Step
 from common.kube.resource import STATEFUL_SET
-from prom_operator.rules.inherited import look_at_inherited
+from prom_operator.rules.inherited import look_at_inherited, refuse_outdated_fallback
 from prom_operator.rules.paused import ending, paused
 from prom_operator.rules.recreate import recreate
 from prom_operator.rules.references import read_references
+from prom_operator.rules.terminating import protect_terminating_claims
 from prom_operator.rules.volumes import grow_volumes
 from prom_operator.servers.report import beside
 from prom_operator.servers.seen import ServersSeen
@@ -28,13 +29,14 @@ def course(
         return plan
     if (plan := paused(seen)) is not None:
         return replace(plan, conditions=(*plan.conditions, *remarks))
+    refuse_outdated_fallback(seen)
     refuse_invalid(seen)
     plan = look_at_inherited(seen) or read_references(seen)
     if plan is None:
         whole = apply(seen)  # first: what it refuses must not have cost a StatefulSet, which nobody would make anew
         plan = recreate(seen) or whole
         plan = replace(plan, steps=tuple(_succeeded(seen, step, apply) for step in plan.steps))
-    return beside(plan, grow_volumes(seen))
+    return protect_terminating_claims(seen, beside(plan, grow_volumes(seen)))
 
 
 def _succeeded(seen: Seen, step: Step, apply: Callable[[Seen], Plan]) -> Step:

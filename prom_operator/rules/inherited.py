@@ -6,17 +6,27 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec import Struct
 
-from common.control.plan import Plan, Reason, Step
+from common.control.plan import Plan, Reason, Refused, Step
 from prom_operator.calls import DropKeys, KeepPods
 from prom_operator.rules.recreate import next_made_anew
 from prom_operator.rules.references import AT_ONCE
 from prom_operator.rules.roll import Manifest
-from prom_operator.servers.digest import template_digest
+from prom_operator.servers.digest import DIGEST_LENGTH, template_digest
 from prom_operator.servers.inherited import Inherited
 from prom_operator.servers.report import KEPT
 from prom_operator.servers.seen import ServersSeen, ShardSeen
 
 OUTDATED = "-"
+
+
+def refuse_outdated_fallback(seen: ServersSeen) -> None:
+    """Raise Refused if prometheus-operator has applied a spec since we last did.
+
+    Our last accepted spec is then older than what runs, and could shorten the retention or remove shards.
+    """
+    adopted = (shard.inherited for shard in seen.shards if shard.inherited is not None)
+    if seen.edit_rejected and any(len(one.right_for) != DIGEST_LENGTH for one in adopted):
+        raise Refused("OutdatedSpec", "The last accepted spec is older than the one that prometheus-operator applied")
 
 
 def look_at_inherited(seen: ServersSeen) -> Plan | None:
@@ -72,6 +82,9 @@ def inheritance(
     for manifest in wanted:
         shard, left = theirs.get(manifest["metadata"]["name"], (None, None))
         if shard is None or left is None:
+            continue
+        if shard.name in seen.blocked_stateful_sets:
+            kept.append(shard.name)
             continue
         digest = template_digest({"spec": {**manifest["spec"], "replicas": None}, "beside": beside})
         if written <= left.mounts and left.right_for in (digest, str(seen.meta.generation)):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from common.control.plan import Delete, Plan, Reason, Step
+from common.control.plan import Delete, Plan, Reason, Refused, Step
 from common.kube.compare import covers
 from common.kube.resource import STATEFUL_SET
 from prom_operator.servers.digest import template_digest
@@ -30,10 +30,17 @@ def next_made_anew(seen: ServersSeen, changed: Mapping[str, str]) -> Plan | None
     One that is not well has nothing to lose, and goes first: the change may be what mends it.
     """
     wanted = [shard for shard in seen.shards if shard.number < seen.shard_count]
+    changed = {name: what for name, what in changed.items() if name not in seen.blocked_stateful_sets}
     if not changed or len(wanted) < seen.shard_count or not all(s.at_rest for s in wanted if s.name not in changed):
         return None
     shard = min((s for s in wanted if s.name in changed), key=lambda s: (s.at_rest, s.number))
     keeps = _have_the_volume(seen, shard)
+    if not keeps and shard.deletes_claims and shard.claim_templates:
+        raise Refused(
+            "WouldDeleteVolumes",
+            f"spec.storage: a new volume name replaces StatefulSet {shard.name}, which would delete its PVCs. "
+            "First set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, in an edit of its own",
+        )
     pods = "its pods run on" if keeps else "its pods go with it, since none can take up another volume"
     why = f"{changed[shard.name]} of StatefulSet {shard.name} changes, which needs a new one; {pods}"
     delete = Delete(

@@ -8,7 +8,9 @@ from typing import Any
 
 import msgspec
 
+DIGEST_LENGTH = 16  # hexadecimal digits
+
 
 def template_digest(template: Mapping[str, Any]) -> str:
     """Equal for equal templates."""
-    return hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:16]
+    return hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:DIGEST_LENGTH]

@@ -70,7 +70,7 @@ def version_label(template: Mapping[str, Any]) -> str:
 
 
 def owner_of(seen: Object) -> Key | None:
-    """The resource that a pod or a StatefulSet belongs to, whichever operator made it."""
+    """The resource that a pod, a PVC or a StatefulSet belongs to, whichever operator made it."""
     labels = seen.metadata.labels
     kind, name = _KINDS.get(labels.get(APPLICATION, "")), labels.get(INSTANCE)
     return owner_key(seen) or (Key(kind, seen.metadata.namespace, name) if kind and name else None)

@@ -10,6 +10,7 @@ import msgspec
 from msgspec import Raw
 from msgspec.structs import replace
 
+from common.control import accepted_spec
 from common.control.operator import Key, World
 from common.control.plan import Condition
 from common.kube.objects import Body, Claim, Pod, StatefulSet
@@ -45,10 +46,14 @@ def ends(namespace: str, world: World) -> bool:
 
 
 def reported(resource: CustomResource) -> Iterator[Condition]:
-    """The conditions of the status; Accepted is the core's."""
+    """The conditions of the status; Accepted and SpecRecorded are the core's."""
     for one in resource.status.get("conditions") or ():
         status = one.get("status")
-        if status in ("True", "False", "Unknown") and one.get("type") not in (None, "Accepted"):
+        if status in ("True", "False", "Unknown") and one.get("type") not in (
+            None,
+            "Accepted",
+            accepted_spec.CONDITION,
+        ):
             yield Condition(one["type"], status, one.get("reason", ""), one.get("message", ""))
 
 
@@ -65,7 +70,9 @@ def servers(
     key: Key, resource: CustomResource, world: World, reads: Reads, references: Iterable[Reference], service_name: str
 ) -> dict[str, Any]:
     """The fields of ServersSeen that are seen alike, whatever the servers are."""
-    known, unread = values(key, references, world, reads)
+    # Until an edit is accepted, a reconcile may need the references of both specs.
+    two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
+    known, unread = values(key, references, world, reads, keep_previous=two_specs)
     return {
         "key": key,
         "meta": resource.metadata,
@@ -83,17 +90,19 @@ def servers(
         ),
         "owned": tuple(owned(key, world)),
         "service": service(key, world, service_name),
+        "terminating_claims": tuple(c.metadata.name for c in world.owned(key, CLAIM) if c.metadata.deletion_timestamp),
+        "edit_rejected": resource.submitted is not None,
         "carried_out": carried_out(resource),
         "reported": tuple(reported(resource)),
     }
 
 
 def values(
-    key: Key, references: Iterable[Reference], world: World, reads: Reads
+    key: Key, references: Iterable[Reference], world: World, reads: Reads, *, keep_previous: bool = False
 ) -> tuple[dict[Reference, Value], tuple[Reference, ...]]:
     """What is known of the keys that a resource refers to, and which of them have to be read first."""
     wanted = frozenset(references)
-    reads.refers(key, wanted)
+    reads.refers(key, wanted, keep_previous=keep_previous)
     if len(reads) > sum(map(len, world.custom.values())):
         reads.only(Key(k, c.metadata.namespace, c.metadata.name) for k, s in world.custom.items() for c in s.all())
     if world.offline:
@@ -124,6 +133,7 @@ def shards(key: Key, world: World) -> Iterator[ShardSeen]:
         status, notes = one.status, one.metadata.annotations
         template = spec.get("template") or {}
         left = inherited(notes, template)
+        partition = notes.get(names.PAUSED_ROLLOUT, "")
         yield ShardSeen(
             number=int(number),
             name=one.metadata.name,
@@ -142,6 +152,9 @@ def shards(key: Key, world: World) -> Iterator[ShardSeen]:
             template=notes.get(names.TEMPLATE, "") if left is None else "",
             claim=notes.get(names.CLAIM, "") if left is None else "",
             inherited=left,
+            update_strategy=spec.get("updateStrategy") or {},
+            partition_before_pause=int(partition) if partition.isdecimal() else None,
+            deletes_claims=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
         )
 
 
@@ -151,7 +164,8 @@ def pods(key: Key, world: World) -> Iterator[PodSeen]:
     for pod in own:
         meta = pod.metadata
         if pod.status.phase == "Running" and meta.deletion_timestamp is None:
-            yield PodSeen(name=meta.name, uid=meta.uid, told=told.parse(meta.annotations.get(names.CONFIGURATION, "")))
+            last_told = told.parse(meta.annotations.get(names.CONFIGURATION, ""))
+            yield PodSeen(name=meta.name, uid=meta.uid, ready=pod.ready, told=last_told)
 
 
 async def with_claims(seen: Seen, world: World) -> Seen:

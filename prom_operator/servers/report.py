@@ -7,6 +7,7 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from common.control.claim_protection import terminating_claims
 from common.control.plan import Condition, Plan
 from prom_operator.configuration.left_out import Exclusion
 from prom_operator.servers.seen import ServersSeen
@@ -21,7 +22,11 @@ KEPT = "PodsKept"
 def shard_counts(seen: ServersSeen, number: int) -> dict[str, int]:
     """The pods of one shard."""
     live = seen.shard(number)
-    replicas, updated, available_ = (live.replicas, live.updated, live.available) if live else (0, 0, 0)
+    if live is not None and live.replicas:
+        replicas, updated, available_ = live.replicas, live.updated, live.available
+    else:  # the pods keep running while their StatefulSet is recreated
+        pods = [pod for pod in seen.pods if pod.name.rpartition("-")[0] == seen.stateful_sets[number]]
+        replicas, updated, available_ = len(pods), 0, sum(pod.ready for pod in pods)
     return {
         "replicas": replicas,
         "updatedReplicas": updated,
@@ -43,11 +48,19 @@ def status(seen: ServersSeen, selector: Mapping[str, str]) -> dict[str, Any]:
 def available(seen: ServersSeen) -> Condition:
     """True when every wanted pod is available, as prometheus-operator has it."""
     wanted = seen.spec.replicas * seen.shard_count
-    there = sum(s.available for s in seen.shards if s.number < seen.shard_count)
+    there = sum(shard_counts(seen, number)["availableReplicas"] for number in range(seen.shard_count))
     if there >= wanted:
         return Condition("Available", "True", "AllPodsReady", f"{there} of {wanted} pods are available")
     reason = "SomePodsNotReady" if there else "NoPodReady"
     return Condition("Available", "False", reason, f"{there} of {wanted} pods are available")
+
+
+def at_risk(seen: ServersSeen) -> tuple[Condition, ...]:
+    """The AtRisk condition while a PVC is being deleted, and its all-clear afterwards."""
+    if (condition := terminating_claims(seen.terminating_claims)) is not None:
+        return (condition,)
+    reported = any(c.type == "AtRisk" for c in seen.reported)
+    return (Condition("AtRisk", "False", "NoPVCTerminating", "No PVC is being deleted."),) if reported else ()
 
 
 def complete(left_out: Iterable[Exclusion], what: str) -> Condition:
@@ -81,9 +94,13 @@ def reporting(seen: ServersSeen, plan: Plan, status_: Mapping[str, Any]) -> Plan
 
     Not all is as the resource says while there is a reason to wait.
     """
-    conditions = plan.conditions or (available(seen), *(c for c in seen.reported if c.type != "Available"))
+    others = (c for c in plan.conditions or seen.reported if c.type not in ("Available", "AtRisk"))
+    conditions = (available(seen), *others, *at_risk(seen))
     if plan.reasons:
         first = plan.reasons[0]
         held = Condition("Reconciled", "True" if first.code == KEPT else "Unknown", first.code, first.message)
         conditions = tuple(held if c.type == "Reconciled" else c for c in conditions)
+    if seen.edit_rejected:
+        rejected = Condition("Reconciled", "False", "SpecRejected", "The last edit is not applied; see Accepted.")
+        conditions = tuple(rejected if c.type == "Reconciled" else c for c in conditions)
     return replace(plan, status=status_, conditions=conditions)

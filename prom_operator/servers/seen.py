@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import cached_property
 from typing import Any, ClassVar
 
 from msgspec import Struct
@@ -44,6 +45,16 @@ class ShardSeen(Struct, frozen=True, kw_only=True):
     """Digest of its replicas' claim, likewise."""
     inherited: Inherited | None = None
     """Where its pod template is prometheus-operator's."""
+    update_strategy: Mapping[str, Any] = {}
+    partition_before_pause: int | None = None
+    """Set while the operator has paused its rollouts."""
+    deletes_claims: bool = False
+    """Its PVCs are deleted with it."""
+
+    @property
+    def partition(self) -> int:
+        """Pods with a lower ordinal are not updated."""
+        return int((self.update_strategy.get("rollingUpdate") or {}).get("partition") or 0)
 
     @property
     def replaced(self) -> bool:
@@ -61,6 +72,7 @@ class PodSeen(Struct, frozen=True, kw_only=True):
 
     name: str
     uid: str
+    ready: bool = False
     told: Told = Told()
     """What it was last told to fetch."""
 
@@ -118,11 +130,15 @@ class ServersSeen(Struct, frozen=True, kw_only=True, dict=True):
     pod_versions: frozenset[RunningVersion] = frozenset()
     """Of all its pods, in any phase."""
     claims: tuple[VolumeClaim, ...] = ()
+    terminating_claims: tuple[str, ...] = ()
+    """The names of its PVCs that are being deleted."""
     expandable: bool | None = None
     """Whether claims that are too small can grow; None where none is, or where nobody knows."""
     owned: tuple[OwnedSeen, ...] = ()
     """ConfigMaps and Secrets of this resource."""
     service: ServiceSeen = ServiceSeen()
+    edit_rejected: bool = False
+    """`spec` is the last accepted one, not the submitted one."""
     carried_out: bool = False
     """Whoever reported last has made everything as the resource says now."""
     reported: tuple[Condition, ...] = ()
@@ -152,6 +168,13 @@ class ServersSeen(Struct, frozen=True, kw_only=True, dict=True):
     def stateful_sets(self) -> Sequence[str]:
         """Their names."""
         raise NotImplementedError
+
+    @cached_property
+    def blocked_stateful_sets(self) -> frozenset[str]:
+        """The StatefulSets, existing or not, with a PVC that is being deleted."""
+        stems = [claim.rpartition("-")[0] for claim in self.terminating_claims]
+        names = (*self.stateful_sets, *(shard.name for shard in self.shards))
+        return frozenset(name for name in names if any(stem.endswith(f"-{name}") for stem in stems))
 
     @property
     def governing_service(self) -> str:

@@ -57,7 +57,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Wish:
         snapshots=snapshots_of(key, resource, world, (), WORDS),
         secret_missing=secret_missing(key.namespace, spec.destination, world),
     )
-    found = world.custom[PROMETHEUS.key].get(key.namespace, spec.prometheus_name)
+    found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))
     if found is None or found.spec is None:
         return wish
     sources = _sources(found, world)

@@ -297,4 +297,7 @@ def test_while_it_reads_it_says_what_it_said_before() -> None:
     cluster.put({**prometheus(**EVERYTHING), "status": {"conditions": [said]}})
     plan = cluster.plan()
     assert calls(plan)
-    assert [(c.type, c.status, c.reason) for c in plan.conditions] == [("Reconciled", "True", "Applied")]
+    assert [(c.type, c.status, c.reason) for c in plan.conditions] == [
+        ("Available", "False", "NoPodReady"),
+        ("Reconciled", "True", "Applied"),
+    ]

@@ -10,7 +10,7 @@ import pytest
 from common.control.plan import Delete, Plan
 from common.kube.lookup import Unknown
 from common.workload.volumes import StorageClass
-from prom_operator.calls import GrowClaim
+from prom_operator.calls import ConfirmClaims, GrowClaim
 from tests.unit.prom.worlds import Cluster, applied, one, prometheus
 
 Sizes = dict[str, tuple[str, str]]
@@ -162,7 +162,8 @@ def test_a_class_that_does_not_let_volumes_grow_is_named(expandable: bool | None
 def test_another_claim_takes_the_stateful_sets_away_one_after_the_other() -> None:
     made = Running(shards=2, storage=claims("1Gi"))
     plan = made.edit(shards=2, storage=claims("2Gi"))
-    (step,) = plan.steps
+    check, step = plan.steps
+    assert check.action == ConfirmClaims(("prometheus-p-db-prometheus-p-0",))
     assert isinstance(step.action, Delete)
     assert (step.action.name, step.action.propagation) == ("prometheus-p", "Orphan")
     assert step.action.successor is not None, "the API server may refuse it"
@@ -199,7 +200,8 @@ def test_what_a_claim_no_longer_says_makes_the_stateful_set_anew() -> None:
     """The API server would refuse the change, and with it every later one."""
     template = claims("1Gi")["volumeClaimTemplate"]
     made = Running(storage={"volumeClaimTemplate": {**template, "metadata": {"labels": {"a": "b"}}}})
-    (step,) = made.edit(storage=claims("1Gi")).steps
+    check, step = made.edit(storage=claims("1Gi")).steps
+    assert isinstance(check.action, ConfirmClaims)
     assert isinstance(step.action, Delete) and step.action.propagation == "Orphan"
 
 

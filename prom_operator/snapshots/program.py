@@ -11,6 +11,7 @@ from common.control.errand import bucket_options, place_of, run, termination_log
 from common.snapshot.failure import FOR_A_PERSON
 from common.snapshot.manifest import Owner
 from prom_operator.snapshots.folder import NOT_THE_VOLUME
+from prom_operator.snapshots.identity import volume_id
 from prom_operator.snapshots.result import Result, written
 from prom_operator.snapshots.server import ADMIN_API_OFF
 from prom_operator.snapshots.take import PATIENCE_SECONDS, Wish, take
@@ -64,7 +65,12 @@ def wish_of(options: argparse.Namespace) -> Wish:
         place=place_of(options),
         prefix=options.prefix,
         shard=options.shard,
-        owner=Owner(uid=options.owner_uid, namespace=namespace, name=name, cluster_id=options.volume_uid),
+        owner=Owner(
+            uid=options.owner_uid,
+            namespace=namespace,
+            name=name,
+            cluster_id=volume_id(options.data, options.volume_uid),
+        ),
         label=options.label,
         schedule=options.schedule,
         run=options.run,

@@ -138,6 +138,22 @@ def test_what_is_wrong_is_named_and_leaves_nothing(programs: Programs, tmp_path:
     assert programs.restore(empty, shards=2)["reason"] == "OtherShards"
 
 
+def test_a_volume_keeps_its_prefix_when_the_resource_and_the_claim_are_recreated(tmp_path: Path, s3: S3) -> None:
+    server = Prometheus(tmp_path / "server")
+    server.start()
+    try:
+        eventually(lambda: State(bool(server.samples(time.time(), "up")), "no samples yet"), 30)
+        programs = Programs(tmp_path, server, s3)
+        assert programs.snapshot(owner_uid="u", volume_uid="v")["exit"] == 0
+        assert programs.snapshot(owner_uid="imported", volume_uid="imported")["exit"] == 0
+        other_volume = tmp_path / "other"
+        other_volume.mkdir()
+        options = {**programs.ordinary(), "data": other_volume, "owner_uid": "other", "volume_uid": "other"}
+        assert programs.end(programs.begin("snapshot", **options))["reason"] == "PrefixTaken"
+    finally:
+        server.stop()
+
+
 def test_a_server_without_its_admin_api_is_left_alone(tmp_path: Path, s3: S3) -> None:
     server = Prometheus(tmp_path / "server", admin=False)
     server.start()

@@ -45,7 +45,7 @@ def look_at_inherited(seen: ServersSeen) -> Plan | None:
         for s in new
         if s.inherited is not None
     )
-    return Plan(steps=tuple(steps), conditions=seen.reported, look_again=AT_ONCE)
+    return Plan(steps=tuple(steps), conditions=seen.reported, look_again=AT_ONCE, provisional=True)
 
 
 class Inheritance(Struct, frozen=True):

@@ -9,7 +9,7 @@ from prom_operator.servers.seen import ServersSeen
 
 def ending(seen: ServersSeen) -> Plan | None:
     """Its namespace goes, and takes everything along: what is missing was just deleted, and cannot be made again."""
-    return Plan(conditions=seen.reported) if seen.namespace_ends else None
+    return Plan(conditions=seen.reported, provisional=True) if seen.namespace_ends else None
 
 
 def paused(seen: ServersSeen) -> Plan | None:

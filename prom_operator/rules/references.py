@@ -22,4 +22,5 @@ def read_references(seen: ServersSeen) -> Plan | None:
         steps=(Step(ReadReferences(seen.unread), why, quiet=True),),
         conditions=seen.reported,
         look_again=AT_ONCE,
+        provisional=True,
     )

@@ -55,13 +55,14 @@ def test_the_status_is_current_without_an_accepted_spec(kind):
     assert (plan.status["availableReplicas"], plan.status["unavailableReplicas"]) == (1, 1)
 
 
-def test_the_status_is_current_while_secrets_are_read():
+def test_while_secrets_are_read_the_status_is_current_and_the_edit_is_not_accepted_yet():
     world = Deployed()
     world.status = {"conditions": [{"type": "Available", "status": "True", "reason": "AllPodsReady"}]}
     world.change_stateful_set(status={"availableReplicas": 0})
     world.secret_there("more")
     plan = world.edit(additionalScrapeConfigs={"name": "more", "key": "jobs"})
     assert actions(plan, ReadReferences)
+    assert plan.provisional
     assert condition(plan, "Available").reason == "NoPodReady"
 
 

@@ -57,9 +57,10 @@ class Process:
 
     def stop(self) -> int:
         self.process.terminate()
-        code = self.process.wait(20)
-        self._file.close()
-        return code
+        try:
+            return self.process.wait(20)
+        finally:
+            self.kill()
 
 
 @pytest.fixture

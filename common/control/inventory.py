@@ -80,4 +80,4 @@ def await_import(resource: CustomResource, world: World) -> Plan | None:
         Condition("Available", "Unknown", reason.code, reason.message),
         Condition("Progressing", "True", reason.code, reason.message),
     )
-    return Plan(conditions=conditions, reasons=(reason,), look_again=POLL_SECONDS)
+    return Plan(conditions=conditions, reasons=(reason,), look_again=POLL_SECONDS, provisional=True)

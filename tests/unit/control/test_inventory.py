@@ -15,6 +15,7 @@ async def test_an_imported_resource_creates_nothing_until_its_objects_are_back()
     world = world_with(imported, age=119)
     plan = await plan_of(imported, world)
     assert plan.steps == ()
+    assert plan.provisional
     assert "PersistentVolumeClaim/data-db-0" in plan.reasons[0].message
     world.store(CLAIM).put(PVC)
     assert (await plan_of(imported, world)).steps

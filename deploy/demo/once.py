@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import uuid
 from typing import Any
 
 from deploy.demo.applications import Application
@@ -13,7 +14,8 @@ API = "data.triad.dev/v1"
 def ask(application: Application, kind: str, name: str, spec: dict[str, Any]) -> None:
     """Afresh: one of an earlier demo has done its work."""
     application.cluster.delete(API, kind, application.namespace, name)
-    manifest = {"apiVersion": API, "kind": kind, "metadata": {"name": name}, "spec": spec}
+    metadata = {"name": name, "annotations": {"triad.dev/run": uuid.uuid4().hex}}  # or a repeated restore is blocked
+    manifest = {"apiVersion": API, "kind": kind, "metadata": metadata, "spec": spec}
     application.cluster.apply(manifest, application.namespace)
 
 

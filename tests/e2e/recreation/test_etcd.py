@@ -1,0 +1,93 @@
+"""An etcd cluster with TLS and a generated root password survives the re-creation of its resource."""
+
+import time
+
+import grpc
+from aetcd import rpc
+
+from common.pki.certify import certify
+from common.pki.pair import Pair, Subject
+from deploy.install.waiting import State, eventually
+from tests.clients.connection import OPTIONS
+from tests.clients.watcher import after
+from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
+from tests.e2e.etcd.test_tls import read
+from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
+from tests.e2e.recreation.scenario import survive_recreation
+
+SIZE = 3
+
+
+class EtcdApplication(Application):
+    api_version, kind, name = V1, "EtcdCluster", "db"
+    pod_selector = "etcd_cluster=db"
+
+    def __init__(self, cluster, namespace, bucket):
+        super().__init__(cluster, namespace, bucket)
+        self.etcd = Etcd(cluster, namespace)
+        self.channel = None
+        self.token = ()
+
+    def spec(self):
+        return {
+            "size": SIZE,
+            "version": "3.6.16",
+            "storage": {"size": "512Mi"},
+            "tls": {"mode": "Own"},
+            "auth": {"enabled": True},
+            "snapshots": [{"name": SCHEDULE_NAME, "schedule": SCHEDULE, "destination": self.bucket.destination()}],
+        }
+
+    def prepare(self):
+        self.apply_original()
+        self.settle()
+        ca = read(self.etcd, "db-ca")
+        # No etcd user has this name, so only the password grants access.
+        subject = Subject(common_name="nobody", client=True)
+        client = certify(Pair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 3600)
+        self.credentials = grpc.ssl_channel_credentials(ca["tls.crt"], client.key, client.certificate)
+        self.password = read(self.etcd, "db-root")["password"].decode()
+        eventually(self.logs_in, 60, "a login as root")
+        self.run_once("EtcdSnapshot", "one", {"clusterName": self.name})
+        # In place: if it ran again, all later writes would be gone.
+        self.run_once("EtcdRestore", "back", {"clusterName": self.name, "source": {"snapshotName": "one"}})
+        self.settle()
+
+    def settle(self):
+        self.etcd.settle(SIZE, lambda: self.etcd.ready() == SIZE)
+
+    def logs_in(self):
+        try:
+            self.connect()
+        except grpc.RpcError as error:
+            return State(False, error.details())
+        return State(True, "logged in")
+
+    def connect(self):
+        options = (*OPTIONS, ("grpc.ssl_target_name_override", f"db-client.{self.namespace}.svc"))
+        channel = grpc.secure_channel(f"{self.etcd.address()}:{CLIENT_PORT}", self.credentials, options=options)
+        self.close()
+        self.channel = channel
+        login = rpc.AuthenticateRequest(name="root", password=self.password)
+        self.token = (("token", rpc.AuthStub(channel).Authenticate(login, timeout=REQUEST_SECONDS).token),)
+
+    def close(self):
+        if self.channel is not None:
+            self.channel.close()
+
+    def write(self, run, number):
+        request = rpc.PutRequest(key=f"/{run}/{number}".encode(), value=str(number).encode())
+        rpc.KVStub(self.channel).Put(request, timeout=REQUEST_SECONDS, metadata=self.token)
+
+    def stored(self, run):
+        prefix = f"/{run}/".encode()
+        request = rpc.RangeRequest(key=prefix, range_end=after(prefix))
+        return {int(one.value) for one in rpc.KVStub(self.channel).Range(request, timeout=30, metadata=self.token).kvs}
+
+
+def test_etcd_is_recreated(cluster, namespace, bucket):
+    application = EtcdApplication(cluster, namespace, bucket)
+    try:
+        survive_recreation(application)
+    finally:
+        application.close()

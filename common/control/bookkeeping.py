@@ -10,7 +10,7 @@ import msgspec
 
 from common.control import accepted_spec, inventory, one_shot
 from common.control.claim_protection import missing_annotations
-from common.control.condition import timestamp
+from common.control.condition import epoch, timestamp
 from common.control.operator import Key, Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
 from common.control.status import merge_patch
@@ -140,6 +140,9 @@ class Bookkeeper:
         # In a full history, an old restore that still exists would evict a newer one, which would then return.
         if identity in entries or (len(entries) >= one_shot.HISTORY_ENTRIES and completed <= min(entries.values())):
             return
+        created = resource.metadata.creation_timestamp
+        if not entries and completed < created and self._world.now < epoch(created) + inventory.IMPORT_TIMEOUT_SECONDS:
+            return  # an imported result: its history may still arrive, and an import skips objects that exist
         expired = sorted(entries, key=entries.__getitem__, reverse=True)[one_shot.HISTORY_ENTRIES - 1 :]
         namespace, name = resource.metadata.namespace, one_shot.history_name(resource.kind)
         metadata = {"namespace": namespace, "name": name, "labels": {MANAGED_BY: self._operator.name}}

@@ -95,6 +95,16 @@ async def test_a_full_history_drops_its_oldest_entry(monkeypatch):
     assert set(api.objects["configmaps"]["a", name]["data"]) == {"newer", identity}
 
 
+async def test_an_imported_result_does_not_create_the_history_before_the_import_does():
+    api = ApiServer()
+    async with working(api, OPERATOR) as (controller, world):
+        await submit(
+            api, controller, world, RESTORE, {}, {"phase": "Succeeded", "completionTime": "2001-01-01T00:00:00Z"}
+        )
+        await until(lambda: "observedGeneration" in live(api, RESTORE)["status"])
+    assert not api.objects["configmaps"]
+
+
 async def test_a_failing_step_does_not_freeze_the_status():
     async def act(*_):
         raise Forbidden(403, "Forbidden", "exceeded quota")

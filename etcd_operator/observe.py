@@ -147,7 +147,9 @@ async def _seen(key: Key, resource: CustomResource, world: World, there: Objects
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=snapshots_of(key, resource, world, secrets_for_snapshots(hub.spec), WORDS),
-        restores=restores_of(key, resource, world, hub.spec.snapshots, there.stateful_set, said),
+        restores=restores_of(
+            key, resource, world, hub.spec.snapshots, there.stateful_set, said, sum(p.overdue for p in pods)
+        ),
         monitored=world.store(CRD).get("", POD_MONITORS) is not None,
         tls=await with_stale(tls.certificates, running),
         credentials=tls.credentials,

@@ -36,6 +36,9 @@ class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     revision: Annotated[int, doc("Its revision.")] = 0
     revision_before: Annotated[int, doc("Revision of the cluster when it was stopped; 0 if it did not answer.")] = 0
     revision_after: Annotated[int, doc("Revision that the cluster went on from.")] = 0
+    safety_snapshot_key: Annotated[
+        str, doc("Key of the snapshot taken right before the restore. Restore it to undo this restore.")
+    ] = ""
     start_time: str = ""
     completion_time: str = ""
     conditions: Conditions = []
@@ -57,6 +60,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
+    revision=2,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A snapshot of an etcd cluster that is put back.",
 )

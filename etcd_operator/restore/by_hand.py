@@ -31,12 +31,13 @@ from etcd_operator.clusters import cluster_named
 from etcd_operator.objects import APPLICATION, VERSION_NOTE
 from etcd_operator.objects import CLAIM as CLAIM_NAME
 from etcd_operator.observation import MOST_MEMBERS
+from etcd_operator.record import Record
 from etcd_operator.restore.asked import id_of_field
 from etcd_operator.restore.jobs import Place, begin, choose
 from etcd_operator.restore.look import (
     cluster_of,
     of_before,
-    progress_in,
+    record_in,
     repeated_by,
     runs_of,
     taken_in,
@@ -46,7 +47,9 @@ from etcd_operator.restore.look import (
 from etcd_operator.restore.outcome import VOLUME_FULL
 from etcd_operator.restore.progress import Finished, Progress
 from etcd_operator.restore.room import lacking
+from etcd_operator.restore.safety import undo_advice
 from etcd_operator.restore.seen import RunSeen, Wish
+from etcd_operator.restore.stopping import can_restore_without
 from etcd_operator.rules.restore import account
 
 SOON = 2.0
@@ -118,6 +121,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
     members: Body | None = world.store(CONFIG_MAP).get(key.namespace, f"{name}-members")
     if members is not None and is_of_former(members.metadata, cluster.metadata):
         members = None
+    record = record_in(members)
     return msgspec.structs.replace(
         sight,
         wish=wish,
@@ -133,9 +137,9 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Sight:
         ),
         version=_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
         waits_for=first.by_hand if first is not None and first.by_hand != key.name else "",
-        hindrance=_hindrance(cluster_key, cluster, spec, world),
+        hindrance=_hindrance(cluster_key, cluster, spec, record, world),
         started=members is not None,
-        progress=progress_in(members),
+        progress=record.recovery,
         repeats=repeated_by(resource, wish, world),
         run=next((r for r in runs_of(cluster_key, world) if (r.id, r.part) == (wish.id, "choose")), None),
         missing_secret="" if there else str(secret),
@@ -156,7 +160,7 @@ def analyze(seen: Sight) -> Plan:
     one = seen.progress.restoring
     if one is not None and one.id == seen.wish.id:
         said = f"all members start from {one.chosen.key}" if one.stage == "Restoring" else "all members stop"
-        return _under_way(seen, one.stage, said)
+        return _under_way(seen, one.stage, said + undo_advice(one.safety))
     if seen.misnamed:
         return _failed(
             seen, "NameDiffers", f"spec.etcdCluster.name has to be {seen.key.name}, the name of this resource"
@@ -202,7 +206,9 @@ def _choosing(seen: Sight, place: Place) -> Plan:
     if run is not None and run.outcome.chosen is not None:
         if small := lacking(run.outcome.chosen.size, seen.volumes):
             return _failed(seen, VOLUME_FULL, small)
-        return _under_way(seen, "Verifying", f"{run.outcome.chosen.key} was read through; the cluster takes it up")
+        return _under_way(
+            seen, "Verifying", f"{run.outcome.chosen.key} was verified; the cluster takes a safety snapshot, then stops"
+        )
     said = (run.complaint if run is not None else "") or "the snapshot is chosen and read through"
     made = choose(place, seen.wish, seen.wish.source, seen.version)
     return _under_way(seen, "Verifying", said, begin(made, run, "a snapshot is chosen"))
@@ -246,6 +252,8 @@ def _succeeded(seen: Sight, done: Finished) -> Plan:
         "revisionAfter": done.after,
         "completionTime": done.time,
     }
+    if done.safety is not None and done.safety.key:
+        status["safetySnapshotKey"] = done.safety.key
     return Plan(status=status, conditions=(_ended(status),))
 
 
@@ -264,7 +272,7 @@ def _ended(status: Mapping[str, Any]) -> Condition:
     return ended(status, "Restored", str(status.get("message", "")))
 
 
-def _hindrance(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: World) -> str:
+def _hindrance(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: Record, world: World) -> str:
     if spec.paused:
         return f"{key.name} is paused, and nothing is done to it: take spec.paused out"
     conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
@@ -277,9 +285,10 @@ def _hindrance(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: 
     if deleted := [claim.metadata.name for claim in world.owned(key, CLAIM) if claim.metadata.deletion_timestamp]:
         return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
     pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
-    hanging = next((p for p in pods if is_overdue(p, world.now)), None)
-    if hanging is None:
+    stuck = {p.metadata.name: p for p in pods if is_overdue(p, world.now)}
+    if can_restore_without(stuck, record, spec.size):
         return ""
+    hanging = next(iter(stuck.values()))
     return f"all members have to stop for it, and {hanging.metadata.name} cannot: {complaint(hanging, world.now)}"
 
 

@@ -16,7 +16,7 @@ class ConfirmRestore(RestoreCall, frozen=True):
 
 
 class ConfirmStopped(RestoreCall, frozen=True):
-    """No pod of the cluster is there, and none is wanted."""
+    """No pod is wanted, and none is left but a minority on dead nodes."""
 
     id: str
 

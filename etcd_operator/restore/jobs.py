@@ -94,6 +94,9 @@ def begin(made: Manifest, run: RunSeen | None, why: str) -> tuple[Step, ...]:
     """
     if run is None:
         return (Step(Apply(made), why),)
+    if run.stranded and run.part == "choose" and not (run.ended or run.ending):  # it mounts no volume
+        stuck = Delete("batch/v1", "Job", made["metadata"]["namespace"], run.name, run.uid)
+        return (Step(stuck, f"Recreating Job {run.name}: its pod is stuck on a dead node"),)
     if run.ended or run.ending or not run.complaint:
         return ()
     if run.applied in {"", stamped(made)["metadata"]["annotations"][HASH]}:

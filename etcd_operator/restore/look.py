@@ -24,12 +24,13 @@ from common.workload.image import operators_image
 from etcd_operator import record as records
 from etcd_operator.api import v1_restore, v1_snapshot, v1beta2_restore
 from etcd_operator.api.hub import spec_of
+from etcd_operator.care import complaints
 from etcd_operator.clusters import cluster_named
 from etcd_operator.consult import Consultation
 from etcd_operator.restore.asked import id_of, source_of, wish_of
 from etcd_operator.restore.jobs import APPLICATION, ID, MEMBER, PART
 from etcd_operator.restore.outcome import Outcome, read
-from etcd_operator.restore.progress import Finished, Progress
+from etcd_operator.restore.progress import Finished
 from etcd_operator.restore.repeats import earlier_run
 from etcd_operator.restore.seen import RestoreSeen, RunSeen, Source, Survivor, Wish
 from etcd_operator.restore.v1beta2 import source_of_backup
@@ -45,6 +46,7 @@ def restores_of(
     schedules: Sequence[SnapshotSchedule],
     stateful_set: StatefulSet | None,
     said: Consultation,
+    stuck_pods: int = 0,
 ) -> RestoreSeen:
     """All that is known of the restores of one cluster."""
     taken, runs = taken_in(world, key.namespace, schedules), runs_of(key, world)
@@ -64,7 +66,7 @@ def restores_of(
         ),
         image=operators_image(),
         registry=world.registry,
-        stopped=_stopped(stateful_set),
+        stopped=_stopped(stateful_set, stuck_pods),
         taken=taken,
         drills=DrillsSeen(
             cron_jobs=cron_jobs_of(key, world, APPLICATION),
@@ -100,18 +102,18 @@ def wishes_for(
 def repeated_by(resource: CustomResource, wish: Wish, world: World) -> Finished | None:
     """The restore of release 0.1.0 that a resource would repeat, if any."""
     namespace = resource.metadata.namespace
-    progress = progress_in(world.store(CONFIG_MAP).get(namespace, f"{cluster_of(resource)}-members"))
+    progress = record_in(world.store(CONFIG_MAP).get(namespace, f"{cluster_of(resource)}-members")).recovery
     if not progress.finished:
         return None
     existing = {id_of(other.metadata.uid) for kind in KINDS for other in world.custom[kind.key].of(namespace)}
     return earlier_run(resource, wish.source, progress, existing)
 
 
-def progress_in(members: Body | None) -> Progress:
-    """What a cluster's ConfigMap records of restores."""
+def record_in(members: Body | None) -> records.Record:
+    """What a cluster's ConfigMap records; an empty record if there is none."""
     if members is None or isinstance(members.data, msgspec.UnsetType):
-        return Progress()
-    return records.read(msgspec.json.decode(members.data, type=dict[str, str])).recovery
+        return records.Record(())
+    return records.read(msgspec.json.decode(members.data, type=dict[str, str]))
 
 
 def cluster_of(resource: CustomResource) -> str:
@@ -180,15 +182,17 @@ def _schedules_of(world: World, namespace: str, cluster: str) -> Sequence[Snapsh
 
 def runs_of(key: Key, world: World) -> tuple[RunSeen, ...]:
     """The Jobs."""
-    return tuple(_run(job, pods) for job, pods in jobs_of(key, world, APPLICATION))
+    return tuple(_run(job, pods, world.now) for job, pods in jobs_of(key, world, APPLICATION))
 
 
-def _run(job: Job, pods: Sequence[Pod]) -> RunSeen:
+def _run(job: Job, pods: Sequence[Pod], now: float) -> RunSeen:
     labels, end, outcome = job.metadata.labels, job.end, last_words(pods, read) or Outcome()
     ending = job.metadata.deletion_timestamp is not None
     succeeded = end is not None and end.type == "Complete"
     if end is not None and not succeeded and not outcome.reason:
         outcome = Outcome(reason=end.reason, message=end.message)
+    own = (pod for pod in pods if any(owner.uid == job.metadata.uid for owner in pod.metadata.owner_references))
+    stuck = next((complaints.complaint(pod, now) for pod in own if complaints.is_overdue(pod, now)), "")
     return RunSeen(
         name=job.metadata.name,
         uid=job.metadata.uid,
@@ -200,9 +204,10 @@ def _run(job: Job, pods: Sequence[Pod]) -> RunSeen:
         ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,
         ended=end is not None,
         ending=ending,
+        stranded=bool(stuck),
         succeeded=succeeded,
         outcome=outcome,
-        complaint="" if end is not None else "its pod has yet to end" if ending else complaint(pods),
+        complaint="" if end is not None else stuck or ("its pod has yet to end" if ending else complaint(pods)),
     )
 
 
@@ -219,9 +224,10 @@ def drill_of(run: RunSeen) -> DrillSeen:
     )
 
 
-def _stopped(found: StatefulSet | None) -> bool:
+def _stopped(found: StatefulSet | None, stuck_pods: int) -> bool:
     """Its controller says so, of what is asked for now: not a cache that has yet to hear of pods."""
     if found is None:
         return True
     status = found.status
-    return found.replicas == 0 and status.replicas == 0 and status.observed_generation >= found.metadata.generation
+    current = status.observed_generation >= found.metadata.generation
+    return current and found.replicas == 0 and status.replicas <= stuck_pods

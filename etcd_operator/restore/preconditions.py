@@ -6,6 +6,7 @@ from etcd_operator.evidence import lost_voters, releases_data
 from etcd_operator.observation import Observation
 from etcd_operator.restore.calls import ConfirmLoss, ConfirmRestore, ConfirmStopped, ConfirmVolume, RestoreCall
 from etcd_operator.restore.course import rebuild_at_work
+from etcd_operator.restore.stopping import members_stopped
 
 
 def objection(call: RestoreCall, seen: Observation) -> str:
@@ -14,7 +15,7 @@ def objection(call: RestoreCall, seen: Observation) -> str:
         case ConfirmRestore(id=id_):
             return _unfit(seen, id_)
         case ConfirmStopped():
-            return "" if not seen.pods and _none_wanted(seen) else "pods are still there"
+            return "" if members_stopped(seen) and _none_wanted(seen) else "pods are still there"
         case ConfirmLoss(lost=lost):
             return _not_lost(seen, lost)
         case ConfirmVolume(pod=pod, uid=uid):

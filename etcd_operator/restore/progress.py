@@ -13,6 +13,16 @@ from etcd_operator.restore.outcome import Chosen
 MOST_FINISHED = 10
 
 
+class Safety(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The snapshot of the data that a restore overwrites."""
+
+    bucket: str = ""
+    key: str = ""
+    revision: int = 0
+    skipped: str = ""
+    """Why there is none."""
+
+
 class Restoration(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
     """A snapshot that is put back into all members."""
 
@@ -33,6 +43,7 @@ class Restoration(Struct, frozen=True, omit_defaults=True, rename="camel", kw_on
     """ID of the cluster before; what answers with it is not restored."""
     served_since: float = 0.0
     """Seconds since the epoch at which a quorum of the restored members first answered."""
+    safety: Safety | None = None
 
 
 class Rebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -65,6 +76,7 @@ class Finished(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=
     after: int = 0
     snapshot: int = 0
     """Revision of the snapshot; after lies above it where revisions were bumped."""
+    safety: Safety | None = None
 
 
 class Progress(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):

@@ -58,6 +58,8 @@ class RunSeen(Struct, frozen=True, kw_only=True):
     ended: bool = False
     ending: bool = False
     """It is being deleted, and goes when its pod has."""
+    stranded: bool = False
+    """Its pod is stuck on a dead node, so Kubernetes does not replace it."""
     succeeded: bool = False
     outcome: Outcome = Outcome()
     complaint: str = ""
@@ -92,7 +94,7 @@ class RestoreSeen(Struct, frozen=True, kw_only=True):
     """The operators' image."""
     registry: Registry = Registry()
     stopped: bool = False
-    """The StatefulSet's controller says that there are no pods, and that none are wanted."""
+    """The StatefulSet's controller says that no pod is wanted, and that none is left but those on dead nodes."""
     taken: Mapping[str, tuple[Destination, str]] = {}
     """Where EtcdSnapshots that succeeded went, and their keys; by their names."""
     drills: DrillsSeen = DrillsSeen()

@@ -30,6 +30,7 @@ from etcd_operator.restore.course import quorum_is_back
 from etcd_operator.restore.jobs import begin, rebuilding_job
 from etcd_operator.restore.progress import Finished, Progress, Rebuild
 from etcd_operator.restore.seen import Survivor
+from etcd_operator.restore.stopping import members_stopped
 from etcd_operator.rules.outcome import SOON, UNWELL, named, steps, wait
 from etcd_operator.rules.restore import account, choose_for, with_loss_event
 
@@ -125,7 +126,7 @@ def _from_snapshot(seen: Observation, gone: tuple[str, ...]) -> Plan | None:
 
 def _stop(seen: Observation, one: Rebuild) -> Plan:
     """Its volume can be mounted once, and no other survivor may meet the new cluster with the old one's members."""
-    if seen.pods or not seen.restores.stopped:
+    if not members_stopped(seen) or not seen.restores.stopped:
         who = named([p.name for p in seen.pods]) or "every member"
         return wait("Rebuilding", f"{who} stops{seen.complaints}", SOON)
     return _next(seen, one, "Forcing", f"a cluster of one is made of {one.survivor}", ConfirmStopped(one.id))

@@ -24,9 +24,11 @@ from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.restore.course import awaits_restore, rebuild_at_work
 from etcd_operator.restore.jobs import begin, choosing_job, tidying_job
 from etcd_operator.restore.outcome import Chosen
-from etcd_operator.restore.progress import Finished, Progress, Restoration
+from etcd_operator.restore.progress import Finished, Progress, Restoration, Safety
 from etcd_operator.restore.room import lacking
+from etcd_operator.restore.safety import safety_snapshot, undo_advice
 from etcd_operator.restore.seen import Source, Wish
+from etcd_operator.restore.stopping import can_restore_without, members_stopped, stuck_pods
 from etcd_operator.rules.outcome import SOON, UNWELL, named, wait
 
 LATE = 300.0
@@ -53,17 +55,16 @@ def _first_start(seen: Observation) -> Plan:
     prefix = f"{seen.key.namespace}/{seen.key.name}"
     source = source_of(asked, prefix, seen.spec.snapshots, seen.restores.taken)
     wish = wish_of(id_of_field(seen.meta.uid, asked), FIELD, source)
-    return _choose(seen, wish, job_is_ours=True)
+    return _choose(seen, wish)
 
 
 def _begin(seen: Observation) -> Plan | None:
     """An EtcdRestore whose snapshot was chosen and read through. Its own looks say how it went until then.
 
-    All members stop before any starts from it. One on a dead node never does, and would hold all the others stopped
-    until somebody sees to that node; so that comes first, while they serve.
+    All members stop before any starts from it. If too many are stuck on dead nodes for that, the others keep serving.
     """
-    wish = next(iter(seen.restores.wishes), None)
-    if wish is None or seen.record is None or any(pod.overdue for pod in seen.pods):
+    wish = next((one for one in seen.restores.wishes if not seen.progress.is_finished(one.id)), None)
+    if wish is None or seen.record is None or not can_restore_without(stuck_pods(seen), seen.record, seen.spec.size):
         return None
     if any(releases_data(seen, pod.name) for pod in seen.pods):
         return None
@@ -72,15 +73,20 @@ def _begin(seen: Observation) -> Plan | None:
         return None
     if not seen.ephemeral and lacking(run.outcome.chosen.size, [c.requested for c in seen.claims]):
         return None
-    return _choose(seen, wish, job_is_ours=False)
+    if wish.source is None:
+        return wait("RestoreFailed", f"{wish.asked_by}: {wish.complaint}")
+    safety = safety_snapshot(seen, wish.id, wish.source.destination)
+    if isinstance(safety, Plan):
+        return safety
+    return _write(seen, _began(seen, wish, wish.source, run.outcome.chosen, safety), ConfirmRestore(wish.id))
 
 
 def choose_for(seen: Observation, wish: Wish, look: Action) -> Plan:
     """Choose a snapshot for what the operator itself decided to restore, and rest that on a live look."""
-    return _choose(seen, wish, look, job_is_ours=True)
+    return _choose(seen, wish, look)
 
 
-def _choose(seen: Observation, wish: Wish, *looks: Action, job_is_ours: bool) -> Plan:
+def _choose(seen: Observation, wish: Wish, *looks: Action) -> Plan:
     if wish.source is None:
         return wait("RestoreFailed", f"{wish.asked_by}: {wish.complaint}")
     run = seen.restores.run(wish.id, "choose")
@@ -90,11 +96,13 @@ def _choose(seen: Observation, wish: Wish, *looks: Action, job_is_ours: bool) ->
         steps = begin(choosing_job(seen, wish, wish.source), run, f"{wish.asked_by} asks for a snapshot")
         note = f"; {run.complaint}" if run is not None and run.complaint else ""
         said = Reason("Verifying", f"the snapshot is chosen and read through{note}")
-        return Plan(steps=steps if job_is_ours else (), reasons=(said,), look_again=UNWELL)
+        return Plan(steps=steps, reasons=(said,), look_again=UNWELL)
     return _write(seen, _began(seen, wish, wish.source, run.outcome.chosen), ConfirmRestore(wish.id), *looks)
 
 
-def _began(seen: Observation, wish: Wish, source: Source, chosen: Chosen) -> tuple[Progress, str]:
+def _began(
+    seen: Observation, wish: Wish, source: Source, chosen: Chosen, safety: Safety | None = None
+) -> tuple[Progress, str]:
     now = seen.progress
     running = seen.stateful_set is not None and (seen.stateful_set.replicas > 0 or bool(seen.pods))
     one = Restoration(
@@ -105,6 +113,7 @@ def _began(seen: Observation, wish: Wish, source: Source, chosen: Chosen) -> tup
         destination=Where(**msgspec.structs.asdict(source.destination)),
         members=tuple(seen.pod_name(i) for i in range(seen.spec.size)),
         bump=source.bump,
+        safety=safety,
         before=max((m.revision for m in seen.members), default=0),
         old_cluster=seen.cluster_id or (seen.record.cluster_id if seen.record else 0),
     )
@@ -115,7 +124,7 @@ def _began(seen: Observation, wish: Wish, source: Source, chosen: Chosen) -> tup
 
 def _stop(seen: Observation, one: Restoration) -> Plan:
     """No member may take writes that the restore would then forget, and none may start on old data beside new."""
-    if seen.pods or not seen.restores.stopped:
+    if not members_stopped(seen) or not seen.restores.stopped:
         return wait("Stopping", f"{named([p.name for p in seen.pods]) or 'every member'} stops{seen.complaints}", SOON)
     going = msgspec.structs.replace(one, stage="Restoring", pending=one.members)
     now = msgspec.structs.replace(seen.progress, restoring=going, last_id=one.id)
@@ -140,6 +149,7 @@ def _start(seen: Observation, one: Restoration) -> Plan:
         before=one.before,
         after=after,
         snapshot=one.chosen.revision,
+        safety=one.safety,
     )
     now = seen.progress
     ended = msgspec.structs.replace(
@@ -165,11 +175,10 @@ def account(done: Finished) -> str:
         said = f"restored from {done.source} of revision {done.snapshot}"
     if done.after != done.snapshot:
         said += f"; the cluster goes on from revision {done.after}"
-    if not done.before:
-        return said
-    base = done.snapshot or done.after
-    lost = max(0, done.before - base)
-    return f"{said}; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
+    if done.before:
+        lost = max(0, done.before - (done.snapshot or done.after))
+        said += f"; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
+    return said + undo_advice(done.safety)
 
 
 def _write(

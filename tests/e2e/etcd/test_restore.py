@@ -81,6 +81,21 @@ def test_a_snapshot_is_put_back_under_the_same_name_while_clients_are_connected(
     print(f"longest gap between acknowledged writes: {busy.longest_gap():.1f} s")
 
 
+def test_restore_is_undone_with_its_safety_snapshot(etcd, bucket):
+    etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
+    keys = keys_of(etcd)
+    keys.put("key", "old")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    keys.put("key", "new")
+    mistake = ask(etcd, "EtcdRestore", "mistake", clusterName=etcd.name)
+    assert keys.get("key") == "old"
+    assert f"source.key {mistake['safetySnapshotKey']}" in mistake["message"]
+    etcd.settle(1)
+
+    ask(etcd, "EtcdRestore", "undo", clusterName=etcd.name, source={"key": mistake["safetySnapshotKey"]})
+    assert keys.get("key") == "new"
+
+
 def tidied(etcd: Etcd) -> bool:
     found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, f"{etcd.name}-members")
     assert found is not None

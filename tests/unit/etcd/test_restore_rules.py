@@ -8,9 +8,12 @@ import msgspec
 import pytest
 
 from common.control.plan import Apply, Plan
+from common.control.snapshots.seen import RunSeen as SnapshotRun
+from common.control.snapshots.seen import Said, SnapshotsSeen
 from common.resources.fields import PasswordSource
 from common.snapshot.spec import Destination, Where
 from etcd_operator.analyze import analyze
+from etcd_operator.api.status import SnapshotTaken
 from etcd_operator.auth import notes
 from etcd_operator.auth.changes import Live, Made, SetPassword, changes
 from etcd_operator.auth.seen import AuthSeen
@@ -31,6 +34,8 @@ HERE = Destination(bucket="backups", secret_name="s3")
 WHERE = Where(bucket="backups", secret_name="s3")
 CHOSEN = Chosen(bucket="backups", key="default/db/1.db", size=10, sha256="ab", revision=41, version="3.6.16")
 WISH = Wish(id="r1", asked_by="EtcdRestore back", by_hand="back", source=Source(destination=HERE, prefix="default/db"))
+TAKEN = SnapshotTaken(key="default/db/before-restore-r1/2.db", time="2026-11-25T03:00:00Z", revision=57, size=10)
+SAFETY = SnapshotRun(name="db-safety-r1-1", ended=900.0, succeeded=True, taken=TAKEN, said=Said(bucket="backups"))
 
 
 def chosen(id_: str = "r1", **outcome: Any) -> RunSeen:
@@ -41,7 +46,7 @@ def chosen(id_: str = "r1", **outcome: Any) -> RunSeen:
 
 def asked(seen: Observation, *runs: RunSeen, stopped: bool = False) -> Observation:
     restores = RestoreSeen(wishes=(WISH,), runs=runs, image="ours", stopped=stopped)
-    return msgspec.structs.replace(seen, restores=restores)
+    return msgspec.structs.replace(seen, restores=restores, snapshots=SnapshotsSeen(runs=(SAFETY,), told=(TAKEN,)))
 
 
 def under_way(seen: Observation, stage: Any, *, stopped: bool = False, **fields: Any) -> Observation:
@@ -95,10 +100,10 @@ def test_nobody_stops_for_a_snapshot_that_does_not_fit_beside_the_old_data() -> 
     assert looks(analyze(asked(cluster("abc", ephemeral=True), run))) == [ConfirmRestore("r1")]
 
 
-def test_nobody_stops_while_one_on_a_dead_node_never_could() -> None:
+def test_nobody_stops_while_a_majority_on_dead_nodes_never_could() -> None:
     """All the others would be stopped until somebody sees to that node."""
     seen = asked(cluster("abc", down="b"), chosen())
-    pods = tuple(msgspec.structs.replace(p, terminating=p.ordinal == 1, overdue=p.ordinal == 1) for p in seen.pods)
+    pods = tuple(msgspec.structs.replace(p, terminating=p.ordinal > 0, overdue=p.ordinal > 0) for p in seen.pods)
     assert looks(analyze(seen)) == [ConfirmRestore("r1")]
     seen = msgspec.structs.replace(seen, pods=pods)
     assert (looks(analyze(seen)), replicas(seen)) == ([], 3)

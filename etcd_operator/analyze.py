@@ -7,9 +7,9 @@ import msgspec
 from common.control.decide import refused_but, rejected
 from common.control.plan import Apply, Call, Condition, Plan, Refused, Step, healing, together
 from common.control.snapshots.rules import snapshot_figures, snapshot_news
-from etcd_operator.calls import PromoteMember
+from etcd_operator.calls import PromoteMember, RemoveMember
 from etcd_operator.care.complaints import CREATED_WITHIN
-from etcd_operator.membership import next_record, replicas, replicas_seen, with_votes
+from etcd_operator.membership import next_record, replicas, replicas_seen, with_removals, with_votes
 from etcd_operator.objects import Objects
 from etcd_operator.observation import Observation
 from etcd_operator.report import conditions, status
@@ -81,6 +81,7 @@ def analyze(seen: Observation) -> Plan:
         recovery = without_lasting(seen, record.recovery, now.version)
         record = msgspec.structs.replace(record, version=str(now.version), image=now.image, recovery=recovery)
         record = with_votes(record, (s.action.pod for s in outcome.steps if isinstance(s.action, PromoteMember)))
+        record = with_removals(record, [s.action.pod for s in outcome.steps if isinstance(s.action, RemoveMember)])
     upkeep = _upkeep(seen, Objects(seen, record, replicas(seen), now.version, now.image), now.why)
     calls = [step for one in beside for step in one.steps if isinstance(step.action, Call)]
     noted = [step for one in beside for step in one.steps if step not in calls]

@@ -31,6 +31,12 @@ def unverified_voters(seen: Observation) -> tuple[str, ...]:
     return tuple(pod for pod in _replaced_voters(seen) if not _new_volume_is_empty(seen, pod))
 
 
+def unexamined_claims(seen: Observation) -> list[str]:
+    """PVCs that the record does not know and whose pods have not reported them empty: the record may be outdated."""
+    held = seen.record.held if seen.record is not None else {}
+    return [c.name for c in seen.claims if c.pod not in held and not c.waits and not _new_volume_is_empty(seen, c.pod)]
+
+
 def _replaced_voters(seen: Observation) -> list[str]:
     held = seen.record.held if seen.record is not None else {}
     return sorted(pod for pod, one in held.items() if one.voter and one.volume != seen.volume_uid(pod))

@@ -37,6 +37,14 @@ def with_votes(record: Record, pods: Iterable[str]) -> Record:
     return msgspec.structs.replace(record, held={**record.held, **votes})
 
 
+def with_removals(record: Record, pods: Collection[str]) -> Record:
+    """The record before these voters are removed: until the member list is read again, their votes are uncertain."""
+    leaving = {pod: msgspec.structs.replace(held, promised=True) for pod, held in record.held.items() if held.voter}
+    return msgspec.structs.replace(
+        record, held={**record.held, **{pod: leaving[pod] for pod in pods if pod in leaving}}
+    )
+
+
 def _record(seen: Observation) -> Record:
     if seen.known:
         cluster_id = seen.cluster_id or (seen.record.cluster_id if seen.record else 0)

@@ -49,7 +49,7 @@ class Held(Struct, frozen=True):
     """UID of the volume that it was seen on."""
     voter: bool = True
     promised: bool = False
-    """Its vote was written down right before it was given, and was not seen since."""
+    """Its vote was about to be given or taken away, and was not seen since."""
 
 
 class Record(Struct, frozen=True):

@@ -7,7 +7,7 @@ import msgspec
 from common.control.plan import Delete, Plan, Step
 from etcd_operator.care.calls import ConfirmClaimsStay
 from etcd_operator.evidence import releases_data, unverified_voters
-from etcd_operator.membership import lost_for_good, survivors_may_decide
+from etcd_operator.membership import lost_for_good, quorum_is_lost
 from etcd_operator.observation import Observation, PodSeen
 from etcd_operator.rules.auth import members_deny
 from etcd_operator.rules.outcome import SOON, named, steps, wait
@@ -64,10 +64,10 @@ def await_quorum(seen: Observation) -> Plan | None:
         return None
     if (denied := members_deny(seen)) is not None:
         return wait(denied.code, denied.message)
-    lost, voters = (0, 0) if survivors_may_decide(seen) else lost_for_good(seen)
-    if voters and voters - lost == 0:
-        return wait("DataLost", f"the data of all {voters} members is gone; {_WAY_OUT}")
-    if voters and voters - lost < voters // 2 + 1:
+    if quorum_is_lost(seen):
+        lost, voters = lost_for_good(seen)
+        if lost == voters:
+            return wait("DataLost", f"the data of all {voters} members is gone; {_WAY_OUT}")
         return wait("QuorumLost", f"the data of {lost} of {voters} members is gone; {_WAY_OUT}")
     if seen.record is not None and not seen.record.cluster_id and seen.claims:
         return wait(

@@ -13,7 +13,7 @@ import msgspec
 from common.control.condition import timestamp
 from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
 from etcd_operator.api.restore import RestoreFrom
-from etcd_operator.evidence import lost_voters, releases_data
+from etcd_operator.evidence import lost_voters, releases_data, unexamined_claims
 from etcd_operator.membership import (
     left_voters,
     loss_is_certain,
@@ -78,6 +78,12 @@ def _mend(seen: Observation, all_lost: bool) -> Plan | None:
             "QuorumLost",
             f"{said}. Not rebuilding: the PVC of {named(pinned)} is being deleted and would go with the pod. "
             "The AtRisk condition says how to keep the data",
+        )
+    if all_lost and (unexamined := unexamined_claims(seen)):
+        return wait(
+            "QuorumLost",
+            f"{said}. Not restoring a snapshot: PVC {named(unexamined)} may hold newer data. Delete ConfigMap "
+            f"{seen.key.name}-members if it is outdated, or create an EtcdRestore",
         )
     if all_lost:
         return _from_snapshot(seen, gone)

@@ -14,6 +14,7 @@ from etcd_operator.membership import dirty, next_record
 from etcd_operator.observation import Volume
 from etcd_operator.observe import _members
 from etcd_operator.preconditions import unmet
+from etcd_operator.record import read
 from etcd_operator.restore.calls import ConfirmLoss, ConfirmRestore
 from etcd_operator.restore.preconditions import objection
 from tests.unit.etcd.test_recovery_rules import ALLOWED, SCHEDULE, A, lost
@@ -141,3 +142,17 @@ def test_restore_does_not_stop_members_on_terminating_claims():
     seen = terminating(asked(cluster("abc"), chosen()), "b")
     assert looks(analyze(seen)) == []
     assert objection(ConfirmRestore("r1"), seen) == "the PVC of db-1 is being deleted"
+
+
+def test_member_that_may_have_been_removed_proves_no_lost_quorum():
+    removing = cluster("abcd", lost="d", **ALLOWED)
+    record = read(applied(removing, "ConfigMap")["data"])
+    held = {**record.held, "db-2": replace(record.held["db-2"], volume="old")}
+    seen = replace(lost("cd", members="abcd", since=1.0, **ALLOWED), record=replace(record, held=held))
+    assert reasons(seen) == ["WaitingForMembers"]
+
+
+def test_snapshot_does_not_overwrite_claims_that_an_outdated_record_lacks():
+    seen = replace(lost("a", members="a", size=3, since=1.0, **ALLOWED, **SCHEDULE), claims=cluster("abc").claims)
+    assert reasons(seen) == ["QuorumLost"]
+    assert "data-db-1, data-db-2 may hold newer data" in analyze(seen).reasons[0].message

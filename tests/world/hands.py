@@ -106,6 +106,7 @@ class OperatorProcess:
         plan = await decide(self._operator, self._key, resource, self.world)
         if self._story.told:
             self._tell(plan)
+        self._judge.reports(plan)
         called = failed = False
         try:
             self._confirm(resource)

@@ -35,5 +35,8 @@ class Judge:
     def applies(self, manifest: Mapping[str, Any]) -> None:
         """An object is applied by the operator."""
 
+    def reports(self, plan):
+        """The operator has just observed the cluster, and is about to report this."""
+
     def looked(self, plan: Plan) -> None:
         """The operator has carried out a whole look."""

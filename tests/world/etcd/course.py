@@ -6,7 +6,7 @@ from common.kube.resource import CLAIM, POD, STATEFUL_SET
 from etcd_operator.objects import VERSION_NOTE
 from etcd_operator.versions import Version, parse
 from tests.world.cluster import NAME
-from tests.world.etcd.faults import FAULTS, SUDDEN, mend
+from tests.world.etcd.faults import FAULTS, SUDDEN, mend, rescue_claims
 from tests.world.etcd.judge import is_sound
 from tests.world.etcd.raft import voters
 from tests.world.etcd.world import EtcdWorld
@@ -33,8 +33,8 @@ def unwanted(world: EtcdWorld) -> str:
     pods = world.api.of(POD)
     if set(pods) != names or not all(p.ready for p in pods.values()):
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
-    if not world.ephemeral and (volumes := _unwanted_volumes(world, names)):
-        return volumes
+    if wrong := (not world.ephemeral and _unwanted_volumes(world, names)) or _stale_status(world):
+        return wrong
     if world.ephemeral and size == 1:
         return ""  # its only copy is never restarted
     version = _version(world)
@@ -48,9 +48,31 @@ def unwanted(world: EtcdWorld) -> str:
     return ""
 
 
+def _stale_status(world):
+    """How the stored status differs from a cluster whose members are all well."""
+    status, conditions = world.api.get(world.trade.kind.resource, NAME).status, world.conditions
+    reported = {
+        "readyMembers": status.get("readyMembers"),
+        "Available": conditions.get("Available", {}).get("status"),
+        "Accepted": conditions.get("Accepted", {}).get("status"),
+        "down": conditions.get("Degraded", {}).get("reason") == "MembersDown",
+        "lost": bool({"QuorumLost", "DataLost"} & conditions.keys()),
+    }
+    actual = {
+        "readyMembers": world.spec["size"],
+        "Available": "True",
+        "Accepted": str(not world.invalid),
+        "down": False,
+        "lost": False,
+    }
+    return "" if reported == actual else f"the status says {reported}"
+
+
 def _unwanted_volumes(world: EtcdWorld, names: set[str]) -> str:
     if {c.removeprefix("data-") for c in world.api.of(CLAIM)} != names:
         return f"the claims are {sorted(world.api.of(CLAIM))}"
+    if any(claim.metadata.deletion_timestamp for claim in world.api.of(CLAIM).values()):
+        return "a claim is being deleted"
     return too_small(world.api, NAME, world.storage)
 
 
@@ -72,4 +94,4 @@ def _version(world: EtcdWorld) -> Version:
     return present
 
 
-ETCD = Course("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN)
+ETCD = Course("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN, rescue_claims)

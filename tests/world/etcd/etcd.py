@@ -43,13 +43,16 @@ class Etcd:
         self, pod: str, uid: str, url: str, data: DataDir | None, env: Mapping[str, str], version: Version
     ) -> str | Process:
         """Start a member. Its last words where it ends at once."""
+        listed = dict(p.partition("=")[::2] for p in env.get(INITIAL_CLUSTER, "").split(",") if "=" in p)
+        if data is None and pod not in listed:  # VerifyJoinExisting runs before any peer is asked
+            return "couldn't find local name in the initial cluster configuration"
         if why_not := refuses_to_start(data, self._agreed() if data is None else None, version):
             return why_not
         if data is not None and data.broken:
             return data.broken
         if data is not None and self._removed(data):
             return "the member has been permanently removed from the cluster"
-        kept = self._first_start(pod, url, env) if data is None else data
+        kept = self._first_start(listed, url, env) if data is None else data
         if isinstance(kept, str):
             return kept
         process = Process(pod, uid, kept, version, self.now())
@@ -58,10 +61,7 @@ class Etcd:
         self.story.say("{} runs as member {:x}, {} entries", pod, kept.member, len(kept.log))
         return process
 
-    def _first_start(self, pod: str, url: str, env: Mapping[str, str]) -> DataDir | str:
-        listed = dict(p.partition("=")[::2] for p in env.get(INITIAL_CLUSTER, "").split(",") if "=" in p)
-        if pod not in listed:
-            return "couldn't find local name in the initial cluster configuration"
+    def _first_start(self, listed: Mapping[str, str], url: str, env: Mapping[str, str]) -> DataDir | str:
         remote = self._remote(set(listed.values()), url)
         if env.get(INITIAL_STATE) != "new":
             return self._join(listed, url, remote)

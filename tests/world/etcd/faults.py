@@ -25,6 +25,7 @@ from tests.world.faults import (
     some_node,
 )
 from tests.world.machines import Node
+from tests.world.operations import export_and_import, invalid_edit, orphan_and_recreate, prune_claims, recreate_crd
 
 Fault = Callable[[EtcdWorld], None]
 
@@ -53,7 +54,7 @@ def lose_majority(world: EtcdWorld) -> None:
     claims = [c for pod in lost if (c := world.api.get(CLAIM, f"data-{pod}")) is not None]
     if not world.judge.known(claims) or any(world.judge.unnoticed(c.metadata.uid) for c in claims):
         return
-    world.doomed, world.judge.destroyed = False, True
+    world.doomed, world.judge.destroyed, world.judge.ever_destroyed = False, True, True
     for claim in claims:
         destroy(world, claim)
 
@@ -177,7 +178,7 @@ def orphan_set(world: EtcdWorld) -> None:
 
 def clear_out(world: EtcdWorld) -> None:
     """A person deletes all that is labelled, but the volumes."""
-    if world.formed and not world.ephemeral and not world.judge.destroyed and world.made_as_asked():
+    if world.formed and not world.ephemeral and _can_lose_record(world):
         world.story.say("!! a person deletes everything but the volumes")
         for resource in (STATEFUL_SET, CONFIG_MAP, SERVICE):
             for name in list(world.api.of(resource)):
@@ -186,12 +187,23 @@ def clear_out(world: EtcdWorld) -> None:
             world.kubernetes.end(pod)
 
 
+def delete_crd(world):
+    if _can_lose_record(world):
+        recreate_crd(world)
+
+
+def back_up_and_restore(world):
+    if not world.judge.destroyed:
+        export_and_import(world)
+
+
 FAULTS: dict[Fault, int] = {
     kill_pod: 10, kill_all_pods: 2, crash_member: 6, lose_volume: 12, lose_majority: 3, delete_claim_by_hand: 4,
     node_down: 4, node_back: 4, node_gone: 3, cordon: 2, part_network: 5, heal_network: 6, slow_member: 6,
     write_burst: 8, fill_space: 2, spoil_data: 4,
     break_image: 2, kill_operator: 8, failing_api: 4, meddle: 3, orphan_set: 1, clear_out: 1,
     resize: 6, ask_for_room: 3, edit_template: 4, change_version: 4, pause: 1,
+    invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, delete_crd: 1, back_up_and_restore: 2,
 }  # fmt: skip
 """What happens, and how often."""
 SUDDEN = (kill_pod, crash_member, lose_volume, node_down, part_network, write_burst)
@@ -202,6 +214,20 @@ def mend(world: EtcdWorld) -> None:
     """All members reach each other, and are quick."""
     for process in world.etcd.ensemble:
         process.since, process.slow = world.api.now, False
+
+
+def rescue_claims(world):
+    """The user follows the AtRisk condition: with the volumes retained, the pods can let go of their PVCs."""
+    at_risk = world.conditions.get("AtRisk", {})
+    for name, claim in world.api.of(CLAIM).items():
+        pod = world.api.get(POD, name.removeprefix("data-"))
+        if pod is not None and claim.metadata.deletion_timestamp and name in at_risk.get("message", ""):
+            world.kubernetes.end(pod)
+
+
+def _can_lose_record(world):
+    """Afterwards only the manifest tells the version, and only the PVCs tell how many pods there were."""
+    return not world.judge.destroyed and world.made_as_asked() and not world.kubernetes.retained
 
 
 def _some_member(world: EtcdWorld) -> Process | None:

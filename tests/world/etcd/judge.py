@@ -34,6 +34,7 @@ class Judge(judge.Judge):
         self._story = story
         self.destroyed = False
         """A fault has destroyed a majority: from then on writes may be missing."""
+        self.ever_destroyed = False
         self.interrupted = 0
         """The member that the operator interrupted last and that was not seen to be back."""
         self.noticed: set[int] = set()
@@ -148,11 +149,26 @@ class Judge(judge.Judge):
             peer = self.config().get(data.member)
             if peer is not None and not peer.learner:
                 raise Broken(f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}")
+        self._releases_claim(pod, data)
         if leader is None or data is None or data.member not in leader.data.config:
             return
         alive = self.alive(leader)
         if data.member in alive and not leader.data.config[data.member].learner:
             self._interrupts(leader, alive, data.member, pod.metadata.name)
+
+    def _releases_claim(self, pod, data):
+        claim = self._api.get(CLAIM, f"data-{pod.metadata.name}")
+        if claim is None or data is None or not claim.metadata.deletion_timestamp:
+            return
+        if data.member in {peer.id for peer in voters(self.config())} and not self._durable():
+            raise Broken(f"{pod.metadata.name} is deleted, and its terminating claim holds a copy that is needed")
+
+    def _durable(self):
+        """A majority of the voters has its data on claims that stay."""
+        staying = [c.metadata.uid for c in self._api.of(CLAIM).values() if not c.metadata.deletion_timestamp]
+        kept = {data.member for uid in staying if (data := self._kubernetes.volumes[uid].data) is not None}
+        peers = voters(self.config())
+        return sum(peer.id in kept for peer in peers) >= majority(len(peers))
 
     def _interrupts(self, leader: Process, alive: Mapping[int, Process], member: int, pod: str) -> None:
         peers = voters(leader.data.config)
@@ -254,6 +270,20 @@ class Judge(judge.Judge):
         """An object is applied by the operator."""
         if manifest["kind"] == "StatefulSet":
             self.scales(manifest["spec"]["replicas"])
+
+    def reports(self, plan):
+        """The status claims neither more health nor more loss than there is."""
+        conditions = {c.type: (c.status, c.reason) for c in plan.conditions}
+        running = {process.member for process in self._etcd.ensemble}
+        if plan.status.get("readyMembers", 0) > len(running):
+            raise Broken(f"{plan.status['readyMembers']} members are reported as ready, and {len(running)} run")
+        if conditions.get("Available", ("",))[0] == "True" and self.leader() is None:
+            raise Broken("the cluster is reported as available, and has no leader")
+        down = [peer.pod for peer in voters(self.config()) if peer.id not in running]
+        if conditions.get("Degraded") == ("False", "Healthy") and down:
+            raise Broken(f"the cluster is reported as healthy, and {down} is down")
+        if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
+            raise Broken("data is reported as lost, and a majority has always had it")
 
     def looked(self, plan: Plan) -> None:
         """The operator has carried out a whole look, and told which members it saw."""

@@ -10,9 +10,10 @@ from unittest.mock import patch
 
 import msgspec
 
-from common.control.plan import Apply, Delete, Plan, Reason, Step
+from common.control import accepted_spec, inventory
+from common.control.plan import Apply, Condition, Delete, Plan, Reason, Step
 from common.workload.quantity import to_bytes
-from etcd_operator import analyze, membership, preconditions, record
+from etcd_operator import analyze, evidence, membership, preconditions, record, report
 from etcd_operator.calls import AddLearner, RestartMember
 from etcd_operator.care.alarm import NOSPACE
 from etcd_operator.care.calls import Disarm, GrowClaim
@@ -227,6 +228,36 @@ def renew_the_stateful_set_together_with_its_pods(stack: ExitStack) -> None:
         return steps("Renewing", "", Delete("apps/v1", "StatefulSet", seen.key.namespace, seen.key.name, made.uid))
 
     instead_of(stack, volumes.renew_stateful_set, renew)
+
+
+@mutation
+def take_a_new_claim_uid_for_lost_data(stack):
+    everywhere(stack, evidence._new_volume_is_empty, lambda seen, pod: True)
+
+
+@mutation
+def restart_pods_on_terminating_claims(stack):
+    everywhere(stack, evidence.holds_last_copy, lambda seen, pod: False)
+
+
+@mutation
+def say_nothing_about_terminating_claims(stack):
+    everywhere(stack, report._endangered_claims, lambda seen: [])
+
+
+@mutation
+def report_health_during_an_outage(stack):
+    everywhere(stack, report._outage, lambda seen: Condition("Degraded", "False", "Healthy"))
+
+
+@mutation
+def stop_healing_after_an_invalid_edit(stack):
+    everywhere(stack, accepted_spec.fallback, lambda resource: None)
+
+
+@mutation
+def create_objects_in_the_middle_of_an_import(stack):
+    everywhere(stack, inventory.await_import, lambda resource, world: None)
 
 
 def _unless(kind: type[Any], original: Callable[..., str]) -> Callable[..., str]:

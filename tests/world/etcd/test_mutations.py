@@ -10,7 +10,7 @@ from tests.world.etcd.raft import Forked
 from tests.world.judge import Broken
 
 pytestmark = pytest.mark.timeout(600)
-RARELY_NEEDED = {"keep_a_learner_that_never_starts": 273}
+RARELY_NEEDED = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}
 """A seed that notices, where few do: it is played first, and the others if the world has changed since."""
 
 

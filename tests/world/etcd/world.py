@@ -31,6 +31,13 @@ VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
 class EtcdWorld(World[Judge]):
     """One etcd cluster and everything around it, from a seed."""
 
+    invalid_edits = (
+        {"podTemplate": {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "x"}]}]}}},
+        {"version": "2.3.7"},
+        {"size": "three"},
+        {"maintenance": {"defragmentation": {"mode": "Schedule"}}},
+    )
+
     def __init__(self, seed: int, told: bool = False) -> None:
         super().__init__(seed, told)
         self.ephemeral = self.rng.random() < 0.25

@@ -25,8 +25,8 @@ from etcd_operator.evidence import holds_last_copy
 from etcd_operator.observation import Observation
 from etcd_operator.old_log import options_for
 from etcd_operator.record import Record, written
-from etcd_operator.restore.containers import with_restore
-from etcd_operator.restore.course import template_of
+from etcd_operator.restore.containers import with_restore, with_tidying
+from etcd_operator.restore.course import template_of, tidies_at_start
 from etcd_operator.restore.progress import Restoration
 from etcd_operator.tls import cert_manager, pods, terms
 from etcd_operator.tls.arguments import arguments as tls_arguments
@@ -284,6 +284,8 @@ class Objects:
         )
         if (one := template_of(self._record.recovery)) is not None:
             generated = self._restoring(generated, one)
+        elif tidies_at_start(seen, self._record.recovery):
+            generated = with_tidying(generated, self._restore_image())
         return merged(generated, user)
 
     def _restoring(self, pod: Manifest, one: Restoration) -> Manifest:

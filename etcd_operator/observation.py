@@ -106,6 +106,8 @@ class PodSeen(Struct, frozen=True, kw_only=True):
     """What its member says is wrong with its data or its volume, where it ended again and again."""
     found_no_data: bool = False
     """The last exit of its member reported an empty volume. The member may have joined and written data since."""
+    tidied: bool = False
+    """Its init container has deleted the data from before a restore."""
     needs: Line | None = None
     """The minor that its member's data asks for, or more, where the member ended since it is older."""
     trust: str = ""

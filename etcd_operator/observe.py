@@ -40,7 +40,7 @@ from etcd_operator.objects import APPLICATION, CLAIM_NOTE, IMAGE_NOTE, VERSION_N
 from etcd_operator.objects import CLAIM as CLAIM_NAME
 from etcd_operator.observation import MOST_MEMBERS, ClaimSeen, Member, Observation, PodSeen, SetSeen, Volume
 from etcd_operator.references import secrets_for_snapshots, secrets_of
-from etcd_operator.restore.containers import restore_image
+from etcd_operator.restore.containers import has_tidied, restore_image
 from etcd_operator.restore.look import restores_of
 from etcd_operator.restore.progress import Restoration
 from etcd_operator.snapshots.look import WORDS
@@ -337,6 +337,7 @@ def _pod_seen(pod: Pod, stateful_set: StatefulSet | None, now: float) -> PodSeen
         resource_version=pod.metadata.resource_version,
         sign=sign_of(pod),
         found_no_data=last_start_found_no_data(pod),
+        tidied=has_tidied(pod),
         needs=needed_by(pod),
         trust=pod.metadata.annotations.get(TRUST_NOTE, ""),
     )

@@ -72,6 +72,16 @@ def template_of(now: Progress) -> Restoration | None:
     return now.lasting
 
 
+def tidies_at_start(seen: Observation, now: Progress) -> bool:
+    """Whether members delete the data from before a restore themselves: no Job can share a ReadWriteOncePod volume.
+
+    Not after a restore by release 0.1.0, because upgrading the operator must restart no pod.
+    """
+    live = seen.stateful_set
+    exclusive = live is not None and "ReadWriteOncePod" in (live.claim_spec or {}).get("accessModes", ())
+    return exclusive and bool(now.leftovers and now.finished and now.finished[-1].asked_by) and not now.busy
+
+
 def without_lasting(seen: Observation, now: Progress, version: Version) -> Progress:
     """Another version restarts all members anyway, and what lasted leaves for good."""
     made = seen.stateful_set
@@ -91,4 +101,9 @@ def _answered(seen: Observation, one: Restoration | None) -> Restoration | None:
 def _is_tidy(seen: Observation, now: Progress, pod: str) -> bool:
     """Its volume was cleared, or is not there any more."""
     run = seen.restores.run(now.last_id, "tidy", pod)
-    return (run is not None and run.succeeded) or seen.claim_of(pod) is None
+    running = seen.pod(pod)
+    return (
+        (run is not None and run.succeeded)
+        or (running is not None and running.tidied and running.ready)
+        or seen.claim_of(pod) is None
+    )

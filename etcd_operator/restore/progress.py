@@ -68,7 +68,7 @@ class Finished(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=
 
     id: str
     asked_by: str = ""
-    """Empty for a rebuild, and for a restore that release 0.1.0 recorded."""
+    """Empty if release 0.1.0 recorded it."""
     time: str
     source: str
     """The survivor's pod, or the snapshot's key."""

@@ -176,7 +176,14 @@ def _start(seen: Observation, one: Rebuild) -> Plan:
     if not alive:
         return wait("Rebuilding", f"{one.survivor} starts{seen.complaints}", SOON)
     after = max(one.after, max(m.revision for m in seen.members))
-    done = Finished(id=one.id, time=timestamp(seen.now), source=one.survivor, before=one.before, after=after)
+    done = Finished(
+        id=one.id,
+        asked_by="spec.recovery",
+        time=timestamp(seen.now),
+        source=one.survivor,
+        before=one.before,
+        after=after,
+    )
     now = msgspec.structs.replace(
         seen.progress,
         rebuild=None,

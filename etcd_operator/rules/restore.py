@@ -21,7 +21,7 @@ from etcd_operator.observation import Observation
 from etcd_operator.record import Record
 from etcd_operator.restore.asked import FIELD, id_of_field, source_of, wish_of
 from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
-from etcd_operator.restore.course import awaits_restore, rebuild_at_work
+from etcd_operator.restore.course import awaits_restore, rebuild_at_work, tidies_at_start
 from etcd_operator.restore.jobs import begin, choosing_job, tidying_job
 from etcd_operator.restore.outcome import Chosen
 from etcd_operator.restore.progress import Finished, Progress, Restoration, Safety
@@ -216,7 +216,7 @@ def tidy(seen: Observation) -> Plan | None:
     A Job beside each member, since only a pod that mounts the volume can do it.
     """
     left = seen.progress.leftovers
-    if not left or any(p.outdated or not p.ready for p in seen.pods):
+    if not left or tidies_at_start(seen, seen.progress) or any(p.outdated or not p.ready for p in seen.pods):
         return None
     runs = {pod: seen.restores.run(seen.progress.last_id, "tidy", pod) for pod in left}
     failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]

@@ -96,6 +96,17 @@ def test_restore_is_undone_with_its_safety_snapshot(etcd, bucket):
     assert keys.get("key") == "new"
 
 
+def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):
+    claim = {"accessModes": ["ReadWriteOncePod"], "resources": {"requests": {"storage": STORAGE["size"]}}}
+    etcd.create(size=1, version=VERSION, storage={"claimSpec": claim}, tls=PLAIN, snapshots=schedules(bucket))
+    keys = keys_of(etcd)
+    keys.put("key", "kept")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
+    etcd.settle(1, lambda: tidied(etcd) and not any(p["spec"].get("initContainers") for p in etcd.pods().values()))
+    assert keys.get("key") == "kept"
+
+
 def tidied(etcd: Etcd) -> bool:
     found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, f"{etcd.name}-members")
     assert found is not None

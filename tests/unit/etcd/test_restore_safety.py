@@ -16,11 +16,11 @@ from etcd_operator.restore import by_hand
 from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.restore.look import _stopped
 from etcd_operator.restore.preconditions import objection
-from etcd_operator.restore.progress import Progress
+from etcd_operator.restore.progress import Finished, Progress
 from tests.unit.etcd.resources import CLUSTER, Cluster, made
 from tests.unit.etcd.test_etcd_restore import sight
 from tests.unit.etcd.test_recovery_rules import rebuilding
-from tests.unit.etcd.test_restore_rules import SAFETY, TAKEN, asked, chosen, looks, under_way, written_by
+from tests.unit.etcd.test_restore_rules import SAFETY, TAKEN, asked, chosen, looks, over, under_way, written_by
 from tests.unit.etcd.world import applied, cluster, reasons
 
 NOW = 2000.0
@@ -135,3 +135,24 @@ async def test_job_that_verifies_the_snapshot_is_recreated_if_its_node_dies(owne
     }
     there.world.store(POD).put(msgspec.convert({"metadata": metadata}, Pod))
     assert looks(await there.plan(key)) == [Delete("batch/v1", "Job", "default", name, "")] * recreated
+
+
+@pytest.mark.parametrize(
+    ("mode", "asked_by", "by_init_container"),
+    [("ReadWriteOncePod", "EtcdRestore back", True), ("ReadWriteOncePod", "", False), ("ReadWriteOnce", "x", False)],
+)
+def test_members_tidy_volumes_that_no_job_can_share(mode, asked_by, by_init_container):
+    done = Finished(id="r1", asked_by=asked_by, time="2026-11-25T03:00:00Z", source="k")
+    seen = over(cluster("a"), leftovers=("db-0",), finished=(done,))
+    claim = {**seen.stateful_set.claim_spec, "accessModes": [mode]}
+    seen = replace(seen, stateful_set=replace(seen.stateful_set, claim_spec=claim))
+
+    def init_containers(observed):
+        pod = applied(observed, "StatefulSet")["spec"]["template"]["spec"]
+        return [container["name"] for container in pod.get("initContainers", ())]
+
+    assert init_containers(seen) == ["restore-tidy"] * by_init_container
+    assert ("TidyingUp" in reasons(seen)) != by_init_container
+    assert init_containers(replace(seen, pods=(replace(seen.pods[0], tidied=True),))) == []
+    never_joined = replace(seen, pods=(replace(seen.pods[0], tidied=True, ready=False),))
+    assert init_containers(never_joined) == init_containers(seen)

@@ -1,6 +1,7 @@
 """Ordinary cluster operations lose no data. The tests use only the public API, so they also run against 0.1.0."""
 
 import time
+from contextlib import contextmanager
 
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import V1
@@ -19,8 +20,29 @@ def exported(found):
 
 def delete(etcd, api_version, kind, name):
     etcd.cluster.delete(api_version, kind, etcd.namespace, name)
-    gone = lambda: State(etcd.cluster.get(api_version, kind, etcd.namespace, name) is None, f"{name} exists")  # noqa: E731
+    await_deletion(etcd, api_version, kind, name)
+
+
+def await_deletion(etcd, api_version, kind, name):
+    def gone():
+        return State(etcd.cluster.get(api_version, kind, etcd.namespace, name) is None, f"{name} exists")
+
     eventually(gone, WITHIN_SECONDS, f"the deletion of {kind} {name}")
+
+
+@contextmanager
+def retained_volume(etcd):
+    """The volume of db-0 outlives its PVC. Yields a function that lets the next PVC of that name bind to it."""
+    name = etcd.cluster.get("v1", CLAIM, etcd.namespace, "data-db-0")["spec"]["volumeName"]
+
+    def patch(**spec):
+        etcd.cluster.patch("v1", "PersistentVolume", None, name, {"spec": spec})
+
+    patch(persistentVolumeReclaimPolicy="Retain")
+    try:
+        yield lambda: patch(claimRef={"uid": None, "resourceVersion": None})
+    finally:
+        patch(persistentVolumeReclaimPolicy="Delete")
 
 
 def pod_uids(etcd):
@@ -62,11 +84,7 @@ def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator
     claim = exported(cluster.get("v1", CLAIM, namespace, "data-db-0"))
     claim["metadata"]["annotations"] = {}
 
-    def patch_volume(**spec):
-        cluster.patch("v1", "PersistentVolume", None, claim["spec"]["volumeName"], {"spec": spec})
-
-    patch_volume(persistentVolumeReclaimPolicy="Retain")
-    try:
+    with retained_volume(etcd) as release_volume:
         operator.take_away()
         delete(etcd, "apps/v1", "StatefulSet", etcd.name)
         delete(etcd, "v1", CLAIM, "data-db-0")
@@ -74,10 +92,8 @@ def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator
         operator.bring_back()
         time.sleep(BINDING_SECONDS)  # the claim stays Pending while the volume refers to the previous one
         while_pending = etcd.read()["status"]
-        patch_volume(claimRef={"uid": None, "resourceVersion": None})
+        release_volume()
         etcd.settle(1)
-    finally:
-        patch_volume(persistentVolumeReclaimPolicy="Delete")
 
     assert keys.get("key") == "newer"
     conditions = {c["type"]: c["status"] for c in while_pending["conditions"]}
@@ -103,6 +119,17 @@ def test_pod_with_the_last_copy_on_a_terminating_claim_is_not_restarted(etcd):
     at_risk = etcd.condition("AtRisk")
     assert at_risk["status"] == "True"
     assert "data-db-0" in at_risk["message"]
+
+    with retained_volume(etcd) as release_volume:  # the rescue steps of docs/etcd.md
+        etcd.edit(paused=True)
+        eventually(lambda: State(etcd.read()["status"]["phase"] == "Paused", "not paused"), WITHIN_SECONDS)
+        etcd.cluster.patch("apps/v1", "StatefulSet", etcd.namespace, etcd.name, {"spec": {"replicas": 0}})
+        await_deletion(etcd, "v1", CLAIM, "data-db-0")
+        release_volume()
+        etcd.edit(paused=False)
+        etcd.settle(1)
+    assert keys.get("key") == "only copy"
+    assert etcd.condition("AtRisk") == {}
 
 
 def test_lost_member_is_replaced_while_an_edit_is_invalid(etcd, operator):

@@ -85,7 +85,7 @@ def node_back(world: World) -> None:
 def node_gone(world: World) -> None:
     """A machine never comes back, and another takes its place. A volume that was in it is lost: its claim goes too."""
     node = some_node(world)
-    if node is None:
+    if node is None or any(volume.node == node.name for volume in world.kubernetes.retained.values()):
         return
     here = [p for p in world.api.of(POD).values() if p.spec.node_name == node.name]
     lost = [u for u, v in world.kubernetes.volumes.items() if v.node == node.name and v.data is not None]

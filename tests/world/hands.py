@@ -110,6 +110,7 @@ class OperatorProcess:
         called = failed = False
         try:
             self._confirm(resource)
+            self._confirm_missing(resource, plan)
             resource = await self._bookkeeper.before_steps(resource, plan)
             await self._bookkeeper.protect(self._key)
         except ApiError:
@@ -140,6 +141,16 @@ class OperatorProcess:
         if live.metadata.uid != resource.metadata.uid:
             self._store(self._wish).put(live)
             raise Conflict(409, "Changed", "the resource was re-created")
+
+    def _confirm_missing(self, resource, plan):
+        """The loop's live read of objects that seem to have vanished since an earlier reconcile."""
+        manifests = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
+        for manifest in manifests if resource.status else ():
+            kind, name = resource_of(manifest), manifest["metadata"]["name"]
+            live = self._api.get(kind, name)
+            if live is not None and self._store(kind).get(NAMESPACE, name) is None:
+                self._store(kind).put(live)
+                raise Conflict(409, "Changed", f"{kind.kind} {name} exists")
 
     async def _act(self, plan: Plan) -> bool:
         steps = [s for s in plan.steps if not isinstance(s.action, Apply) or self._needed(s.action)]

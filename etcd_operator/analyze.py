@@ -64,13 +64,13 @@ def analyze(seen: Observation) -> Plan:
     """The next safe steps for one cluster. Pure. Raises Refused for a new cluster whose spec is invalid."""
     if (held := paused(seen)) is not None:
         return _reported(seen, held)
-    if (held := await_former(seen)) is not None:
-        return msgspec.structs.replace(_reported(seen, held), look_again=held.look_again)
     try:
         for check in (*CHECKS, *TLS_CHECKS, refuse_auth_wish):
             check(seen)
     except Refused as refused:
         return _rejected(seen, refused)
+    if (held := await_former(seen)) is not None:
+        return msgspec.structs.replace(_reported(seen, held), look_again=held.look_again)
     if (anew := correct_first_volumes(seen)) is not None:
         return msgspec.structs.replace(_reported(seen, anew), look_again=anew.look_again)
     now = release(seen)

@@ -3,6 +3,7 @@
 import pytest
 from msgspec.structs import replace
 
+from common.control.plan import Refused
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1beta2
 from tests.unit.etcd.test_recovery_rules import rebuilding
@@ -69,3 +70,9 @@ def test_end_of_a_restore_or_rebuild_is_one_warning():
 
 def test_legacy_cluster_that_awaits_an_import_has_not_failed():
     assert v1beta2.shape_status({"conditions": []})["phase"] == "Creating"
+
+
+def test_spec_is_validated_while_the_objects_of_a_deleted_resource_go():
+    """Otherwise an invalid spec would be recorded as the last accepted one."""
+    with pytest.raises(Refused, match="ETCD_NAME"):
+        analyze(replace(new(podTemplate=RESERVED), former=("db",)))

@@ -78,7 +78,7 @@ def create(instance: Instance) -> None:
     routed = [instance.pods, instance.services]
     if instance.multi_node:
         routed.append(instance.worker_network)
-        # Packets for a worker that is powered off vanish, instead of returning to the machine by the default route.
+        # Packets for unused addresses vanish, instead of returning to the machine by the default route.
         run([*enter_words(instance), "ip", "route", "replace", "blackhole", str(instance.worker_network)])
     for network in routed:
         run(["ip", "route", "replace", str(network), "via", str(instance.address), "dev", instance.interface])
@@ -94,9 +94,14 @@ def plug_in(worker: Worker) -> None:
     """Create a worker's namespaces and link them to the control plane's, which routes between all nodes."""
     _create_namespaces(worker, WORKER_MOUNTS)
     ip = [*enter_words(worker.cluster), "ip"]
+    # The address is on a bridge that outlives the worker. If its interface went away, the kernel would forget the
+    # connections that were masqueraded through it, and clients would get a reset instead of silence.
     if not succeeds([*ip, "link", "show", worker.interface]):
+        run([*ip, "link", "add", worker.interface, "type", "bridge"])
+    if not succeeds([*ip, "link", "show", _port(worker)]):
         peer = ["peer", "name", "eth0", "netns", str(running(worker, "namespaces"))]
-        run([*ip, "link", "add", worker.interface, "type", "veth", *peer])
+        run([*ip, "link", "add", _port(worker), "type", "veth", *peer])
+    run([*ip, "link", "set", _port(worker), "master", worker.interface, "up"])
     run([*ip, "address", "replace", f"{worker.gateway}/30", "dev", worker.interface])
     run([*ip, "link", "set", worker.interface, "up"])
     addresses = [worker.gateway, worker.node_address, worker.pods[1], worker.pods.prefixlen]
@@ -105,10 +110,15 @@ def plug_in(worker: Worker) -> None:
 
 
 def unplug(worker: Worker) -> None:
-    """Delete a worker's link."""
+    """Delete a worker's link. Packets for it are dropped until its partition is ended."""
+    set_partitioned(worker, partitioned=True)
     link = [*enter_words(worker.cluster), "ip", "link"]
-    if succeeds([*link, "show", worker.interface]):
-        run([*link, "delete", worker.interface])
+    if succeeds([*link, "show", _port(worker)]):
+        run([*link, "delete", _port(worker)])
+
+
+def _port(worker: Worker) -> str:
+    return f"{worker.interface}-port"
 
 
 def set_partitioned(worker: Worker, *, partitioned: bool) -> None:

@@ -155,7 +155,7 @@ class Worker:
 
     @property
     def interface(self) -> str:
-        """The control plane's end of the node's veth pair."""
+        """The bridge in the control plane's namespace that the node is plugged into."""
         return f"worker{self.slot}"
 
     @property

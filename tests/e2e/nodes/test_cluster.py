@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import socket
+
 import pytest
 
 from deploy.install.cluster import pod_is_ready
@@ -115,7 +117,12 @@ def test_a_partitioned_worker_keeps_its_pods_running(workers: Workers, servers: 
 def test_a_worker_boots_with_its_volumes_and_the_images_that_it_missed(workers: Workers, servers: Servers) -> None:
     client, victim, _ = workers.names()
     worker = named(workers.instance, victim)
-    workers.local("node", "power-off", victim)
+    service = workers.cluster.get("v1", "Service", servers.namespace, victim)
+    with socket.create_connection((service["spec"]["clusterIP"], 8080), timeout=5) as connection:
+        workers.local("node", "power-off", victim)
+        connection.sendall(b"GET / HTTP/1.0\r\n\r\n")
+        with pytest.raises(TimeoutError):  # neither closed nor reset
+            connection.recv(1)
     assert cgroups.processes(worker) == []
     workers.local("images", "busybox")
     assert len(list(worker.folder.glob("containerd/pending/*.tar"))) == 1

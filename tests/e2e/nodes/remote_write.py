@@ -1,0 +1,60 @@
+"""A client of Prometheus' remote write receiver, which acknowledges a sample once it is in the write-ahead log."""
+
+from __future__ import annotations
+
+import struct
+import time
+from collections.abc import Callable
+
+import aiohttp
+
+from tests.chaos.writer import Writer
+
+HEADERS = {"Content-Type": "application/x-protobuf", "Content-Encoding": "snappy"}
+
+
+class RemoteWriter(Writer):
+    """Writes each item as one sample of a series, to whichever replica the Service picks."""
+
+    period = 0.05
+
+    def __init__(self, url: str, metric: str, read: Callable[[], set[int]]) -> None:
+        super().__init__()
+        self._url, self._metric, self._read = url, metric, read
+
+    async def open(self) -> None:
+        """Every request opens its own connection, so that all replicas receive samples."""
+
+    async def write(self, number: int) -> None:
+        body = _snappy(_write_request(self._metric, number, time.time_ns() // 1_000_000))
+        async with aiohttp.request("POST", self._url, data=body, headers=HEADERS, raise_for_status=True):
+            pass
+
+    async def reconnect(self) -> None:
+        """No connection is kept."""
+
+    async def stored(self) -> set[int]:
+        return self._read()
+
+    async def close(self) -> None:
+        """No connection is kept."""
+
+
+def _write_request(metric: str, value: float, timestamp_ms: int) -> bytes:
+    """A prometheus.WriteRequest message with one sample."""
+    label = _field(1, b"__name__") + _field(2, metric.encode())
+    sample = b"\x09" + struct.pack("<d", value) + b"\x10" + _varint(timestamp_ms)
+    return _field(1, _field(1, label) + _field(2, sample))
+
+
+def _field(number: int, content: bytes) -> bytes:
+    return _varint(number << 3 | 2) + _varint(len(content)) + content
+
+
+def _varint(value: int) -> bytes:
+    return bytes([value]) if value < 0x80 else bytes([value & 0x7F | 0x80]) + _varint(value >> 7)
+
+
+def _snappy(content: bytes) -> bytes:
+    """A snappy block with one uncompressed literal of up to 256 bytes."""
+    return _varint(len(content)) + bytes([60 << 2, len(content) - 1]) + content

@@ -1,0 +1,79 @@
+"""Two Prometheus replicas on network volumes. Each sample is written to one replica, so neither may lose its data."""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator
+from contextlib import AbstractContextManager
+from functools import partial
+
+import pytest
+
+from deploy.install.cluster import Cluster
+from deploy.install.waiting import State
+from tests.e2e.nodes.remote_write import RemoteWriter
+from tests.e2e.nodes.scenarios import Application, Clients, Scenarios, installed, writing
+from tests.e2e.nodes.workers import Workers
+from tests.e2e.prom.conftest import PORT, Server, account
+
+REPLICAS = 2
+CLAIM = {"storageClassName": "network", "resources": {"requests": {"storage": "1Gi"}}}
+
+
+class PrometheusReplicas(Server, Application):
+    def deploy(self) -> None:
+        """Create the server with the Service and the disruption budget that its users add."""
+        account(self.cluster, self.namespace)
+        self.create(replicas=REPLICAS, enableRemoteWriteReceiver=True, storage={"volumeClaimTemplate": {"spec": CLAIM}})
+        labels = {"prometheus": self.name}
+        for api_version, kind, spec in (
+            ("v1", "Service", {"selector": labels, "ports": [{"port": PORT}]}),
+            ("policy/v1", "PodDisruptionBudget", {"selector": {"matchLabels": labels}, "minAvailable": 1}),
+        ):
+            manifest = {"apiVersion": api_version, "kind": kind, "metadata": {"name": "receiver"}, "spec": spec}
+            self.cluster.apply(manifest, self.namespace)
+        self.wait_until_healthy()
+
+    def claims_health(self) -> State:
+        status = self.resource()["status"]
+        available = next(condition for condition in status["conditions"] if condition["type"] == "Available")
+        return State(available["status"] == "True" or status["availableReplicas"] == REPLICAS, str(status))
+
+    def wait_until_healthy(self) -> None:
+        self.wait(REPLICAS)
+
+    def load(self) -> AbstractContextManager[Clients]:
+        address = self.cluster.get("v1", "Service", self.namespace, "receiver")["spec"]["clusterIP"]
+        metric = f"load_{os.urandom(2).hex()}"
+        return writing(RemoteWriter(f"http://{address}:{PORT}/api/v1/write", metric, partial(self.samples, metric)))
+
+    def samples(self, metric: str) -> set[int]:
+        """The values that any replica has stored."""
+        series = [one for pod in self.pods() for one in self.query(f"{metric}[1h]", pod["metadata"]["name"])]
+        return {int(value) for one in series for _, value in one["values"]}
+
+
+@pytest.fixture(scope="module")
+def scenarios(cluster: Cluster, workers: Workers, namespace: str) -> Iterator[Scenarios]:
+    with installed(cluster, "prometheus") as operator:
+        prometheus = PrometheusReplicas(cluster, namespace)
+        prometheus.deploy()
+        scenarios = Scenarios(workers, operator, prometheus)
+        assert len(scenarios.members_by_worker()) == REPLICAS
+        yield scenarios
+
+
+def test_a_worker_is_powered_off_and_on(scenarios: Scenarios) -> None:
+    scenarios.power_off_and_on()
+
+
+def test_a_worker_is_partitioned(scenarios: Scenarios) -> None:
+    scenarios.partition_and_reconnect()
+
+
+def test_every_worker_is_drained(scenarios: Scenarios) -> None:
+    scenarios.drain_in_turn()
+
+
+def test_the_replica_of_a_removed_worker_moves_with_its_volume(scenarios: Scenarios) -> None:
+    scenarios.remove()

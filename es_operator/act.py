@@ -25,16 +25,19 @@ from es_operator.caches import claim_seen, from_caches
 from es_operator.calls import (
     AskForRestore,
     ClearVotingExclusions,
+    DeleteDrainedClaim,
     EnableAllocation,
     ExcludeFromAllocation,
     ExcludeFromVoting,
     Flush,
     GiveUpMasters,
     GrowClaim,
+    KeepClaim,
     KeepVolumes,
     LetWriteAgain,
     LowerReplicas,
     MigrateFeatures,
+    RecordOnClaims,
     RenewStatefulSet,
     ReplaceBrokenPod,
     ReplaceShutOutNode,
@@ -42,21 +45,25 @@ from es_operator.calls import (
     RetryAllocation,
     SetAwareness,
     SetMinimumMasters,
+    SetSecretOwners,
     TellPods,
 )  # fmt: skip
+from es_operator.claims import mark_drained, record
 from es_operator.client import Client, connected
 from es_operator.exclusions import exclusions
 from es_operator.keystore.calls import KeepKeys, MoveKeys
 from es_operator.keystore.plain_text import look_after_keys
-from es_operator.layout import APPLICATION, OPERATOR, layout_of
-from es_operator.observation import ALLOCATION, AWARENESS, EXCLUDED, MINIMUM_MASTERS, Cluster
+from es_operator.layout import APPLICATION, OPERATOR
+from es_operator.observation import ALLOCATION, AWARENESS, EXCLUDED, MINIMUM_MASTERS, Cluster, Observation
 from es_operator.observe import ask, credentials_now
 from es_operator.pods import pod_seen
+from es_operator.rules.claims import claims_in_deletion
 from es_operator.rules.drain import joined_twice
 from es_operator.rules.heal import PATIENCE
 from es_operator.rules.restart import holds
 from es_operator.rules.together import along_with
 from es_operator.rules.volumes import parts
+from es_operator.secret_owners import set_owners
 from es_operator.secure import secure
 from es_operator.tls.calls import CopyCertificate
 from es_operator.versions import Version, versions_of
@@ -74,23 +81,28 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
     match call:
         case ReplaceBrokenPod(pod=name, uid=uid):
             await _replace_broken(kubernetes, key, world, name, uid)
-            return
         case AskForRestore(manifest=manifest):
             with suppress(Conflict):
                 await kubernetes.create(json.loads(manifest), RESTORE.resource)
-            return
         case RenewStatefulSet() | GiveUpMasters() | KeepVolumes():
             await _change_stateful_set(kubernetes, key, world, call)
-            return
         case GrowClaim(claim=name, uid=uid, size=size):
             await ask_for_more(kubernetes, world.store(CLAIM), key.namespace, name, uid, size)
-            return
+        case KeepClaim(claim=name, uid=uid):
+            await mark_drained(kubernetes, key, world, name, uid, drained=False)
+        case RecordOnClaims():
+            await record(kubernetes, key, world, call)
         case KeepKeys() | MoveKeys():
             await look_after_keys(call, key, _resource(key, world), world, kubernetes)
-            return
+        case SetSecretOwners():
+            await set_owners(call, key, _resource(key, world), world, kubernetes)
         case TlsCall() | CopyCertificate() | WriteUsers() | TellPods():
             await secure(call, key, _resource(key, world), world, kubernetes)
-            return
+        case _:
+            await _with_elasticsearch(call, key, world, kubernetes)
+
+
+async def _with_elasticsearch(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
     async with connected(_addresses(key, world), await credentials_now(key, _resource(key, world), world)) as client:
         match call:
             case RestartNode():
@@ -99,6 +111,8 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
                 await _replace_shut_out(client, kubernetes, key, world, call)
             case LowerReplicas():
                 await _lower(client, kubernetes, key, world, call)
+            case DeleteDrainedClaim():
+                await _delete_drained(client, kubernetes, key, world, call)
             case _:
                 await _tell(client, call)
 
@@ -135,12 +149,7 @@ async def _restart(client: Client, kubernetes: Kubernetes, key: Key, world: Worl
     """Only if no rule holds the node back when everything is looked at anew: the caches may not know yet that another
     pod was deleted a moment ago, and that one's node still answers.
     """
-    resource = world.resource(key)
-    if resource is None:
-        raise Changed("the resource is gone")
-    pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=_selector(key))
-    seen = from_caches(key, resource, world)
-    seen = msgspec.structs.replace(seen, pods=tuple(pod_seen(p) for p in pods))
+    seen = await _pods_and_claims(kubernetes, key, world)
     seen = msgspec.structs.replace(seen, cluster=await ask(client, seen))
     if call.uid not in [p.uid for p in seen.outdated]:
         raise Changed(f"{call.pod} need not restart any more")
@@ -178,24 +187,53 @@ async def _lower(client: Client, kubernetes: Kubernetes, key: Key, world: World,
     staying = [n.name for n in cluster.nodes if n.master and n.name not in call.nodes]
     if not staying:
         raise Changed("the last master is not taken away")
-    await _scale(kubernetes, key, world, call, "Delete" if call.volumes_go else "Retain")
+    seen = await _pods_and_claims(kubernetes, key, world)
+    if (terminating := claims_in_deletion(seen)) is not None:
+        raise Changed(terminating.message)
+    for claim in seen.claims:
+        if claim.node in call.nodes and claim.drained != call.volumes_go:
+            await mark_drained(kubernetes, key, world, claim.name, claim.uid, drained=call.volumes_go)
+    await _scale(kubernetes, key, world, call)
+
+
+async def _delete_drained(
+    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: DeleteDrainedClaim
+) -> None:
+    """The mark says what was true when the node was removed. What is true now is read again."""
+    seen = await _pods_and_claims(kubernetes, key, world)
+    claim = next((c for c in seen.claims if c.uid == call.uid and c.drained), None)
+    if claim is not None:
+        owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, claim.group, StatefulSet)
+        if seen.pod(call.node) is not None or (
+            owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
+        ):
+            raise Changed(f"PVC {call.claim} is not deleted: {call.node} is running again")
+        if claims_in_deletion(seen) is not None or not (await _live(client)).is_complete_without(call.node):
+            raise Changed(f"PVC {call.claim} is not deleted: the cluster may still need its data")
+        await kubernetes.delete(CLAIM, key.namespace, call.claim, uid=call.uid, resource_version=claim.resource_version)
+    await _look_at(CLAIM, Claim, kubernetes, key, world, call.claim)
+
+
+async def _pods_and_claims(kubernetes: Kubernetes, key: Key, world: World) -> Observation:
+    """The cached observation, with pods and PVCs from a live read."""
+    seen = from_caches(key, _resource(key, world), world)
+    pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=_selector(key))
+    claims, _ = await kubernetes.list_(CLAIM, key.namespace, Claim, label_selector=_selector(key))
+    return msgspec.structs.replace(
+        seen, pods=tuple(map(pod_seen, pods)), claims=tuple(claim_seen(c, seen.layout.claim) for c in claims)
+    )
 
 
 async def _keep_volumes(kubernetes: Kubernetes, key: Key, world: World, call: KeepVolumes) -> None:
     """Only if no drained node is there any more, by a live look: its volume goes by the policy that this one ends."""
-    resource = _resource(key, world)
-    template = layout_of(key, resource, resource.hub).claim
-    pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=_selector(key))
-    claims, _ = await kubernetes.list_(CLAIM, key.namespace, Claim, label_selector=_selector(key))
-    if parts(call.workload, call.replicas, map(pod_seen, pods), [claim_seen(c, template) for c in claims]):
+    seen = await _pods_and_claims(kubernetes, key, world)
+    if parts(call.workload, call.replicas, seen.pods, seen.claims):
         raise Changed(f"a node of {call.workload} is still on its way out")
-    await _scale(kubernetes, key, world, call, "Retain")
+    await _scale(kubernetes, key, world, call)
 
 
-async def _scale(
-    kubernetes: Kubernetes, key: Key, world: World, call: LowerReplicas | KeepVolumes, when_scaled: str
-) -> None:
-    policy = {"whenScaled": when_scaled}
+async def _scale(kubernetes: Kubernetes, key: Key, world: World, call: LowerReplicas | KeepVolumes) -> None:
+    policy = {"whenScaled": "Retain"}
     patch = {
         "metadata": {"uid": call.uid, "resourceVersion": call.resource_version},
         "spec": {"replicas": call.replicas, "persistentVolumeClaimRetentionPolicy": policy},
@@ -265,6 +303,10 @@ async def _delete(kubernetes: Kubernetes, key: Key, world: World, name: str, uid
     Its node answers for some seconds more. A look that saw it ready and joined would take the restart for done, and let
     its shards be built elsewhere.
     """
+    claims, _ = await kubernetes.list_(CLAIM, key.namespace, Claim, label_selector=_selector(key))
+    for claim in (found.metadata for found in claims):
+        if claim.deletion_timestamp is not None and claim.name.endswith(f"-{name}"):
+            raise Changed(f"{name} is not restarted: PVC {claim.name} is being deleted, and would go with it")
     await kubernetes.delete(POD, key.namespace, name, uid=uid)
     await _look_at(POD, Pod, kubernetes, key, world, name)
 

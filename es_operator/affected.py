@@ -53,7 +53,7 @@ class Named:
         for kind in CLUSTERS:
             for resource in world.custom[kind.key].of(namespace):
                 key = Key(kind.key, namespace, resource.metadata.name)
-                if secret in self._of(key, resource):
+                if secret in self._of(key, resource) or _names_in_effect(key, resource, world, secret):
                     yield key
 
     def _of(self, key: Key, resource: CustomResource) -> frozenset[str]:
@@ -65,6 +65,12 @@ class Named:
             # a user of 2017 brings his certificates by this name
             known = self._known[key] = (resource, frozenset({*secrets_of(hub), f"es-certs-{key.name}"}))
         return known[1]
+
+
+def _names_in_effect(key: Key, submitted: CustomResource, world: World, secret: str) -> bool:
+    """While an edit is rejected, the Secrets of the last accepted spec matter too."""
+    in_effect = world.resource(key)
+    return in_effect is not None and in_effect is not submitted and secret in secrets_of(in_effect.hub)
 
 
 _NAMED = Named()

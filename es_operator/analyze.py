@@ -8,6 +8,7 @@ from common.control.decide import refused_but
 from common.control.plan import Apply, Plan, Refused, Step, apply_all, healing, together
 from common.control.snapshots.rules import snapshot_figures, snapshot_news
 from es_operator import objects
+from es_operator.calls import SetSecretOwners
 from es_operator.companions import companions, leftovers, network_policies
 from es_operator.observation import Observation
 from es_operator.report import conditions_of, status_of, with_health
@@ -15,6 +16,7 @@ from es_operator.rules.auth import await_password, tell_nodes, users
 from es_operator.rules.awareness import spread_copies
 from es_operator.rules.bootstrap import form, former_goes, list_anew
 from es_operator.rules.certificates import certificates, renew_at_least, rotating
+from es_operator.rules.claims import delete_drained_claims, record_on_claims
 from es_operator.rules.disks import grow_full_volumes
 from es_operator.rules.drain import drain, remove_empty
 from es_operator.rules.drill import drill_steps
@@ -39,7 +41,15 @@ from es_operator.rules.upkeep import (
 )  # fmt: skip
 from es_operator.rules.volumes import grow_volumes, keep_volumes, renew_stateful_set
 
-BESIDE = (grow_volumes, grow_full_volumes, tell_nodes, let_write_again, retry_failed)
+BESIDE = (
+    grow_volumes,
+    grow_full_volumes,
+    tell_nodes,
+    let_write_again,
+    retry_failed,
+    record_on_claims,
+    delete_drained_claims,
+)
 """Rules that wait for no other, and that no other waits for. Their steps come last: a volume that a quota does not let
 grow is refused again and again, which must not keep a node from being replaced."""
 RULES = (
@@ -70,7 +80,8 @@ def analyze(seen: Observation) -> Plan:
     """The plan for one cluster. Raises Refused where only a person can go on."""
     former = former_goes(seen)
     if former is not None:
-        return former  # without a status: what answers now is another cluster, by another UUID
+        # Without a status: what answers now is another cluster, with another UUID.
+        return msgspec.structs.replace(former, provisional=True)
     if seen.hub.paused:
         version_known(seen)  # what there is to say of a cluster follows from its version
         return _reported(seen, Plan(look_again=HEALTH_LOOK))  # whoever is woken by its health is not paused
@@ -80,7 +91,7 @@ def analyze(seen: Observation) -> Plan:
         watched = Plan(look_again=HEALTH_LOOK) if seen.workloads else None
         return with_health(seen, refused_but(refused, watched, allow_allocation_at_least(seen), renew_at_least(seen)))
     if (first := secure_settings_first(seen)) is not None:
-        return _reported(seen, first)
+        return msgspec.structs.replace(_reported(seen, first), provisional=True)
     anew = list_anew(seen)
     if anew is not None:
         # Written down before their pods go: then nothing would be left to tell that their volumes hold nothing.
@@ -123,7 +134,13 @@ def upkeep(seen: Observation, now: Release) -> tuple[Step, ...]:
         *(Step(Apply(made, replicas_seen(seen, made)), why) for made in objects.workloads(seen, now)),
         *apply_all(beside, why),
         *leftovers(seen),
+        *_secret_owners(seen),
     )
+
+
+def _secret_owners(seen: Observation) -> tuple[Step, ...]:
+    why = "Credentials are kept for as long as the volumes are"
+    return (Step(SetSecretOwners(seen.wrongly_owned), why, quiet=True),) if seen.wrongly_owned else ()
 
 
 def _reported(seen: Observation, plan: Plan) -> Plan:

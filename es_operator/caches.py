@@ -34,12 +34,13 @@ from es_operator.keystore import notes as keystore_notes
 from es_operator.keystore.notes import KeystoreSeen
 from es_operator.keystore.plain_text import GENERATION
 from es_operator.kubernetes import CSI_DRIVER, zone_of
-from es_operator.layout import APPLICATION, BESIDE, GROUP_LABEL, layout_of
+from es_operator.layout import APPLICATION, BESIDE, CLUSTER_RECORD, DRAINED, GROUP_LABEL, layout_of
 from es_operator.objects import GIVEN_UP_KEY, IMAGE_KEY, MASTERS_KEY, UUID_KEY, VERSION_KEY
 from es_operator.observation import Claim, Observation, Record
 from es_operator.pods import deployment, pod_seen, stateful_set
 from es_operator.references import secrets_for_pods
 from es_operator.restore.look import drills_of
+from es_operator.secret_owners import wrongly_owned
 from es_operator.snapshots.look import WORDS
 from es_operator.snapshots.place import secrets_of
 from es_operator.surroundings import Beside, Notes, Surroundings
@@ -61,6 +62,10 @@ def from_caches(key: Key, resource: CustomResource, world: World) -> Observation
         layout=layout,
         version=version_of(hub.version),
         reported_uuid=str(resource.status.get("clusterUUID") or ""),
+        reported_nodes=resource.status.get("nodes") or 0,
+        reported_degraded=any(
+            (c.get("type"), c.get("status")) == ("Degraded", "True") for c in resource.status.get("conditions") or ()
+        ),
         record=_record(world.store(CONFIG_MAP).get(key.namespace, layout.config_map)),
         workloads=tuple(workloads),
         pods=tuple(
@@ -78,6 +83,7 @@ def from_caches(key: Key, resource: CustomResource, world: World) -> Observation
         keystore=_keystore(world.store(SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=dict(_versions(key, secrets_of(hub), world)),
         keys_to_move=_keys_to_move(resource, world),
+        wrongly_owned=wrongly_owned(key, resource, layout, world),
         snapshots=snapshots_of(key, resource, world, secrets_of(hub), WORDS),
         drills=drills_of(key, resource, world),
         now=world.now,
@@ -105,9 +111,17 @@ def claim_seen(found: kube.Claim, template: str) -> Claim:
     group = found.metadata.labels.get(GROUP_LABEL, "")
     created = epoch(found.metadata.creation_timestamp)
     of_pod = any(owner.kind == POD.kind for owner in found.metadata.owner_references)
+    drained = found.metadata.annotations.get(DRAINED) == found.metadata.uid
+    volume = msgspec.structs.asdict(volume_claim(found))
     return Claim(
-        **msgspec.structs.asdict(volume_claim(found)), group=group, node=node, created=created, of_pod=of_pod
-    )  # fmt: skip
+        **volume,
+        group=group,
+        node=node,
+        created=created,
+        of_pod=of_pod,
+        drained=drained,
+        record=found.metadata.annotations.get(CLUSTER_RECORD, ""),
+    )
 
 
 def _keystore(found: kube.Object | None) -> KeystoreSeen | None:

@@ -128,8 +128,37 @@ class LowerReplicas(Call, frozen=True):
     """Whether their volumes go with them."""
 
 
+class DeleteDrainedClaim(Call, frozen=True):
+    """Delete the PVC of a node that was drained and removed, if the cluster is complete without it."""
+
+    claim: str
+    uid: str
+    node: str
+
+
+class KeepClaim(Call, frozen=True):
+    """Remove the mark that allows a PVC to be deleted."""
+
+    claim: str
+    uid: str
+
+
+class RecordOnClaims(Call, frozen=True):
+    """Copy the cluster's record to PVCs, which outlive the ConfigMap."""
+
+    claims: tuple[tuple[str, str], ...]
+    """Name and UID."""
+    record: str
+
+
+class SetSecretOwners(Call, frozen=True):
+    """Add or remove the owner reference of these Secrets, depending on whether they outlive the resource."""
+
+    secrets: tuple[str, ...]
+
+
 class KeepVolumes(Call, frozen=True):
-    """From now on volumes stay when a StatefulSet is scaled by hand, if those of its drained nodes have gone."""
+    """Reset the `whenScaled: Delete` that 0.1.0 left on a StatefulSet, once its drained nodes have gone."""
 
     workload: str
     uid: str

@@ -94,6 +94,10 @@ class Cluster(Struct, frozen=True, kw_only=True, dict=True):
         node, healthy = self.node(name), self.health is not None and self.health.status != "red"
         return not healthy and (node is None or node.data)
 
+    def is_complete_without(self, name: str) -> bool:
+        """Whether a master is elected and every shard has a started copy, although this node is not in the cluster."""
+        return self.health is not None and self.health.status != "red" and self.node(name) is None
+
     @cached_property
     def exclusions(self) -> Exclusions:
         """Which nodes get no shard."""

@@ -26,6 +26,10 @@ BESIDE = "triad.dev/beside"
 """Label of what is no part of the cluster itself, and goes when it is not asked for any more."""
 TOLD = "triad.dev/files"
 """Annotation of pods: which certificates and users their kubelet was told to fetch (see common/workload/told.py)."""
+DRAINED = "triad.dev/drained"
+"""Annotation of a PVC whose node held no shard when it was removed. The value is the PVC's own UID."""
+CLUSTER_RECORD = "triad.dev/cluster-record"
+"""Annotation of PVCs: the cluster UUID, the newest version that has run and its image, separated by spaces."""
 _NOT_IN_NAMES = re.compile(r"[^a-z0-9]+")
 
 
@@ -182,6 +186,7 @@ def _of_hub(name: str, hub: ElasticsearchClusterSpec) -> Layout:
             operator_user=f"{name}-es-operator-user",
             elastic_user=f"{name}-es-elastic-user",
         ),
+        keep_secrets=any(node_set.storage.when_deleted == "Retain" for node_set in hub.node_sets),
         claim="data",
         data_path=f"{DISTRIBUTIONS[hub.distribution].home}/data",
         user_labels={},

@@ -8,6 +8,7 @@ from typing import Any
 
 import msgspec
 
+from common.control.claim_protection import PRUNE_PROTECTION
 from common.workload import names
 from common.workload.budget import disruption_budget
 from common.workload.owner import owner_reference
@@ -116,7 +117,8 @@ def budget(seen: Observation) -> dict[str, Any]:
     masters = sum(g.count for g in seen.layout.groups if g.node_set.master)
     holders = sum(g.count for g in seen.layout.groups if g.node_set.data)
     redundant = green and not seen.missing and masters > 1 and holders > 1
-    return disruption_budget(metadata(seen, seen.layout.budget), selector(seen), int(alone or redundant))
+    evictable = (alone or redundant) and not seen.terminating_claims  # an eviction would delete the volume
+    return disruption_budget(metadata(seen, seen.layout.budget), selector(seen), int(evictable))
 
 
 def _of(seen: Observation, group: Group, now: Release) -> Release:
@@ -251,6 +253,7 @@ def _volumes(seen: Observation, group: Group) -> dict[str, Any]:
         "service": seen.layout.data_service if serves_data else seen.layout.discovery_service,
         "claim": seen.layout.claim,
         "claim_labels": {**labels_of(seen.key, seen.layout), GROUP_LABEL: group.name},
+        "claim_annotations": live.claim_annotations if live else PRUNE_PROTECTION,
         "storage_size": live.storage_size if live and live.storage_size else storage.size,
         "storage_class": live.storage_class if live else class_of(seen, group),
         "when_deleted": storage.when_deleted,
@@ -285,11 +288,19 @@ def _serving(seen: Observation) -> dict[str, str]:
 
 
 def _files_in_use(seen: Observation) -> dict[str, str]:
-    """Those that a pod or a template still names; all of a group that is to go: nobody could write one of them anew."""
+    """Those that a pod or a template still names; all of a group that is to go: nobody could write one of them anew.
+
+    During an import, or with a late cache, only its PVCs or Elasticsearch may show that such a group exists.
+    """
     named = {settings_file(p.group, p.config) for p in seen.pods}
     named |= {settings_file(w.name, w.config) for w in seen.workloads}
-    going = tuple(f"{w.name}-" for w in seen.workloads if seen.layout.group(w.name) is None)
+    groups = {w.name for w in seen.workloads} | {c.group for c in seen.claims if not c.drained}
     files = seen.record.files if seen.record is not None else {}
+    if seen.cluster is not None and seen.cluster.formed:
+        groups |= {node.name.rpartition("-")[0] for node in seen.cluster.nodes}
+    elif seen.cluster_uuid:
+        groups |= {key.rpartition("-")[0] for key in files}
+    going = tuple(f"{name}-" for name in groups if seen.layout.group(name) is None)
     return {key: text for key, text in files.items() if key in named or key.startswith(going)}
 
 

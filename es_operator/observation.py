@@ -32,7 +32,7 @@ from es_operator.snapshots.seen import SnapshotsSeen
 from es_operator.surroundings import Beside, Notes, Surroundings
 from es_operator.tls.seen import NO_CERTIFICATES, Certificates
 from es_operator.tls.terms import OFF, Terms
-from es_operator.versions import Version, versions_of
+from es_operator.versions import OLDEST_OPENSEARCH, Version, version_of, versions_of
 
 __all__ = [
     "ALLOCATION", "AWARENESS", "CLOSED", "EXCLUDED", "MINIMUM_MASTERS", "NO_CLUSTER",
@@ -82,6 +82,8 @@ class Workload(Struct, frozen=True):
     """Volumes of pods that are beyond its replicas go now."""
     old_defaults: bool = False
     """Its template has the pod defaults of 0.1.0."""
+    claim_annotations: dict[str, str] = field(default_factory=dict)
+    """Of its claim template, which cannot be changed."""
     template_hash: str = ""
     """Of such a template, once it has been recorded."""
 
@@ -137,6 +139,10 @@ class Claim(VolumeClaim, frozen=True, kw_only=True):
     """Seconds since the epoch."""
     of_pod: bool = False
     """It goes with its pod, which is taken away."""
+    drained: bool = False
+    """The operator emptied its node in order to remove it."""
+    record: str = ""
+    """Its copy of the cluster's record."""
 
 
 class Observation(Struct, frozen=True, kw_only=True, dict=True):
@@ -150,6 +156,9 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     version: Version | None
     reported_uuid: str = ""
     """The UUID that the resource's status holds."""
+    reported_nodes: int = 0
+    reported_degraded: bool = False
+    """This and the previous field are what the last reconcile wrote into the status."""
     record: Record | None = None
     workloads: tuple[Workload, ...] = ()
     pods: tuple[Pod, ...] = ()
@@ -169,6 +178,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     """Secrets with the keys of schedules' destinations, each with its resourceVersion; those that are there."""
     keys_to_move: str | None = None
     """The Secret that lacks the S3 keys which a resource of 2017 holds; None where none does."""
+    wrongly_owned: tuple[str, ...] = ()
+    """Secrets whose owner reference has to be added or removed."""
     snapshots: SnapshotsSeen = SnapshotsSeen()
     drills: DrillsSeen = DrillsSeen()
     now: float = 0.0
@@ -186,11 +197,21 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """The workload that runs a group now."""
         return self.workload(group.name)
 
+    @cached_property
+    def surviving_record(self) -> Record | None:
+        """The ConfigMap's record. If that was deleted, as with the CRD, the newest copy on a PVC."""
+        if self.record is not None:
+            return self.record
+        fields = (claim.record.split(" ") for claim in self.claims)
+        copies = [Record(cluster_uuid=f[0], version=version_of(f[1]), image=f[2]) for f in fields if len(f) == 3]
+        return max(copies, key=lambda copy: copy.version or OLDEST_OPENSEARCH, default=None)
+
     @property
     def cluster_uuid(self) -> str:
         """The cluster's identity, from whoever knows it; empty while it has never formed, as far as anybody knows."""
         live = self.cluster.uuid if self.cluster and self.cluster.uuid != NO_CLUSTER else ""
-        return (self.record.cluster_uuid if self.record else "") or self.reported_uuid or live
+        record = self.surviving_record
+        return (record.cluster_uuid if record else "") or self.reported_uuid or live
 
     @cached_property
     def leaving(self) -> tuple[str, ...]:
@@ -233,6 +254,19 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         return tuple(name for name in expected if name not in self.joined)
 
     @cached_property
+    def terminating_claims(self) -> tuple[Claim, ...]:
+        """PVCs that someone else deleted, and that exist only as long as their pods do."""
+        deleted = (claim for claim in self.claims if claim.terminating and not self._is_removed(claim))
+        return tuple(claim for claim in deleted if self.pod(claim.node) is not None)
+
+    def _is_removed(self, claim: Claim) -> bool:
+        return claim.drained and claim.node not in self.layout.nodes
+
+    def holds_claim(self, pod: Pod) -> bool:
+        """Whether deleting this pod would delete its volume."""
+        return any(claim.node == pod.name for claim in self.terminating_claims)
+
+    @cached_property
     def behind(self) -> tuple[Pod, ...]:
         """Pods made from an older template than their StatefulSet's newest."""
         newest = {w.name: w.update_revision for w in self.workloads if w.kind == "StatefulSet"}
@@ -265,7 +299,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """
         templates = [self.made_for(p) for p in self.pods if p.started]
         marked = [version_of_data(p.said) for p in self.pods if p.said]
-        known = [*self.runs, *templates, *marked, self.record.version if self.record else None]
+        known = [*self.runs, *templates, *marked, self.surviving_record.version if self.surviving_record else None]
         if self.cluster_uuid and not any(known) and not self.hub.image:
             known = [p.version for p in self.pods if p.started]  # the record was lost; upstream's tags are true
         return max((v for v in known if v is not None), default=None)

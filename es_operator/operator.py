@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from common.control.operator import Operator, owner_key
+from common.control.operator import Operator, owned_state, owner_key
 from common.control.roles import Role, Roles
 from common.kube import fallbacks
 from common.kube.informer import Watch
@@ -66,4 +66,5 @@ OPERATOR = Operator(
     analyze=ROLES.analyze,
     act=ROLES.act,
     affected=affected,
+    state=owned_state(CLAIM, SECRET, CONFIG_MAP),
 )

@@ -6,6 +6,7 @@ from typing import Any
 
 import msgspec
 
+from common.control.claim_protection import template_annotations
 from common.control.condition import epoch
 from common.kube import objects as kube
 from common.workload import told
@@ -83,6 +84,7 @@ def stateful_set(found: kube.StatefulSet) -> Workload:
         storage_class=claim.storage_class_name,
         leaving=found.metadata.deletion_timestamp is not None,
         volumes_go=found.metadata.annotations.get(WHEN_SCALED_DOWN, policy) == "Delete",
+        claim_annotations=template_annotations(found),
         parting=policy == "Delete",
         **_made_of(found.metadata, spec.template),
     )

@@ -7,6 +7,7 @@ from typing import Any
 
 import msgspec
 
+from common.control.claim_protection import terminating_claims
 from common.control.condition import timestamp
 from common.control.plan import Call, Condition, Plan, Reason
 from common.control.snapshots.drills import drill_condition, drill_status
@@ -14,6 +15,8 @@ from common.control.snapshots.rules import snapshot_status
 from es_operator.api import enterprises_v1
 from es_operator.observation import ALLOCATION, Observation, Pod
 from es_operator.rules.conditions import remarks
+from es_operator.rules.heal import absent
+from es_operator.rules.outcome import listed
 from es_operator.rules.restart import holds, in_order
 from es_operator.rules.snapshots import schedules_condition
 
@@ -51,29 +54,47 @@ def status_of(seen: Observation, plan: Plan) -> dict[str, Any]:
     return {
         "phase": phase_of(seen),
         **_common(seen),
-        **({"version": str(seen.runs[0])} if seen.runs else {}),
-        "nodeSets": [
-            {
-                "name": group.name,
-                "nodes": group.count,
-                "ready": sum(p.ready for p in seen.pods if p.group == group.name),
-            }
-            for group in seen.layout.groups
-        ],
+        **_nodes(seen, {group.name: group.count for group in seen.layout.groups}),
         "pendingNodes": pending(seen, plan)[:MOST_PENDING],
         **drill_status(seen.drills),
     }
 
 
 def with_health(seen: Observation, refused: Plan) -> Plan:
-    """What is refused leaves the rest of the status as it was, for months maybe; how the cluster is changes meanwhile.
+    """Add the current state of the running cluster to a refusal, which may stand for months.
 
-    The resource may lack all that the other conditions rest on.
+    The spec may lack what the other conditions need, so the wanted nodes are those of the existing workloads.
     """
     if not seen.workloads:
         return refused
-    status = {"health": health_of(seen), "nodes": len(seen.joined)}
-    return msgspec.structs.replace(refused, status=status, conditions=(*refused.conditions, _available(seen)))
+    sizes = {workload.name: workload.replicas for workload in seen.workloads}
+    status = {**_common(seen), "ready": f"{seen.ready}/{sum(sizes.values())}"}
+    reason = refused.reasons[0]
+    if seen.resource == enterprises_v1.KIND.resource:
+        status |= {"state": "Refused", "message": reason.message}
+    else:
+        status |= {"phase": "Refused", **_nodes(seen, sizes)}
+    conditions = (
+        _available(seen),
+        Condition("Progressing", "False", reason.code, reason.message),
+        _degraded(seen, Plan()),
+        _at_risk(seen) or Condition("AtRisk", "False", "NoPVCTerminating"),
+    )
+    return msgspec.structs.replace(refused, status=status, conditions=(*refused.conditions, *conditions))
+
+
+def _nodes(seen: Observation, sizes: dict[str, int]) -> dict[str, Any]:
+    return {
+        **({"version": str(seen.runs[0])} if seen.runs else {}),
+        "nodeSets": [
+            {"name": name, "nodes": count, "ready": sum(p.ready for p in seen.pods if p.group == name)}
+            for name, count in sizes.items()
+        ],
+    }
+
+
+def _at_risk(seen: Observation) -> Condition | None:
+    return terminating_claims(claim.name for claim in seen.terminating_claims)
 
 
 def pending(seen: Observation, plan: Plan) -> list[dict[str, str]]:
@@ -97,6 +118,8 @@ def conditions_of(seen: Observation, plan: Plan) -> Iterator[Condition]:
     yield _available(seen)
     yield _progressing(seen, plan)
     yield _degraded(seen, plan)
+    if (at_risk := _at_risk(seen)) is not None:
+        yield at_risk
     if seen.hub.paused:
         yield _while_paused(seen)
     schedules = schedules_condition(seen)
@@ -147,9 +170,27 @@ def _degraded(seen: Observation, plan: Plan) -> Condition:
     first = next((r for r in plan.reasons if r.code not in _EXPECTED), None)
     if first is not None and seen.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
+    available = _available(seen)
+    if available.status == "False" and seen.cluster_uuid:
+        return Condition("Degraded", "True", available.reason, available.message)
+    if (down := _nodes_down(seen)) is not None:
+        return Condition("Degraded", "True", down.code, down.message)
     if health_of(seen) == "yellow":
         return Condition("Degraded", "True", "Yellow", "some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")
+
+
+def _nodes_down(seen: Observation) -> Reason | None:
+    """Nodes that are missing, unless they are being added or the operator is restarting them."""
+    missing = absent(seen)
+    if missing is None or seen.cluster is None or not seen.cluster.formed:
+        return None
+    if missing.code not in _EXPECTED:
+        return missing
+    restarting = seen.cluster.allocation == "primaries" and len(seen.missing) <= seen.hub.max_unavailable
+    if restarting or not (len(seen.joined) < seen.reported_nodes or seen.reported_degraded):
+        return None
+    return Reason("NodesDown", f"{listed(seen.missing)} is not in the cluster. Waiting for it to join.")
 
 
 def _common(seen: Observation) -> dict[str, Any]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from common.control.claim_protection import PRUNE_PROTECTION
 from common.control.operator import Key
 from common.resources.kind import CustomResource
 from common.workload.owner import owner_reference
@@ -25,6 +26,8 @@ def secret(
     owner = owner_reference(resource.kind.resource, resource.metadata)
     if name == layout.secrets.known:
         data = {**data, **{old: data[new] for old, new in NAMES_OF_2017.items()}}
+    if layout.keep_secrets:
+        annotations = {**PRUNE_PROTECTION, **annotations}
     return _TEMPLATES.render(
         "secret", type=kind, name=name, namespace=key.namespace, labels=labels_of(key, layout), annotations=annotations,
         owners=[] if layout.keep_secrets else [owner], data=data,

@@ -11,6 +11,7 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
+from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Embedded, EmbeddedList, Text, doc, matching
 from common.resources.kind import AGE, Column, Kind
@@ -187,6 +188,7 @@ class ClusterStatus(Struct, kw_only=True):
     last_snapshot_time: Annotated[str, doc("When the last good snapshot was taken.")] = field(
         default="", name="lastSnapshotTime"
     )
+    last_accepted_spec: LastAcceptedSpec = field(default="", name="lastAcceptedSpec")
 
 
 KIND = Kind(
@@ -205,5 +207,7 @@ KIND = Kind(
     to_hub=hub_of,
     preserve_unknown=True,
     doc="An Elasticsearch cluster by three roles, as of 2017.",
-    revision=3,
+    revision=4,
+    accepted_spec="status",
+    live_status=("state", "message", "health", "nodes", "ready"),
 )

@@ -6,6 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
 
+from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
 from common.resources.fields import (
     Conditions,
@@ -192,6 +193,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     pending_nodes: Annotated[
         list[PendingNode], doc("Nodes that are to restart or to go, in that order; the first 50.")
     ] = field(default_factory=list)
+    last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = field(default_factory=list)
 
 
@@ -222,7 +224,9 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=5,
+    revision=6,
+    accepted_spec="status",
+    live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes"),
     spec_rules=(
         Rule(
             "self.nodeSets.exists(s, (!has(s.roles) || 'master' in s.roles) && (!has(s.count) || s.count > 0))",

@@ -54,6 +54,9 @@ def _listed_late(seen: Observation, record: Record) -> tuple[str, ...]:
     """
     if record.version is not None or seen.around.kept_volumes or any(p.started for p in seen.pods):
         return ()
+    began_as_6 = any(w.version is not None and not w.version.has_voting_configuration for w in seen.workloads)
+    if (seen.workloads or seen.claims) and not began_as_6:
+        return ()  # imported volumes are younger than the resource, and hold a cluster all the same
     there = {w.node(i) for w in seen.workloads for i in range(w.replicas)}
     return tuple(name for name in seen.layout.masters if name in there) or seen.layout.masters
 
@@ -86,7 +89,7 @@ def _listed_in_vain(seen: Observation) -> bool:
     if seen.cluster_uuid or names <= set(seen.layout.masters):
         return False
     return not any(p.started for p in seen.pods if p.name in names) and not any(
-        c.capacity and not _is_blank(seen, c) for c in seen.claims if c.node in names
+        not c.waits and not _is_blank(seen, c) for c in seen.claims if c.node in names
     )
 
 

@@ -25,8 +25,8 @@ _OF_2017 = "/docker-elasticsearch-kubernetes:"
 def remarks(seen: Observation) -> Iterator[Condition]:
     """All that apply."""
     for remark in (
-        ends_at_start, shut_out, version, even_masters, zones, storage, full_disk, excluded, volume_growth,
-        memory_mapping, old_version, fields, plain_text,
+        ends_at_start, shut_out, unused_volumes, version, even_masters, zones, storage, full_disk, excluded,
+        volume_growth, memory_mapping, old_version, fields, plain_text,
     ):  # fmt: skip
         condition = remark(seen)
         if condition is not None:
@@ -57,6 +57,20 @@ def shut_out(seen: Observation) -> Condition | None:
         if runs is not None and seen.runs and runs < seen.runs[0]:
             message = f"{pod.name} runs {runs}, and the others are newer and do not let it in: {PUT_BACK}"
             return Condition("NodesLetIn", "False", "OlderThanTheOthers", message)
+    return None
+
+
+def unused_volumes(seen: Observation) -> Condition | None:
+    """A node set that is still being drained when its StatefulSet is deleted, as with the CRD, leaves only PVCs."""
+    if seen.cluster is None or (seen.cluster.health is not None and seen.cluster.health.status != "red"):
+        return None
+    for claim in seen.claims:
+        unused = seen.layout.group(claim.group) is None and seen.workload(claim.group) is None
+        if unused and not (claim.drained or claim.waits or claim.terminating):
+            message = (
+                f"{claim.node} is not in the spec, and PVC {claim.name} may hold what the cluster lacks: {PUT_BACK}"
+            )
+            return Condition("VolumesInUse", "False", "NodeSetMissing", message)
     return None
 
 

@@ -9,6 +9,7 @@ from typing import Literal
 from common.control.plan import Delete, Plan, Reason
 from es_operator.calls import ExcludeFromVoting, LowerReplicas
 from es_operator.observation import CLOSED, Cluster, Observation, Workload
+from es_operator.rules.claims import claims_in_deletion
 from es_operator.rules.heal import PATIENCE, cannot_end, lost_copies, why_absent
 from es_operator.rules.outcome import listed, step, wait
 from es_operator.rules.upgrade import release
@@ -66,6 +67,8 @@ def cannot_drain(seen: Observation) -> Reason | None:
     cluster = seen.cluster
     if cluster is None or cluster.copies is None:
         return None
+    if (terminating := claims_in_deletion(seen)) is not None:
+        return terminating
     closed = sorted(copy.index for copy in cluster.copies if copy.state == CLOSED)
     if closed and any(node is None or node.data for node in map(cluster.node, seen.emptied)):
         return _impossible(
@@ -233,7 +236,7 @@ def joined_twice(cluster: Cluster, name: str) -> bool:
 def _given_up(seen: Observation, name: str) -> bool:
     """Whether a node that is not there need not be waited for: it cannot start, or never had a pod, nor a volume."""
     pod = seen.pod(name)
-    return bool(pod.trouble) if pod is not None else not any(c.capacity for c in seen.claims if c.node == name)
+    return bool(pod.trouble) if pod is not None else all(c.waits for c in seen.claims if c.node == name)
 
 
 def _cannot_wait(seen: Observation, workload: Workload, first: str) -> bool:
@@ -324,10 +327,17 @@ def _elected_and_leaving(seen: Observation) -> str:
 
 
 def remove_empty(seen: Observation) -> Plan | None:
-    """A StatefulSet of a node set or zone that is no longer wanted goes when its last pod has gone."""
+    """A StatefulSet of a node set or zone that is no longer wanted goes when its last pod has gone.
+
+    Its PVCs may go with it (`whenDeleted`). If a user scaled it to zero, they may hold the shards that are missing.
+    """
+    health = seen.cluster.health if seen.cluster else None
+    complete = health is not None and health.status != "red"
     for workload in seen.workloads:
         unwanted = seen.layout.group(workload.name) is None
         if unwanted and workload.replicas == 0 and not any(p.group == workload.name for p in seen.pods):
+            if not complete and any(c.group == workload.name for c in seen.claims):
+                continue
             delete = Delete("apps/v1", workload.kind, seen.key.namespace, workload.name, workload.uid)
             return step(delete, why=f"{workload.name} has no node left and is not wanted")
     return None

@@ -43,7 +43,7 @@ def replace_broken(seen: Observation) -> Plan | None:
     """
     for pod in seen.behind:
         trouble = pod.trouble or _without_settings(seen, pod) or ("nothing ran in it yet" if hangs(seen, pod) else "")
-        if trouble and not pod.ready and not pod.leaving and pod.name not in seen.joined:
+        if trouble and not pod.ready and not pod.leaving and pod.name not in seen.joined and not seen.holds_claim(pod):
             why = f"{pod.name} does not start ({trouble}), and its template has changed since"
             return step(ReplaceBrokenPod(pod.name, pod.uid), why=why)
     return None
@@ -80,6 +80,8 @@ def replace_shut_out(seen: Observation) -> Plan | None:
             continue
         if made.version < seen.runs[0]:
             continue  # it would be as old again
+        if seen.holds_claim(pod):
+            continue
         if pod.version in seen.runs:
             continue  # it lost the others for a moment, and they let it in
         if seen.now - pod.ready_since > SHUT_OUT:

@@ -50,7 +50,8 @@ def keystore_step(seen: Observation) -> Step | None:
 
 
 def _keep_keys(seen: Observation) -> KeepKeys:
-    versions = [v for v in (seen.version, seen.record.version if seen.record else None) if v is not None]
+    record = seen.surviving_record
+    versions = [v for v in (seen.version, record.version if record else None) if v is not None]
     formats = tuple(sorted({format_of(version) for version in versions}))
     if keys_withheld(seen) is not None:
         return KeepKeys((), formats, remove_s3_keys=True)

@@ -8,6 +8,7 @@ from common.control.plan import Reason
 from es_operator.layout import Group
 from es_operator.nodes import Node
 from es_operator.observation import EXCLUDED, Observation, Pod
+from es_operator.rules.claims import claims_in_deletion
 from es_operator.rules.drain import cannot_drain, to_become
 from es_operator.rules.heal import absent, cannot_end, lost_copies
 from es_operator.rules.outcome import listed
@@ -224,8 +225,8 @@ def it_has_the_last_copy(seen: Observation, pod: Pod) -> Reason | None:
 
 
 FOR_ALL: tuple[Callable[[Observation], Reason | None], ...] = (
-    another_restarts, somebody_is_missing, a_shard_is_lost, shards_are_on_their_way, allocation_is_off, a_snapshot_runs,
-    clients_are_not_served,
+    claims_in_deletion, another_restarts, somebody_is_missing, a_shard_is_lost, shards_are_on_their_way,
+    allocation_is_off, a_snapshot_runs, clients_are_not_served,
 )  # fmt: skip
 FOR_ONE: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     it_is_leaving, it_must_be_empty, it_would_go_forward, others_come_first, it_has_the_last_copy,

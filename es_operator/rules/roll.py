@@ -12,7 +12,7 @@ from es_operator.rules.together import along_with
 ROLL_LOOK = 2.0  # seconds; a node that has rejoined changes no object
 LOOKS = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
-    "ExcludedByHand": 10.0, "PodCannotEnd": 10.0,
+    "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0,
 }  # fmt: skip
 """Seconds until the next look, by what holds the nodes back."""
 

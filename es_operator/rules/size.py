@@ -44,7 +44,7 @@ def _orphans(seen: Observation, group: Group) -> int:
     if group.workload != "StatefulSet":
         return 0
     pods = [pod.name for pod in seen.pods if pod.group == group.name]
-    volumes = [c.node for c in seen.claims if c.group == group.name and c.capacity and not c.terminating]
+    volumes = [c.node for c in seen.claims if c.group == group.name and not c.waits and not c.terminating]
     kept = group.node_set.storage.when_scaled_down == "Retain"
     there = (pods or volumes) if kept else [*pods, *volumes]
     return max((int(name.rpartition("-")[2]) + 1 for name in there), default=0)

@@ -90,7 +90,8 @@ def _under_way(seen: Observation, wanted: Version) -> bool:
 def image_that_ran(seen: Observation, version: Version) -> str:
     """The image by which nodes run a version, from their templates or from what was written down."""
     made = next((w.image for w in seen.workloads if w.version == version and w.image), "")
-    noted = seen.record.image if seen.record is not None and seen.record.version == version else ""
+    record = seen.surviving_record
+    noted = record.image if record is not None and record.version == version else ""
     return made or noted or f"{DISTRIBUTIONS[seen.hub.distribution].repository}:{version}"
 
 

@@ -47,11 +47,11 @@ def grow_volumes(seen: Observation) -> Plan | None:
 
 
 def keep_volumes(seen: Observation, after: Plan) -> tuple[Step, ...]:
-    """Once drained nodes have gone with their volumes, no scaling by hand takes another volume along.
+    """Reset the `whenScaled: Delete` that 0.1.0 set during a scale-down, once the drained nodes have gone.
 
     Whether they have gone is asked of the API server: after a start the cache may not know of the pod that is going,
-    and Kubernetes leaves its volume where the policy changes under it. `after`: where that takes the next node away,
-    the policy goes on.
+    and Kubernetes leaves its volume where the policy changes under it. `after`: a plan that removes the next node
+    resets the policy itself.
     """
     goes_on = {s.action.workload for s in after.steps if isinstance(s.action, LowerReplicas)}
     return tuple(
@@ -81,6 +81,8 @@ def renew_stateful_set(seen: Observation) -> Plan | None:
     """
     if seen.leaving or seen.outdated or seen.missing or any(not p.ready for p in seen.pods):
         return None
+    if any(claim.drained for claim in seen.claims):
+        return None  # the next StatefulSet would start a node for each PVC that it finds
     for group in seen.layout.groups:
         live, wanted = seen.live(group), size_of(group)
         if (

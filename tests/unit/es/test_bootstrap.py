@@ -68,7 +68,7 @@ def test_masters_that_never_ran_and_are_not_wanted_any_more_are_listed_no_more()
     first, mended = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names = new(first).layout.masters
     never = tuple(pod(name, "c-es-all-eu-1", ready=False, started=False, trouble="Unschedulable: …") for name in names)
-    claims = tuple(Claim(name=f"data-{name}", uid="u", node=name) for name in names)
+    claims = tuple(Claim(name=f"data-{name}", uid="u", node=name, waits=True) for name in names)
     seen = replaced(asks_for(running(first), mended), pods=never, claims=claims, record=Record(names), cluster=None)
     noted, gone = (s.action for s in analyze(seen).steps)
     assert gone == GiveUpMasters("c-es-all-eu-1", "uid-c-es-all-eu-1", "7")

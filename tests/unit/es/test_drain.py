@@ -250,11 +250,11 @@ def test_a_node_whose_pod_was_never_let_in_goes() -> None:
     assert seen.cluster is not None
     away = tuple(n for n in seen.cluster.nodes if n.name != "c-es-d-3")
     unmade = with_cluster(replaced(seen, pods=tuple(p for p in seen.pods if p.name != "c-es-d-3")), nodes=away)
-    claim = Claim(name="data-c-es-d-3", uid="u", node="c-es-d-3")
+    claim = Claim(name="data-c-es-d-3", uid="u", node="c-es-d-3", waits=True)
     assert next_calls(replaced(unmade, claims=(claim,))) == [
         LowerReplicas("c-es-d", "uid-c-es-d", "7", 3, ("c-es-d-3",))
     ]
-    between_two_pods = replaced(unmade, claims=(msgspec.structs.replace(claim, capacity=1),))
+    between_two_pods = replaced(unmade, claims=(msgspec.structs.replace(claim, capacity=1, waits=False),))
     assert waits_for(between_two_pods) == "Draining"
 
 

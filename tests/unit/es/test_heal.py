@@ -189,7 +189,13 @@ def test_of_a_cluster_with_a_mistake_in_its_resource_one_hears_on() -> None:
     plan = analyze(with_cluster(wrong, health=health("red")))
     assert plan.refused
     assert plan.status["health"] == "red"
-    assert {c.type: c.status for c in plan.conditions} == {"Accepted": "False", "Available": "False"}
+    assert {c.type: c.status for c in plan.conditions} == {
+        "Accepted": "False",
+        "Available": "False",
+        "Degraded": "True",
+        "Progressing": "False",
+        "AtRisk": "False",
+    }
     assert plan.look_again is not None
 
 

@@ -45,7 +45,9 @@ class Judge(judge.Judge):
         going = {without} | {
             c.metadata.uid for c in self._api.of(CLAIM).values() if c.metadata.deletion_timestamp is not None
         }
-        return {v.data.node_id for uid, v in self._kubernetes.volumes.items() if v.data and uid not in going}
+        volumes = self._kubernetes.volumes
+        retained = [v for v in self._kubernetes.retained.values() if v is not volumes.get(without)]
+        return {v.data.node_id for v in (*retained, *(volumes[uid] for uid in volumes.keys() - going)) if v.data}
 
     def intact(self, without: str = "") -> bool:
         """Every shard has a whole copy, and a majority of those who vote their state; without one volume."""
@@ -92,6 +94,9 @@ class Judge(judge.Judge):
 
     def deletes_pod(self, pod: Pod) -> None:
         """A node is restarted. One that is not in the cluster serves nobody."""
+        claim = self._api.get(CLAIM, f"data-{pod.metadata.name}")
+        if claim is not None and claim.metadata.deletion_timestamp is not None:
+            raise Broken(f"{pod.metadata.name} is restarted while its PVC is being deleted")
         node = self._es.running.get(pod.metadata.uid)
         if node is None or not self._es.joined(node):
             return
@@ -121,8 +126,12 @@ class Judge(judge.Judge):
             self._away = node.name
 
     def deletes_claim(self, claim: Claim) -> None:
-        """The operator leaves that to the StatefulSets' controller."""
-        raise Broken(f"{claim.metadata.name} is deleted")
+        """Only that of a node which is gone, and which nothing depends on."""
+        pod = claim.metadata.name.removeprefix("data-")
+        if self._api.get(POD, pod) is not None:
+            raise Broken(f"{claim.metadata.name} is deleted while its pod exists")
+        if not self.intact(without=claim.metadata.uid):
+            raise Broken(f"{claim.metadata.name} is deleted, and has the last copy of a shard or a deciding vote")
 
     def grows(self, name: str, size: str) -> None:
         """A claim asks for a larger volume: only when one of its StatefulSet has shown that it can, or as the first."""

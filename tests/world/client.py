@@ -133,6 +133,8 @@ class FakeClient:
         known = self._api.manifest(self._api.get(STATEFUL_SET, name))
         assert known is not None
         manifest = {**known, "spec": {**known["spec"], "replicas": patch["spec"]["replicas"]}}
+        if not self._api.get(STATEFUL_SET, name).metadata.owner_references:  # orphaned or imported since
+            manifest["metadata"] = {**known["metadata"], "ownerReferences": []}
         self._judge.applies(manifest)
         return self._api.apply(manifest, patch["spec"].get("persistentVolumeClaimRetentionPolicy"))
 

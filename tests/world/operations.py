@@ -31,7 +31,8 @@ def invalid_edit(world):
 
 def prune_claims(world):
     """A GitOps tool deletes one or all PVCs, and the pods run on. The user retains the volumes, as the status says."""
-    claims = [claim for claim in world.api.of(CLAIM).values() if claim.metadata.deletion_timestamp is None]
+    used = [claim for name, claim in world.api.of(CLAIM).items() if world.api.get(POD, name.removeprefix("data-"))]
+    claims = [claim for claim in used if claim.metadata.deletion_timestamp is None]
     if not claims or not world.formed:
         return
     for claim in world.rng.choice((claims, [world.rng.choice(claims)])):
@@ -55,6 +56,8 @@ def recreate_crd(world):
     """The CRD is deleted, the garbage collector takes what the resource owned, and the manifest is applied again."""
     if world.ephemeral or world.arrivals or not world.formed:
         return
+    if world.kubernetes.retained or not all(s.metadata.owner_references for s in world.api.of(STATEFUL_SET).values()):
+        return  # an unbound volume would leave no trace, and an unowned StatefulSet would keep its pods
     world.story.say("!! the CRD is deleted and created again")
     for kind, found in _objects(world):
         if found.metadata.owner_references:

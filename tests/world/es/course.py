@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from common.kube.resource import POD, STATEFUL_SET
+from common.kube.resource import CLAIM, POD, STATEFUL_SET
+from es_operator.layout import DRAINED
 from es_operator.versions import version_of
 from tests.world.cluster import NAME
 from tests.world.es.faults import FAULTS, SUDDEN, mend
@@ -31,6 +32,11 @@ def unwanted(world: EsWorld) -> str:
         return "not all pods are of the present template"
     if es.temporary_settings or es.transient or es.exclusions:
         return f"left behind are {es.persistent} {es.transient} {es.exclusions}"
+    volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(CLAIM).items()}
+    if left := sorted(n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED) == c.metadata.uid):
+        return f"the PVCs of {left} are marked as drained"
+    if any(claim.metadata.deletion_timestamp for claim in volumes.values()) or world.arrivals:
+        return "a PVC is terminating, or an import is not finished"
     if not world.formed:
         return "the cluster's identity is not written down"
     return _unwanted_copies(world) or _unwanted_version(world) or _unwanted_volumes(world)

@@ -24,6 +24,7 @@ from tests.world.faults import (
     pause,
     some_node,
 )
+from tests.world.operations import export_and_import, invalid_edit, orphan_and_recreate, prune_claims, recreate_crd
 from tests.world.volumes import too_small
 
 Fault = Callable[[EsWorld], None]
@@ -37,6 +38,12 @@ def crash_node(world: EsWorld) -> None:
         world.story.say("!! {} crashes", node.name)
         world.es.stop(node.uid)
         world.kubernetes.crashed(world.api.get(POD, node.name), "java.lang.OutOfMemoryError: Java heap space")
+
+
+def lose_machine(world: EsWorld) -> None:
+    """A machine is gone for good, unless it has a retained volume, which may be a last copy."""
+    if not any(volume.node for volume in world.kubernetes.retained.values()):
+        node_gone(world)
 
 
 def cut_off_operator(world: EsWorld) -> None:
@@ -226,10 +233,11 @@ def mend(world: EsWorld) -> None:
 
 FAULTS: dict[Fault, int] = {
     kill_pod: 10, kill_all_pods: 2, crash_node: 6, lose_volume: 10, delete_claim_by_hand: 4, node_down: 4, node_back: 5,
-    node_gone: 3, cordon: 2, cut_off_operator: 3, kill_operator: 8, failing_api: 4,
+    lose_machine: 3, cordon: 2, cut_off_operator: 3, kill_operator: 8, failing_api: 4,
     create_index: 8, delete_index: 2, change_replicas: 3,
     resize: 8, edit_template: 6, pause: 1, meddle: 2, orphan_set: 1,
     add_set: 2, remove_set: 2, rename_set: 2, ask_for_room: 3, mistake_in_config: 3,
     change_version: 4, change_roles: 2, break_image: 2, turn_allocation_off: 1,
+    invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, recreate_crd: 1, export_and_import: 2,
 }  # fmt: skip
 SUDDEN = (kill_pod, crash_node, lose_volume, node_down, create_index)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+from common.kube.resource import CLAIM, POD
 from tests.world.cluster import NAME
 from tests.world.es.world import EsWorld
 
@@ -18,6 +19,12 @@ def heed(world: EsWorld) -> None:
             if shard.index == found[1]:
                 world.story.say("** {}: {} replicas, as the status says", *found.groups())
                 shard.resize(int(found[2]))
+    if "PVCTerminating" in said:
+        for name, claim in world.api.of(CLAIM).items():
+            pod = world.api.get(POD, name.removeprefix("data-"))
+            if claim.metadata.deletion_timestamp and pod is not None and name in world.conditions["AtRisk"]["message"]:
+                world.story.say("** {} is deleted to release its PVC, as the status says", pod.metadata.name)
+                world.kubernetes.end(pod)
     if "SettingRefused" in said and world.spec.get("config"):
         world.story.say("** spec.config is emptied, as the status says")
         world.wish(config={})

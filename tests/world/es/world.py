@@ -29,6 +29,7 @@ from tests.world.es.elasticsearch import Elasticsearch
 from tests.world.es.judge import Judge
 from tests.world.es.node import settings_in
 from tests.world.es.shards import Shard
+from tests.world.es.status import check_status, truth
 from tests.world.es.wires import Wires
 from tests.world.hands import Trade
 from tests.world.machines import CannotRun, Volume
@@ -40,6 +41,8 @@ VERSIONS = ("7.17.29", "8.18.8", "8.19.0", "8.19.4", "8.19.4", "8.19.9", "9.2.4"
 
 class EsWorld(World[Judge]):
     """One Elasticsearch cluster and everything around it, from a seed."""
+
+    invalid_edits = ({"version": "latest"}, {"config": {"cluster.name": "other"}}, {"nodeSets": []})
 
     def __init__(self, seed: int, told: bool = False) -> None:
         super().__init__(seed, told)
@@ -76,6 +79,20 @@ class EsWorld(World[Judge]):
 
     def connected(self) -> AbstractContextManager[None]:
         return self.wires.connected()
+
+    async def look(self, late: float = 0.0) -> None:
+        """The status is checked after each reconcile that had current caches and was not disturbed."""
+        undisturbed = not (late or self.absent or self.gate.failing) and self.gate.killed_in is None
+        actual, now = truth(self) if undisturbed else None, self.api.now
+        if (
+            not self.absent
+            and self.api.get(v1.KIND.resource, NAME).status
+            and not list(self.operator.world.store(CONFIG_MAP))
+        ):
+            self.operator.catch_up(CONFIG_MAP)  # the real loop reads an object live before it creates it again
+        await super().look(late)
+        if actual is not None and self.api.now == now:
+            check_status(self, actual)
 
     def work(self) -> None:
         self.es.round()

@@ -1,0 +1,129 @@
+"""What users and their tools do to a cluster, one operation at a time, and races that only a live read can win."""
+
+import msgspec
+import pytest
+
+from common.kube.errors import Conflict
+from common.kube.resource import CLAIM, POD, SECRET, STATEFUL_SET
+from es_operator.act import act
+from es_operator.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
+from es_operator.layout import DRAINED
+from tests.world import operations
+from tests.world.cluster import NAME
+from tests.world.es.course import ES
+from tests.world.es.test_cases import SEEDS, edited, goes_on, settled
+from tests.world.faults import destroy
+from tests.world.play import rest
+
+DATA, LAST = f"{NAME}-es-d", f"{NAME}-es-d-2"
+RECREATIONS = [operations.export_and_import, operations.orphan_and_recreate, operations.recreate_crd]
+
+
+def node_ids(world):
+    return {node.name: node.id for node in world.es.running.values()}
+
+
+@pytest.mark.parametrize("operation", RECREATIONS)
+@pytest.mark.parametrize("seed", SEEDS)
+async def test_a_recreated_resource_finds_its_cluster_again(seed, operation):
+    world = await settled(seed)
+    before, uid = node_ids(world), world.api.get(world.trade.kind.resource, NAME).metadata.uid
+    operation(world)
+    resource = world.api.get(world.trade.kind.resource, NAME)
+    assert resource.metadata.uid != uid
+    with world.connected():
+        await rest(ES, world)
+    assert node_ids(world) == before
+    assert world.api.get(SECRET, f"{NAME}-es-keystore").metadata.controller.uid == resource.metadata.uid
+
+
+@pytest.mark.parametrize("edit", range(3))
+async def test_an_invalid_edit_does_not_stop_healing_even_after_an_operator_restart(edit):
+    world = await settled(0)
+    world.submit(world.invalid_edits[edit])
+    world.operator = world.new_operator()
+    world.api.remove(STATEFUL_SET, DATA)
+    destroy(world, world.api.get(CLAIM, f"data-{LAST}"))
+    with world.connected():
+        await rest(ES, world)
+    assert (world.conditions["Accepted"]["status"], world.conditions["Degraded"]["status"]) == ("False", "False")
+
+
+async def lowered(seed=0):
+    """The operator has just removed a drained node, and has not deleted its PVC yet."""
+    world = await settled(seed)
+    world.wish(nodeSets=edited(world, d={"count": 2}))
+    with world.connected():
+        while world.api.get(STATEFUL_SET, DATA).replicas == 3:
+            world.pass_time(2.0)
+            await world.look()
+    return world
+
+
+def scale_manually(world, replicas):
+    live = world.api.get(STATEFUL_SET, DATA)
+    spec = msgspec.json.encode(msgspec.json.decode(live.spec) | {"replicas": replicas})
+    world.api.put(STATEFUL_SET, msgspec.structs.replace(live, spec=msgspec.Raw(spec)))
+
+
+def wait(world, seconds=60):
+    for _ in range(seconds // 2):
+        world.pass_time(2.0)
+
+
+async def test_a_manual_scale_down_deletes_no_volume_if_the_operator_stopped_during_a_removal():
+    world = await lowered()
+    claims = set(world.api.of(CLAIM))
+    scale_manually(world, 0)
+    wait(world)
+    assert set(world.api.of(CLAIM)) == claims
+
+
+async def test_the_pvc_of_a_drained_node_is_deleted_in_the_end():
+    world = await lowered()
+    with world.connected():
+        await rest(ES, world)
+    assert world.api.get(CLAIM, f"data-{LAST}") is None
+
+
+async def refused(world, call, match):
+    with world.connected(), pytest.raises(Conflict, match=match):
+        await act(call, world.trade.key, world.operator.world, world.client)
+
+
+async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it():
+    world = await lowered()
+    wait(world)
+    claim = world.api.get(CLAIM, f"data-{LAST}").metadata
+    call = DeleteDrainedClaim(claim.name, claim.uid, LAST)
+    scale_manually(world, 3)
+    await refused(world, call, "running again")
+    scale_manually(world, 0)
+    wait(world)
+    await refused(world, call, "may still need")
+
+
+async def test_the_mark_of_a_drained_pvc_does_not_survive_an_import():
+    world = await lowered()
+    claim = world.api.get(CLAIM, f"data-{LAST}")
+    world.api.patch(CLAIM, claim.metadata.name, {"metadata": {"annotations": {DRAINED: "an-earlier-uid"}}})
+    with world.connected():
+        await goes_on(world, 40)
+    assert world.api.get(CLAIM, claim.metadata.name).metadata.deletion_timestamp is None
+
+
+async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_pod_deletion():
+    world = await settled(0)
+    pod = world.api.get(POD, LAST)
+    world.es.stop(pod.metadata.uid)
+    world.kubernetes.crashed(pod, "java.lang.OutOfMemoryError")
+    world.kubernetes.end_claim(world.api.get(CLAIM, f"data-{LAST}"))
+    await refused(world, ReplaceBrokenPod(LAST, pod.metadata.uid), "is being deleted")
+
+
+async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_scale_down():
+    world = await settled(0)
+    world.es.shards.clear()
+    world.kubernetes.end_claim(world.api.get(CLAIM, f"data-{DATA}-0"))
+    live = world.api.get(STATEFUL_SET, DATA).metadata
+    await refused(world, LowerReplicas(DATA, live.uid, live.resource_version, 2, (LAST,)), "is being deleted")

@@ -8,6 +8,7 @@ from common.control.decide import refused_but, rejected
 from common.control.plan import Apply, Call, Condition, Plan, Refused, Step, healing, together
 from common.control.snapshots.rules import snapshot_figures, snapshot_news
 from etcd_operator.calls import PromoteMember, RemoveMember
+from etcd_operator.care.calls import ConfirmNothingLeft
 from etcd_operator.care.complaints import CREATED_WITHIN
 from etcd_operator.membership import next_record, replicas, replicas_seen, with_removals, with_votes
 from etcd_operator.objects import Objects
@@ -118,7 +119,9 @@ def _upkeep(seen: Observation, objects: Objects, why: str) -> tuple[Step, ...]:
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
     first = seen.stateful_set is None
     why = _CREATED if first else why or "brought in line with the resource"
+    starts_over = seen.untouched and seen.ran_before  # the caches may not have heard of an import yet
     return (
+        *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
         *certificates(seen),
         Step(Apply(members), _CREATED if first else "the member list changed", alone=True, quiet=not first),
         *(Step(Apply(made, replicas_seen(seen, made)), why) for made in rest),

@@ -8,6 +8,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from common.control import inventory
 from common.control.condition import epoch
 from common.control.operator import Key
 from common.kube.objects import Meta
@@ -252,12 +253,17 @@ class Observation(Struct, frozen=True, kw_only=True):
         return self.record is None and self.stateful_set is None and not self.claims
 
     @property
+    def ran_before(self) -> bool:
+        """The resource, or the one that it was exported from, was available once."""
+        return inventory.ANNOTATION in self.meta.annotations
+
+    @property
     def never_stored(self) -> bool:
         """No member ever had a volume: no cluster was formed, and each claim that is there waits for its first."""
         record = self.record
         formed = record is not None and (bool(record.held) or (record.existing and not self.progress.unserved))
         answers = self.known or self.cluster_id or self.foreign or self.denying
-        return not formed and not answers and all(claim.waits for claim in self.claims)
+        return not (formed or answers or self.ran_before) and all(claim.waits for claim in self.claims)
 
     @property
     def bootstrapped(self) -> bool:

@@ -13,6 +13,7 @@ from etcd_operator.care.calls import (
     CareCall,
     Compact,
     ConfirmClaimsStay,
+    ConfirmNothingLeft,
     ConfirmNoVolume,
     Defragment,
     Disarm,
@@ -34,7 +35,7 @@ async def carry_out(call: CareCall, seen: Observation, client: Client, claims: S
         case Disarm(alarm=alarm):
             async with session(_address(seen, _leader(seen)), credentials=credentials) as leader:
                 await leader.disarm(alarm)
-        case ConfirmNoVolume() | ConfirmClaimsStay():
+        case ConfirmNoVolume() | ConfirmClaimsStay() | ConfirmNothingLeft():
             return
         case GrowClaim(claim=name, uid=uid, size=size):
             await ask_for_more(client, claims, seen.key.namespace, name, uid, size)

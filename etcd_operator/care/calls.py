@@ -39,6 +39,10 @@ class ConfirmNoVolume(CareCall, frozen=True):
     """Its UID; empty where there is to be none."""
 
 
+class ConfirmNothingLeft(CareCall, frozen=True):
+    """A live read that changes nothing: there is no member list, StatefulSet or PVC of an earlier cluster."""
+
+
 class ConfirmClaimsStay(CareCall, frozen=True):
     """A live read that changes nothing: the PVCs of these pods are not being deleted."""
 

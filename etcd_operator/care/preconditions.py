@@ -8,6 +8,7 @@ from etcd_operator.care.calls import (
     CareCall,
     Compact,
     ConfirmClaimsStay,
+    ConfirmNothingLeft,
     ConfirmNoVolume,
     Defragment,
     Disarm,
@@ -36,6 +37,8 @@ def unmet(call: CareCall, seen: Observation) -> str:
         made = seen.stateful_set.uid if seen.stateful_set is not None else ""
         same = made == call.stateful_set
         return "" if same and seen.never_stored else "a volume came after all, or the StatefulSet is another one"
+    if isinstance(call, ConfirmNothingLeft):
+        return "" if seen.untouched else "objects of an earlier cluster exist"
     if isinstance(call, ConfirmClaimsStay):
         return next((f"the PVC of {pod} is being deleted" for pod in call.pods if releases_data(seen, pod)), "")
     if seen.leader is None:

@@ -6,7 +6,7 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 
-from common.control import one_shot
+from common.control import inventory, one_shot
 from common.control.claim_protection import PRUNE_PROTECTION
 from common.kube.objects import Body, Meta, OwnerReference, StatefulSet
 from common.kube.resource import CONFIG_MAP
@@ -14,9 +14,11 @@ from common.resources.decode import decode
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1, v1_restore, v1beta2_backup
 from etcd_operator.calls import SetSecretOwner
+from etcd_operator.care.calls import ConfirmNothingLeft
 from etcd_operator.membership import next_record
 from etcd_operator.observe import _set_seen
 from etcd_operator.ownership import secret_owner
+from etcd_operator.preconditions import unmet
 from etcd_operator.restore.asked import id_of
 from etcd_operator.restore.look import wishes_for
 from tests.unit.etcd.resources import CLUSTER, Cluster, kinds, made, success
@@ -117,3 +119,20 @@ def test_credentials_live_as_long_as_the_volumes(storage, kept):
     seen = cluster("abc", ephemeral=True) if "ephemeral" in storage else cluster("abc", storage=storage)
     expected = SetSecretOwner("db-ca", "", owned=False) if kept else SetSecretOwner("db-root", "", owned=True)
     assert looks(analyze(replace(seen, secrets=secrets))) == [expected]
+
+
+def ran_before(seen):
+    return replace(seen, meta=replace(META, annotations={inventory.ANNOTATION: "{}"}))
+
+
+def test_cluster_that_ran_before_starts_empty_only_after_a_live_read():
+    assert looks(analyze(new())) == []
+    assert analyze(ran_before(new())).steps[0].action == ConfirmNothingLeft()
+    assert not unmet(ConfirmNothingLeft(), new())
+    assert unmet(ConfirmNothingLeft(), replace(new(), claims=cluster("a").claims))
+
+
+def test_pending_claims_of_a_cluster_that_ran_before_are_not_deleted():
+    seen = replace(new(), claims=(replace(cluster("a").claims[0], waits=True),))
+    assert [action.kind for action in looks(analyze(seen))[1:]] == ["PersistentVolumeClaim"]
+    assert looks(analyze(ran_before(seen))) == []

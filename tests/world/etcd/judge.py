@@ -149,6 +149,8 @@ class Judge(judge.Judge):
             peer = self.config().get(data.member)
             if peer is not None and not peer.learner:
                 raise Broken(f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}")
+        if data is not None and run.volume == pod.metadata.uid and data.term == 1:
+            self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
         self._releases_claim(pod, data)
         if leader is None or data is None or data.member not in leader.data.config:
             return

@@ -17,6 +17,7 @@ from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.restore.look import _stopped
 from etcd_operator.restore.preconditions import objection
 from etcd_operator.restore.progress import Finished, Progress
+from etcd_operator.restore.stopping import can_restore_without
 from tests.unit.etcd.resources import CLUSTER, Cluster, made
 from tests.unit.etcd.test_etcd_restore import sight
 from tests.unit.etcd.test_recovery_rules import rebuilding
@@ -105,6 +106,12 @@ def test_restore_continues_only_if_the_stuck_members_cannot_acknowledge_writes(m
     seen = only_stuck(under_way(cluster(members, known=False, replicas=0), "Stopping", stopped=True), *stuck)
     assert looks(analyze(seen)) == [ConfirmStopped("r1")] * continues
     assert bool(objection(ConfirmStopped("r1"), seen)) != continues
+
+
+def test_restore_needs_a_quorum_of_the_new_size_on_live_nodes():
+    record = cluster("abc").record
+    assert can_restore_without(["db-0"], record, size=3)
+    assert not can_restore_without(["db-0"], record, size=1)
 
 
 def test_rebuild_waits_only_for_the_node_of_its_survivor():

@@ -6,6 +6,7 @@ from typing import Any
 
 import msgspec
 
+from common.control import accepted_spec
 from common.control.operator import World
 from common.kube.objects import Meta, Object
 from common.kube.resource import NODE, SECRET
@@ -60,3 +61,12 @@ def test_who_waits_for_a_secret_looks_at_any_that_comes() -> None:
         asked = resource(spec_of(), name=phase.lower())
         around.custom[v1_snapshot.KIND.key].put(msgspec.structs.replace(asked, status={"phase": phase}))
     assert names(secret("s3"), around) == {"pending"}
+
+
+def test_a_secret_of_the_last_accepted_spec_matters_while_an_edit_is_rejected() -> None:
+    accepted = accepted_spec.pending(resource(spec_of(auth={"users": [USER]})))
+    rejected = {"type": "Accepted", "status": "False", "observedGeneration": 1}
+    status = {accepted_spec.FIELD: accepted, "conditions": [rejected]}
+    around = world()
+    around.custom[KINDS["v1"].key].put(msgspec.structs.replace(resource(spec_of(version="latest")), status=status))
+    assert names(secret("password"), around) == {"c"}

@@ -11,6 +11,7 @@ from es_operator.calls import (
     KeepClaim,
     LowerReplicas,
     RecordOnClaims,
+    RenewStatefulSet,
     ReplaceBrokenPod,
     ReplaceShutOutNode,
     RestartNode,
@@ -19,8 +20,11 @@ from es_operator.layout import settings_file
 from es_operator.nodes import Node
 from es_operator.objects import MASTERS_KEY
 from es_operator.observation import Claim, Record
+from es_operator.rules.bootstrap import initial_masters
+from es_operator.surroundings import Surroundings
 from es_operator.versions import Version
 from tests.unit.es.test_node_drains import applied, with_pods
+from tests.unit.es.test_volumes import growing
 from tests.unit.es.worlds import (
     UUID,
     asks_for,
@@ -146,3 +150,28 @@ def test_a_node_set_of_which_only_pvcs_are_left_keeps_its_settings_and_is_named_
         assert (files.items() <= applied(late, "ConfigMap")["c-es-config"]["data"].items()) is kept
     assert condition(seen, "VolumesInUse") is None
     assert "data-c-es-old-0" in condition(with_cluster(seen, health=health("red")), "VolumesInUse").message
+
+
+def test_a_stateful_set_is_not_recreated_while_a_drained_pvc_exists():
+    grown = growing(20, (20, 20), (20, 20), (20, 20))
+    assert RenewStatefulSet in kinds(grown)
+    assert RenewStatefulSet not in kinds(replaced(grown, claims=(*grown.claims, claim("c-es-all-3", drained=True))))
+
+
+def test_a_pvc_that_waits_for_an_existing_volume_may_hold_data():
+    names = new(spec_of(node_set("old"))).layout.masters
+    for waits, listed in ((True, new().layout.masters), (False, names)):
+        seen = replaced(new(), record=Record(names), claims=(claim(names[0], capacity=0, waits=waits),))
+        assert initial_masters(seen) == listed
+
+    spec = [node_set("m", roles=["master"]), node_set("d", 2, roles=["data"])]
+    seen = asks_for(running(spec_of(*spec)), spec_of(spec[0], spec[1] | {"count": 1}))
+    seen = with_cluster(replaced(seen, pods=seen.pods[:-1]), nodes=seen.cluster.nodes[:-1])
+    for waits in (True, False):
+        assert (LowerReplicas in kinds(replaced(seen, claims=(claim("c-es-d-1", capacity=0, waits=waits),)))) is waits
+
+
+def test_a_spec_is_not_recorded_as_accepted_before_it_has_been_validated():
+    for around in (Surroundings(former=("c-es-config",)), Surroundings(secure_settings=(("ldap", "1"),))):
+        assert analyze(running(around=around)).provisional
+    assert not analyze(running()).provisional

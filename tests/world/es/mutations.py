@@ -11,13 +11,15 @@ from unittest.mock import patch
 import msgspec
 from elastic_transport import RoundRobinSelector
 
-from common.control.plan import Delete, Plan
-from es_operator import act, analyze, objects, steady, versions
+from common.control import accepted_spec, inventory
+from common.control.plan import Condition, Delete, Plan
+from common.kube.resource import POD
+from es_operator import act, analyze, objects, report, steady, versions
 from es_operator.calls import GrowClaim
 from es_operator.health import Health
 from es_operator.observation import Cluster, Observation
 from es_operator.operator import OPERATOR
-from es_operator.rules import bootstrap, drain, heal, restart, roll, size, upgrade, upkeep, volumes
+from es_operator.rules import bootstrap, claims, drain, heal, restart, roll, size, upgrade, upkeep, volumes
 from es_operator.rules.outcome import step
 from es_operator.votes import Votes
 from tests.world.es import world
@@ -130,6 +132,49 @@ def leave_exclusions_from_allocation_behind(stack: ExitStack) -> None:
 @mutation
 def leave_empty_stateful_sets(stack: ExitStack) -> None:
     instead_of(stack, drain.remove_empty, None)
+
+
+# Pruning, imports and invalid edits.
+
+
+@mutation
+def restart_pods_whose_pvc_is_terminating(stack: ExitStack) -> None:
+    async def delete(kubernetes, key, world, name, uid):
+        await kubernetes.delete(POD, key.namespace, name, uid=uid)
+
+    without(stack, "claims_in_deletion")
+    stack.enter_context(patch.object(act, "_delete", delete))
+
+
+@mutation
+def hide_terminating_pvcs(stack: ExitStack) -> None:
+    stack.enter_context(patch.object(report, "_at_risk", lambda seen: None))
+
+
+@mutation
+def report_an_outage_as_not_degraded(stack: ExitStack) -> None:
+    stack.enter_context(patch.object(report, "_degraded", lambda *_: Condition("Degraded", "False", "AsExpected")))
+
+
+@mutation
+def leave_drained_pvcs_behind(stack: ExitStack) -> None:
+    kept = tuple(rule for rule in analyze.BESIDE if rule is not claims.delete_drained_claims)
+    stack.enter_context(patch.object(analyze, "BESIDE", kept))
+
+
+@mutation
+def stop_healing_after_an_invalid_edit(stack: ExitStack) -> None:
+    everywhere(stack, accepted_spec.fallback, lambda resource: None)
+
+
+@mutation
+def create_objects_during_an_import(stack: ExitStack) -> None:
+    everywhere(stack, inventory.await_import, lambda *_: None)
+
+
+@mutation
+def forget_the_version_with_the_crd(stack: ExitStack) -> None:
+    stack.enter_context(patch.object(Observation, "surviving_record", property(lambda seen: seen.record)))
 
 
 # The rest.

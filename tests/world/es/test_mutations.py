@@ -2,24 +2,38 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 import pytest
 
+from tests.world.es import faults
 from tests.world.es.course import ES
 from tests.world.es.mutations import MUTATIONS
 from tests.world.judge import Broken
 
 pytestmark = pytest.mark.timeout(600)
+FOCUS = {
+    "ask_all_nodes_in_turn": (faults.change_version, faults.kill_pod, faults.rename_set, faults.node_down),
+    "forget_pods_without_a_stateful_set": (faults.resize, faults.orphan_set, faults.create_index),
+    "forget_the_version_with_the_crd": (faults.change_version, faults.recreate_crd, faults.add_set),
+    "restart_pods_whose_pvc_is_terminating": (faults.edit_template, faults.prune_claims),
+    "trust_the_late_caches": (faults.edit_template, faults.create_index, faults.kill_operator),
+}
+"""The only faults that are played, where all of them together would rarely lead to the harm."""
 RARELY_NEEDED = {
-    "ask_all_nodes_in_turn": 722,
-    "forget_pods_without_a_stateful_set": 455,
-    "leave_a_node_that_is_shut_out": 15,
-    "take_an_exclusion_for_the_loss_of_the_vote": 29,
-    "wait_for_green_for_ever": 57,
+    "ask_all_nodes_in_turn": 64,
+    "forget_the_version_with_the_crd": 41,
+    "leave_a_node_that_is_shut_out": 24,
+    "restart_the_next_before_the_last_is_back": 27,
+    "take_an_exclusion_for_the_loss_of_the_vote": 46,
+    "trust_the_late_caches": 45,
+    "upgrade_without_looking_first": 85,
 }
 """A seed that notices, where few do: it is played first, and the others if the world has changed since."""
 
 
 @pytest.mark.parametrize("name", MUTATIONS)
 def test_a_forgotten_lesson_is_found_out(name: str) -> None:
-    harm = MUTATIONS.harm(name, ES, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
+    course = replace(ES, faults=dict.fromkeys(FOCUS[name], 1)) if name in FOCUS else ES
+    harm = MUTATIONS.harm(name, course, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
     assert isinstance(harm, Broken), f"it fell over instead of doing harm: {harm!r}"

@@ -60,7 +60,7 @@ RELEASE = (
     _e2e("es-upgrades", "es", "upgrade"),
     _e2e("es-load", "es", "figures"),
     _e2e("opensearch", "es", "opensearch"),
-    _e2e("prom-servers", "prom", "prom agent alertmanager snapshots"),
+    _e2e("prom-servers", "prom", "prom agent alertmanager snapshots data_safety"),
     _e2e("prom-stack", "prom", "thanos kube_prometheus", ("thanos", "node-exporter", "kube-state-metrics")),
     _e2e("prom-upgrades", "prom", "upgrade", OLDER_PROMETHEUS_BUILDS),
     Stage(
@@ -69,7 +69,7 @@ RELEASE = (
         ("tests/integration/prom_releases",),
         builds=OLDER_PROMETHEUS_BUILDS,
     ),
-    _e2e("recreation", "recreation", "etcd"),
+    _e2e("recreation", "recreation", "etcd prometheus"),
     Stage("nodes", "make nodes-test", ("tests/e2e/nodes",)),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), ("prometheus-operator",)),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),

@@ -55,8 +55,12 @@ def release(seen: Observation) -> Release:
 
 
 def _about_to_start(seen: Observation) -> Iterator[Version | None]:
-    """Of pods that are there: no edit reaches them any more, unless they turn out not to start at all."""
-    return (seen.made_for(p) for p in seen.pods if not (p.started or p.trouble or p.leaving or hangs(seen, p)))
+    """Of pods that are there: no edit reaches them any more, unless they turn out not to start at all.
+
+    During the first start a terminating pod counts too, because its successor may be created before an edit is applied.
+    """
+    pods = (p for p in seen.pods if not p.leaving or seen.started_on is None)
+    return (seen.made_for(p) for p in pods if not (p.started or p.trouble or hangs(seen, p)))
 
 
 def image_of(hub: ElasticsearchClusterSpec, version: Version) -> str:

@@ -175,3 +175,9 @@ def test_a_spec_is_not_recorded_as_accepted_before_it_has_been_validated():
     for around in (Surroundings(former=("c-es-config",)), Surroundings(secure_settings=(("ldap", "1"),))):
         assert analyze(running(around=around)).provisional
     assert not analyze(running()).provisional
+
+
+def test_a_version_jump_is_refused_while_the_first_pods_are_being_replaced():
+    seen = replaced(running(spec_of(version="7.17.29")), record=Record(), cluster=None)
+    seen = with_pods(seen, ready=False, started=False, leaving=True, created=seen.now - 10)
+    assert condition(asks_for(seen, spec_of(version="9.2.0")), "VersionAsAsked").reason == "UpgradeRefused"

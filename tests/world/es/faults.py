@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, SERVICE, STATEFUL_SET
+from common.kube.resource import CLAIM, CONFIG_MAP, DISRUPTION_BUDGET, POD, SERVICE, STATEFUL_SET
 from es_operator.distribution import DISTRIBUTIONS
+from es_operator.layout import CLUSTER_RECORD
 from es_operator.observation import ALLOCATION
 from tests.world.cluster import NAME
 from tests.world.es.node import Node
@@ -44,6 +45,14 @@ def lose_machine(world: EsWorld) -> None:
     """A machine is gone for good, unless it has a retained volume, which may be a last copy."""
     if not any(volume.node for volume in world.kubernetes.retained.values()):
         node_gone(world)
+
+
+def delete_crd(world: EsWorld) -> None:
+    """The CRD is deleted and re-created, once the operator has had the chance to record the version on the PVCs."""
+    versions = [volume.data.version for volume in world.kubernetes.volumes.values() if volume.data]
+    records = [claim.metadata.annotations.get(CLUSTER_RECORD, "") for claim in world.api.of(CLAIM).values()]
+    if versions and all(f" {max(versions)} " in record for record in records):
+        recreate_crd(world)
 
 
 def cut_off_operator(world: EsWorld) -> None:
@@ -238,6 +247,6 @@ FAULTS: dict[Fault, int] = {
     resize: 8, edit_template: 6, pause: 1, meddle: 2, orphan_set: 1,
     add_set: 2, remove_set: 2, rename_set: 2, ask_for_room: 3, mistake_in_config: 3,
     change_version: 4, change_roles: 2, break_image: 2, turn_allocation_off: 1,
-    invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, recreate_crd: 1, export_and_import: 2,
+    invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, delete_crd: 1, export_and_import: 2,
 }  # fmt: skip
 SUDDEN = (kill_pod, crash_node, lose_volume, node_down, create_index)

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.timeout(600)
 FOCUS = {
     "ask_all_nodes_in_turn": (faults.change_version, faults.kill_pod, faults.rename_set, faults.node_down),
     "forget_pods_without_a_stateful_set": (faults.resize, faults.orphan_set, faults.create_index),
-    "forget_the_version_with_the_crd": (faults.change_version, faults.recreate_crd, faults.add_set),
+    "forget_the_version_with_the_crd": (faults.change_version, faults.delete_crd, faults.add_set),
     "restart_pods_whose_pvc_is_terminating": (faults.edit_template, faults.prune_claims),
     "trust_the_late_caches": (faults.edit_template, faults.create_index, faults.kill_operator),
 }

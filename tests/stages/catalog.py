@@ -69,7 +69,7 @@ RELEASE = (
         ("tests/integration/prom_releases",),
         builds=OLDER_PROMETHEUS_BUILDS,
     ),
-    _e2e("recreation", "recreation", "etcd prometheus"),
+    _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     Stage("nodes", "make nodes-test", ("tests/e2e/nodes",)),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), ("prometheus-operator",)),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),

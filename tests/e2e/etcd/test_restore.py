@@ -107,6 +107,36 @@ def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):
     assert keys.get("key") == "kept"
 
 
+@pytest.mark.long
+def test_restore_does_not_wait_for_a_pod_that_never_ends(etcd, bucket):
+    """A finalizer keeps the pod Terminating, as a dead node does."""
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
+    keys = keys_of(etcd)
+    keys.put("key", "old")
+    ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    keys.put("key", "new")
+    old_cluster = etcd.read()["status"]["clusterId"]
+
+    def set_finalizers(finalizers):
+        etcd.cluster.patch("v1", "Pod", etcd.namespace, "db-1", {"metadata": {"finalizers": finalizers}})
+
+    def restored_cluster_serves():
+        status = etcd.read()["status"]
+        serves = status["clusterId"] not in ("", old_cluster) and status["readyMembers"] == 2
+        return State(serves, str(etcd.condition("Progressing")))
+
+    set_finalizers(["example.com/dead-node"])
+    try:
+        restore = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": "back"}}
+        etcd.cluster.apply({**restore, "spec": {"clusterName": etcd.name}}, etcd.namespace)
+        eventually(restored_cluster_serves, WITHIN, "a restored quorum without db-1")
+        assert keys.get("key") == "old"
+    finally:
+        set_finalizers(None)
+    ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
+    eventually(lambda: State(etcd.read()["status"]["readyMembers"] == 3, "db-1 is missing"), WITHIN)
+
+
 def tidied(etcd: Etcd) -> bool:
     found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, f"{etcd.name}-members")
     assert found is not None

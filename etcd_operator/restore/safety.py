@@ -53,7 +53,7 @@ def undo_advice(safety: Safety | None) -> str:
 
 def _attempt(seen: Observation, restore_id: str) -> tuple[str, RunSeen | None]:
     """The name of the first Job that is not outdated, and that Job if it exists."""
-    names = (job_name(seen.key.name, f"safety-{restore_id}-{attempt}") for attempt in count(1))
+    names = (job_name(seen.key.name, f"safety-{attempt}-{restore_id}") for attempt in count(1))
     runs = ((name, seen.snapshots.run(name)) for name in names)
     return next(
         (name, run) for name, run in runs if run is None or run.running or seen.now - run.ended < MAX_AGE_SECONDS

@@ -35,7 +35,7 @@ WHERE = Where(bucket="backups", secret_name="s3")
 CHOSEN = Chosen(bucket="backups", key="default/db/1.db", size=10, sha256="ab", revision=41, version="3.6.16")
 WISH = Wish(id="r1", asked_by="EtcdRestore back", by_hand="back", source=Source(destination=HERE, prefix="default/db"))
 TAKEN = SnapshotTaken(key="default/db/before-restore-r1/2.db", time="2026-11-25T03:00:00Z", revision=57, size=10)
-SAFETY = SnapshotRun(name="db-safety-r1-1", ended=900.0, succeeded=True, taken=TAKEN, said=Said(bucket="backups"))
+SAFETY = SnapshotRun(name="db-safety-1-r1", ended=900.0, succeeded=True, taken=TAKEN, said=Said(bucket="backups"))
 
 
 def chosen(id_: str = "r1", **outcome: Any) -> RunSeen:

@@ -55,7 +55,7 @@ def test_election_does_not_skip_the_safety_snapshot():
 
 
 def test_outdated_safety_snapshot_is_taken_again():
-    assert applied(verified(cluster("abc"), SAFETY), "Job")["metadata"]["name"] == "db-safety-r1-2"
+    assert applied(verified(cluster("abc"), SAFETY), "Job")["metadata"]["name"] == "db-safety-2-r1"
 
 
 def final_status(seen):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import logging
 import random
 from collections.abc import Callable
 from dataclasses import dataclass
@@ -28,6 +29,8 @@ from tests.world.judge import Judge
 from tests.world.story import Story
 
 RETRY = 1.0  # seconds after a look that failed; the real backoff begins shorter and doubles
+
+logging.getLogger("common.control.bookkeeping").setLevel(logging.ERROR)  # it warns of each injected API failure
 
 
 @dataclass(frozen=True)

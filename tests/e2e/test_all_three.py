@@ -18,6 +18,7 @@ from typing import Any
 
 import pytest
 
+from common.control.claim_protection import PRUNE_PROTECTION
 from deploy.demo.applications import Application
 from deploy.demo.story import EXAMPLES, Story
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
@@ -236,7 +237,7 @@ def _identities(application: Application) -> dict[str, Any]:
 
 
 def _remains(application: Application) -> list[str]:
-    """Owned objects that are still there. Claims are the user's data and follow the policy that was asked for."""
+    """Owned objects that are still there. PVCs, and the credentials of their data, follow the retention policy."""
     selector = f"app.kubernetes.io/instance={application.name},app.kubernetes.io/name={application.label}"
     return [
         f"{kind} {found['metadata']['name']}"
@@ -250,7 +251,13 @@ def _remains(application: Application) -> list[str]:
             ("policy/v1", "PodDisruptionBudget"),
         )
         for found in application.cluster.list_(api_version, kind, application.namespace, selector)
+        if not _is_retained_credential(kind, found["metadata"])
     ]
+
+
+def _is_retained_credential(kind, metadata):
+    protected = PRUNE_PROTECTION.items() <= metadata.get("annotations", {}).items()
+    return kind == "Secret" and protected and not metadata.get("ownerReferences")
 
 
 def test_what_is_left_out_of_the_count_is_not_the_operators() -> None:

@@ -120,10 +120,13 @@ def test_pod_with_the_last_copy_on_a_terminating_claim_is_not_restarted(etcd):
     assert at_risk["status"] == "True"
     assert "data-db-0" in at_risk["message"]
 
-    with retained_volume(etcd) as release_volume:  # the rescue steps of docs/etcd.md
+    with retained_volume(etcd) as release_volume:  # the rescue steps of docs/data-safety.md
         etcd.edit(paused=True)
         eventually(lambda: State(etcd.read()["status"]["phase"] == "Paused", "not paused"), WITHIN_SECONDS)
-        etcd.cluster.patch("apps/v1", "StatefulSet", etcd.namespace, etcd.name, {"spec": {"replicas": 0}})
+        path = etcd.cluster.path("apps/v1", "StatefulSet", etcd.namespace, etcd.name)
+        etcd.cluster.request("DELETE", path, {"propagationPolicy": "Orphan"})
+        await_deletion(etcd, "apps/v1", "StatefulSet", etcd.name)
+        etcd.cluster.delete("v1", "Pod", etcd.namespace, "db-0")
         await_deletion(etcd, "v1", CLAIM, "data-db-0")
         release_volume()
         etcd.edit(paused=False)

@@ -15,6 +15,11 @@ def _e2e(name: str, folder: str, subjects: str, builds: tuple[str, ...] = ()) ->
     return Stage(name, f"make e2e TESTS='{' '.join(files)}'", files, builds=builds)
 
 
+def _nodes(name: str, subjects: str) -> Stage:
+    files = _files("e2e/nodes", subjects)
+    return Stage(name, f"make nodes-test TESTS='{' '.join(files)}'", files)
+
+
 def _simulations(name: str, seeds: int, *applications: str) -> Stage:
     output = tuple(f"^{application}: {seeds} seeds of 100 steps .*; 0 broke" for application in applications)
     return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
@@ -70,7 +75,8 @@ RELEASE = (
         builds=OLDER_PROMETHEUS_BUILDS,
     ),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
-    Stage("nodes", "make nodes-test", ("tests/e2e/nodes",)),
+    _nodes("nodes", "cluster etcd prometheus"),
+    _nodes("es-nodes", "elasticsearch"),
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), ("prometheus-operator",)),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
     _simulations("etcd-simulations", 5000, "etcd"),

@@ -113,7 +113,7 @@ def wait_until_node_is_ready(host: Host, patience_seconds: float = 240.0) -> Non
     while not succeeds(command):
         for name in ("containerd", "kubelet"):
             if not running(host, name):
-                raise Trouble(f"{name} ended; its last words:\n{log_tail(host, name)}")
+                raise Trouble(f"{name} exited. Its log ends with:\n{log_tail(host, name)}")
         if time.monotonic() > deadline:
             raise Trouble(f"the node {host.name} is not ready:\n{log_tail(host, 'kubelet')}")
         time.sleep(0.2)

@@ -61,7 +61,7 @@ RELEASE = (
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-upgrades", "etcd", "upgrade old_releases figures"),
     _e2e("es-clusters", "es", "clusters extras"),
-    _e2e("es-backup-security", "es", "snapshots security"),
+    _e2e("es-backup-security", "es", "snapshots security data_safety"),
     _e2e("es-upgrades", "es", "upgrade"),
     _e2e("es-load", "es", "figures"),
     _e2e("opensearch", "es", "opensearch"),

@@ -1,9 +1,9 @@
-"""S3 keys without the plugin, against a real Elasticsearch node."""
+"""S3 keys without the plugin, and restores that overwrite data, against real Elasticsearch nodes."""
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import SETTLED_WITHIN
-from tests.e2e.es.test_snapshots import ALL, await_reason
+from tests.e2e.es.test_snapshots import ALL, await_phase, await_reason
 
 
 def test_a_node_without_the_s3_plugin_still_starts_after_a_schedule_is_added(search, bucket, kubeconfig):
@@ -21,3 +21,33 @@ def test_a_node_without_the_s3_plugin_still_starts_after_a_schedule_is_added(sea
         return State(again and search.answers() == ("green", 1), str(search.answers()))
 
     eventually(restarted, SETTLED_WITHIN, "the node to start again")
+
+
+def test_a_restore_over_a_closed_index_and_global_state_can_be_undone(search, bucket):
+    search.create(ALL, snapshots=[{"name": "daily", "schedule": "@daily", "destination": bucket.destination()}])
+    ask = search.rest().ask
+
+    def write(number):
+        ask("PUT", f"/orders/_doc/{number}?refresh=true", {"n": number}, timeout=120)
+        ask("PUT", "/_cluster/settings", {"persistent": {"cluster.metadata.step": str(number)}})
+
+    def state():
+        step = ask("GET", "/_cluster/settings?flat_settings=true")["persistent"]["cluster.metadata.step"]
+        return ask("GET", "/orders/_count")["count"], step
+
+    def restore(name, **spec):
+        ask("POST", "/orders/_close", timeout=60)
+        search.apply("ElasticsearchRestore", name, {"clusterName": search.name, "includeGlobalState": True, **spec})
+        return await_phase(search, "ElasticsearchRestore", name, "Succeeded")
+
+    write(1)
+    search.apply("ElasticsearchSnapshot", "first", {"clusterName": search.name})
+    await_phase(search, "ElasticsearchSnapshot", "first", "Succeeded")
+    write(2)
+
+    status = restore("back", source={"snapshotName": "first"}, indices=["orders"])
+    assert state() == (1, "1")
+    assert status["safetySnapshot"] in status["undo"]
+
+    restore("undo", source={"key": status["safetySnapshot"]})
+    assert state() == (2, "2")

@@ -25,13 +25,16 @@ def manifest(instance: Instance, images: Collection[str]) -> str:
     if instance.multi_node:
         names.append("network-storage")
     texts = [(FOLDER / f"{name}.yaml").read_text() for name in names]
-    # Add-ons stay on the control plane node, so that they survive the loss of any worker.
-    selector = {"kubernetes.io/hostname": instance.name} if instance.multi_node else {}
-    tolerations = [{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}] if instance.multi_node else []
-    return Template("---\n".join(texts)).substitute(
+    text = "---\n".join(texts)
+    if instance.multi_node:
+        # Add-ons stay on the control plane node, so that they survive the loss of any worker. These are not template
+        # variables, because the demo applies s3.yaml as it is.
+        selector = json.dumps({"kubernetes.io/hostname": instance.name})
+        tolerations = json.dumps([{"key": CONTROL_PLANE_ROLE, "effect": "NoSchedule"}])
+        text = text.replace("nodeSelector: {}", f"nodeSelector: {selector}")
+        text = text.replace("tolerations: []", f"tolerations: {tolerations}")
+    return Template(text).substitute(
         dns_address=instance.dns_address,
-        node_selector=json.dumps(selector),
-        tolerations=json.dumps(tolerations),
         binding_mode="WaitForFirstConsumer" if instance.multi_node else "Immediate",
     )
 

@@ -56,8 +56,8 @@ spec:
       serviceAccountName: coredns
       priorityClassName: system-cluster-critical
       dnsPolicy: Default
-      nodeSelector: $node_selector
-      tolerations: $tolerations
+      nodeSelector: {}
+      tolerations: []
       containers:
       - name: coredns
         image: localhost/coredns:local

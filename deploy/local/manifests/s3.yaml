@@ -28,8 +28,8 @@ spec:
     spec:
       automountServiceAccountToken: false
       securityContext: {runAsNonRoot: true, runAsUser: 65532, fsGroup: 65532}
-      nodeSelector: $node_selector
-      tolerations: $tolerations
+      nodeSelector: {}
+      tolerations: []
       containers:
       - name: s3
         image: ghcr.io/versity/versitygw:v1.8.0

@@ -58,8 +58,14 @@ def _rank(node: Node) -> int:
 
 def another_restarts(seen: Observation) -> Reason | None:
     """One at a time: two nodes that are away together may hold both copies of a shard."""
-    going = [p.name for p in seen.pods if p.leaving]
+    going = [p.name for p in seen.pods if p.leaving or _scaled_away(seen, p)]
     return cannot_end(seen) or (Reason("RestartUnderWay", f"{listed(going)} restarts") if going else None)
+
+
+def _scaled_away(seen: Observation, pod: Pod) -> bool:
+    """The StatefulSet controller is about to delete it."""
+    workload = seen.workload(pod.group)
+    return workload is not None and workload.kind == "StatefulSet" and pod.ordinal >= workload.replicas
 
 
 def somebody_is_missing(seen: Observation) -> Reason | None:

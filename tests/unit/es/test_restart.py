@@ -15,6 +15,7 @@ from es_operator.calls import (
 )  # fmt: skip
 from es_operator.objects import config_map, workloads
 from es_operator.observation import Observation, Record
+from es_operator.rules.restart import holds
 from es_operator.rules.upgrade import release
 from es_operator.versions import Version
 from es_operator.votes import Votes
@@ -214,3 +215,10 @@ def test_a_node_that_dies_before_its_turn_comes_back_with_the_settings_that_it_k
 def _files(seen: Observation) -> dict[str, str]:
     files: dict[str, str] = config_map(seen, release(seen))["data"]
     return files
+
+
+def test_no_node_restarts_while_a_pod_that_was_scaled_away_still_runs():
+    seen = outdated(running(spec_of(node_set("a", 3), node_set("b", 1))), "c-es-a-0")
+    workloads = tuple(msgspec.structs.replace(w, replicas=0) if w.name == "c-es-b" else w for w in seen.workloads)
+    assert not holds(seen)
+    assert holds(replaced(seen, workloads=workloads))["c-es-a-0"].code == "RestartUnderWay"

@@ -197,11 +197,11 @@ def change_version(world: EsWorld) -> None:
 
 
 def meddle(world: EsWorld) -> None:
-    """A person deletes an object of the operator's."""
+    """A person deletes an object of the operator's, unless a node set may be leaving (docs/limits.md)."""
     resource = world.rng.choice((CONFIG_MAP, SERVICE, DISRUPTION_BUDGET))
     names = sorted(world.api.of(resource))
     wanted = {f"{NAME}-es-{s['name']}" for s in world.spec["nodeSets"]}
-    if names and world.formed and world.api.of(STATEFUL_SET).keys() <= wanted:
+    if names and world.formed and not world.arrivals and world.api.of(STATEFUL_SET).keys() <= wanted:
         name = world.rng.choice(names)
         world.story.say("!! a person deletes {} {}", resource.kind, name)
         world.api.remove(resource, name)

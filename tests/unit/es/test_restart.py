@@ -162,10 +162,10 @@ def test_a_master_that_is_being_taken_away_is_none_of_the_two() -> None:
     assert three.cluster is not None
     going = Votes((("c-es-all-2", "id-c-es-all-2"),), frozenset({"id-c-es-all-0"}))
     seen = with_cluster(replaced(two, pods=three.pods), nodes=three.cluster.nodes, votes=going)
-    last = next_calls(outdated(seen, "c-es-all-0"))
-    assert last[-2:] == [ExcludeFromVoting("c-es-all-0"), RestartNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(outdated(seen, "c-es-all-0")) == []
     ended = outdated(with_cluster(two, nodes=three.cluster.nodes), "c-es-all-0")
-    assert next_calls(ended)[-2:] == last[-2:], "its pod is gone, and the master has yet to notice"
+    last = [ExcludeFromVoting("c-es-all-0"), RestartNode("c-es-all-0", "uid-c-es-all-0")]
+    assert next_calls(ended)[-2:] == last, "its pod is gone, and the master has yet to notice"
 
 
 def test_a_node_that_the_newer_ones_do_not_let_in_is_restarted_without_the_checks() -> None:

@@ -128,7 +128,8 @@ class RunningPod:
         kubelet = self._kubelet
         while True:
             try:
-                pod = {"metadata": {"name": self.name, "uid": self.uid, "namespace": kubelet.namespace}}
+                metadata = {"name": self.name, "uid": self.uid, "namespace": kubelet.namespace}
+                pod = {"metadata": metadata, "spec": {"nodeName": kubelet.node}}
                 read = self._read
                 environment = await wanted.environment(spec, pod, self.address, read)
                 whole = {"metadata": {"uid": self.uid}, "spec": self._spec}

@@ -5,11 +5,11 @@ from __future__ import annotations
 import msgspec
 
 from common.control.operator import Key, World
+from common.control.secret_owner import set_secret_owner
 from common.kube.client import Client
-from common.kube.objects import Meta, Object
+from common.kube.objects import Meta
 from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
-from common.workload.owner import owner_reference
 from es_operator.calls import SetSecretOwners
 from es_operator.layout import Layout, layout_of
 
@@ -36,12 +36,6 @@ async def set_owners(call: SetSecretOwners, key: Key, resource: CustomResource, 
     """Add or remove the owner reference. Raises Conflict if a Secret has changed since it was observed."""
     layout, store = layout_of(key, resource, resource.hub), world.store(SECRET)
     for name in set(call.secrets).intersection(wrongly_owned(key, resource, layout, world)):
-        found = store.get(key.namespace, name)
-        if found is None:
-            continue
-        meta = found.metadata
-        owners = [msgspec.to_builtins(owner) for owner in meta.owner_references if owner.uid != resource.metadata.uid]
-        if not _outlives(name, layout):
-            owners.append(owner_reference(resource.kind.resource, resource.metadata))
-        patch = {"metadata": {"resourceVersion": meta.resource_version, "ownerReferences": owners or None}}
-        store.put(msgspec.json.decode(await client.merge_patch(SECRET, key.namespace, name, patch), type=Object))
+        if (found := store.get(key.namespace, name)) is not None:
+            version = found.metadata.resource_version
+            await set_secret_owner(name, version, resource, world, client, owned=not _outlives(name, layout))

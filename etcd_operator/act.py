@@ -11,6 +11,7 @@ from common.certificates.calls import DropAuthority, TlsCall
 from common.certificates.desk import Desk
 from common.control.operator import Key, World
 from common.control.plan import Call
+from common.control.secret_owner import set_secret_owner
 from common.kube.client import Client
 from common.kube.errors import Conflict
 from common.kube.resource import CLAIM, POD
@@ -35,7 +36,7 @@ from etcd_operator.client import TooSoon, session
 from etcd_operator.objects import OPERATOR, Manifest, certificate_secret
 from etcd_operator.observation import Observation
 from etcd_operator.observe import observe_live
-from etcd_operator.ownership import secret_owner, set_secret_owner
+from etcd_operator.ownership import secret_owner
 from etcd_operator.preconditions import done, unmet
 from etcd_operator.restore.calls import RestoreCall
 from etcd_operator.restore.preconditions import objection
@@ -62,7 +63,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         await _certify(call, key, resource, world, client)
         return
     if isinstance(call, SetSecretOwner):
-        await set_secret_owner(call, resource, world, client)
+        await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)
         return
     seen = await observe_live(key, resource, world, client)
     if isinstance(call, RestoreCall):

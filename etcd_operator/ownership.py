@@ -2,25 +2,17 @@
 
 from __future__ import annotations
 
-import logging
 from collections.abc import Mapping
 from typing import Any
 
-import msgspec
-
 from common.control.operator import Key, World
-from common.kube.client import Client
-from common.kube.errors import Forbidden
 from common.kube.objects import Object
 from common.kube.resource import CLAIM, CONFIG_MAP, SECRET, Resource
 from common.resources.kind import CustomResource
 from common.workload.owner import owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.auth import notes
-from etcd_operator.calls import SetSecretOwner
 from etcd_operator.references import credential_secrets
-
-log = logging.getLogger(__name__)
 
 
 def state(key: Key, world: World) -> list[tuple[Resource, Object]]:
@@ -41,15 +33,3 @@ def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | Non
     if retained and name in credential_secrets(resource.metadata.name):
         return None
     return owner_reference(resource.kind.resource, resource.metadata)
-
-
-async def set_secret_owner(call: SetSecretOwner, resource: CustomResource, world: World, client: Client) -> None:
-    """Add or remove the resource as the owner of a Secret. Raises Conflict if the Secret changed meanwhile."""
-    owners = [owner_reference(resource.kind.resource, resource.metadata)] if call.owned else None
-    patch = {"metadata": {"resourceVersion": call.resource_version, "ownerReferences": owners}}
-    try:
-        answer = await client.merge_patch(SECRET, resource.metadata.namespace, call.secret, patch)
-    except Forbidden as error:  # OwnerReferencesPermissionEnforcement also requires the right to delete Secrets
-        log.warning("Cannot change the owner of a Secret", extra={"object": call.secret, "error": str(error)})
-        return
-    world.store(SECRET).put(msgspec.json.decode(answer, type=Object))

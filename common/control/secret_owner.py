@@ -1,0 +1,37 @@
+"""Deciding through its owner reference whether a Secret is deleted together with a resource."""
+
+from __future__ import annotations
+
+import logging
+
+import msgspec
+
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.errors import Conflict, Forbidden
+from common.kube.objects import Object
+from common.kube.resource import SECRET
+from common.resources.kind import CustomResource
+from common.workload.owner import owner_reference
+
+log = logging.getLogger(__name__)
+
+
+async def set_secret_owner(
+    name: str, resource_version: str, resource: CustomResource, world: World, client: Client, *, owned: bool
+) -> None:
+    """Add or remove the resource as an owner, and keep other owners. Raises Conflict if the Secret has changed."""
+    meta, store = resource.metadata, world.store(SECRET)
+    found = store.get(meta.namespace, name)
+    if found is None or found.metadata.resource_version != resource_version:
+        raise Conflict(409, "Changed", f"Secret {name} has changed")
+    owners = [msgspec.to_builtins(owner) for owner in found.metadata.owner_references if owner.uid != meta.uid]
+    if owned:
+        owners.append(owner_reference(resource.kind.resource, meta))
+    patch = {"metadata": {"resourceVersion": resource_version, "ownerReferences": owners or None}}
+    try:
+        answer = await client.merge_patch(SECRET, meta.namespace, name, patch)
+    except Forbidden as error:  # OwnerReferencesPermissionEnforcement also requires the right to delete Secrets
+        log.warning("Cannot change the owner of a Secret", extra={"object": name, "error": str(error)})
+        return
+    store.put(msgspec.json.decode(answer, type=Object))

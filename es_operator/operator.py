@@ -32,6 +32,7 @@ from es_operator.kubernetes import CSI_DRIVER
 from es_operator.layout import OPERATOR as NAME
 from es_operator.observe import observe
 from es_operator.restore import by_hand as restores
+from es_operator.shutdown import enable_allocation
 from es_operator.snapshots import by_hand
 
 OURS = f"{MANAGED_BY}={NAME}"
@@ -67,4 +68,5 @@ OPERATOR = Operator(
     act=ROLES.act,
     affected=affected,
     state=owned_state(CLAIM, SECRET, CONFIG_MAP),
+    on_shutdown=enable_allocation,
 )

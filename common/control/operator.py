@@ -149,3 +149,6 @@ class Operator:
     state: State = field(default=owned_state())
     """The objects of a cluster that cannot be regenerated: PVCs, credentials, membership. They are protected from
     pruning, and an imported resource waits for them."""
+    on_shutdown: Callable[[World], Awaitable[None]] | None = None
+    """Undoes temporary changes to the applications, since no operator may follow. The leader calls it after a signal,
+    between its last reconcile and the release of the Lease. An uninstall may already have revoked its API access."""

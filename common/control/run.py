@@ -37,6 +37,7 @@ log = logging.getLogger(__name__)
 
 LONG_ENOUGH = 60.0  # seconds that kopf must have run for its end not to count towards the pause before the next start
 DISCOVERY_SECONDS = 2.0  # between checks for a CRD that was deleted
+SHUTDOWN_TIMEOUT_SECONDS = 10.0  # for Operator.on_shutdown; the pod's grace period is 30
 
 
 async def run(operator: Operator, options: argparse.Namespace) -> int:
@@ -90,6 +91,7 @@ class _Daemon:
         self._failed = False
         self._unserved: list[Kind] = []
         self._tasks: list[asyncio.Task[None]] = []
+        self._reconciles: asyncio.Task[None] | None = None
         self._intake = Intake(world, operator.kinds, controller.queue.add)
 
     async def run(self, access: Access, election: Election | None) -> int:
@@ -108,11 +110,11 @@ class _Daemon:
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
             self._start(self._intake.sweep_for_ever(self._client, self._namespaces), "sweep")
             # Before kopf, which in ending also ends every task that is younger than itself.
-            looks = self._start(self._work(), "looks")
+            self._reconciles = self._start(self._work(), "looks")
             if election is None:
                 self._leads.set()
             else:
-                self._start(self._lead(election, looks), "election")
+                self._start(self._lead(election, self._reconciles), "election")
             await self._bring_in(access)
         finally:
             await self._end_work()
@@ -127,9 +129,26 @@ class _Daemon:
     async def _end_work(self) -> None:
         """End everything but kopf; looks under way are cut off, and the Lease is released."""
         self.ready = False
-        for task in self._tasks:
-            task.cancel()
-        await asyncio.gather(*self._tasks, return_exceptions=True)
+        try:
+            await self._call_on_shutdown()
+        finally:
+            for task in self._tasks:
+                task.cancel()
+            await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    async def _call_on_shutdown(self) -> None:
+        """Only once, and only in a leader that was signalled: after a failure, another replica may be acting."""
+        on_shutdown, reconciles = self._operator.on_shutdown, self._reconciles
+        if on_shutdown is None or reconciles is None or reconciles.done():
+            return
+        if self._failed or not self._stop.is_set() or not self._leads.is_set():
+            return
+        reconciles.cancel()
+        await asyncio.wait([reconciles])
+        try:
+            await asyncio.wait_for(on_shutdown(self._world), SHUTDOWN_TIMEOUT_SECONDS)
+        except Exception as error:
+            log.warning("Cleanup at shutdown did not finish", extra={"error": f"{type(error).__name__}: {error}"})
 
     async def _bring_in(self, access: Access) -> None:
         """Run kopf until a signal. It ends on an ERROR in a watch, and when the API server stays away.

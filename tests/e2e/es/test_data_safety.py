@@ -1,7 +1,10 @@
-"""S3 keys without the plugin, and restores that overwrite data, against real Elasticsearch nodes."""
+"""S3 keys without the plugin, restores that overwrite data, and an uninstall, against real Elasticsearch nodes."""
+
+import pytest
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
+from es_operator.observation import ALLOCATION
 from tests.e2e.es.conftest import SETTLED_WITHIN
 from tests.e2e.es.test_snapshots import ALL, await_phase, await_reason
 
@@ -51,3 +54,29 @@ def test_a_restore_over_a_closed_index_and_global_state_can_be_undone(search, bu
 
     restore("undo", source={"key": status["safetySnapshot"]})
     assert state() == (2, "2")
+
+
+@pytest.mark.alone
+def test_replicas_recover_if_the_operator_is_uninstalled_during_a_rolling_restart(search, cluster, operators):
+    operator = next(each for each in operators if each.deployment == "es-operator")
+    nodes = ALL | {"count": 2}
+    search.create(nodes)
+    rest = search.rest()
+    rest.ask("PUT", "/orders/_doc/1", {"n": 1}, timeout=120)
+    search.settle()
+    search.edit(nodes | {"javaOptions": "-Dedit=1"})
+    eventually(lambda: State(len(search.ready()) == 1, "both pods are ready"), SETTLED_WITHIN, "the first restart")
+
+    def allocation():
+        return rest.ask("GET", "/_cluster/settings?flat_settings=true")["persistent"].get(ALLOCATION)
+
+    assert allocation() == "primaries"
+    try:
+        cluster.delete("rbac.authorization.k8s.io/v1", "ClusterRoleBinding", None, operator.deployment)
+        operator.delete_deployment(cluster)
+        eventually(lambda: State(not operator.pods(cluster), "it still runs"), SETTLED_WITHIN, "the operator's exit")
+        eventually(lambda: State(search.answers() == ("green", 2), str(search.answers())), SETTLED_WITHIN, "green")
+        assert allocation() is None
+    finally:
+        operator.apply(cluster)
+        operator.wait(cluster)

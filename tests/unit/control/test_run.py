@@ -12,6 +12,7 @@ from typing import Any
 import pytest
 from aiohttp import web
 
+from common.control import run
 from common.control.events import Recorder
 from common.control.live import live_world
 from common.control.loop import Controller
@@ -97,3 +98,64 @@ async def test_a_leader_that_is_told_to_end_hands_over_at_once_also_while_kopf_i
         signal.raise_signal(signal.SIGTERM)
         assert await asyncio.wait_for(running, 5) == 0
         assert api.objects["leases"]["a", "toy"]["spec"]["holderIdentity"] == ""
+
+
+def holder(api):
+    return api.objects["leases"]["a", "toy"]["spec"]["holderIdentity"]
+
+
+async def test_on_shutdown_runs_once_after_the_last_reconcile_and_before_the_lease_is_released():
+    api, events = Discoverable(), []
+
+    async def observe(*_):
+        events.append("reconciling")
+        try:
+            await asyncio.Event().wait()
+        finally:
+            events.append("cancelled")
+
+    async def on_shutdown(world):
+        await asyncio.sleep(0.1)
+        events.append(f"shutdown while {holder(api)} leads")
+
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), observe=observe, on_shutdown=on_shutdown)) as (_, running):
+        await api.put("boxes", box())
+        await until(lambda: events)
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    assert (events, holder(api)) == (["reconciling", "cancelled", "shutdown while one leads"], "")
+
+
+async def test_on_shutdown_that_hangs_does_not_keep_the_lease(monkeypatch, caplog):
+    monkeypatch.setattr(run, "SHUTDOWN_TIMEOUT_SECONDS", 0.1)
+    api = Discoverable()
+    operator = replace(OPERATOR, kinds=(BOX,), on_shutdown=lambda _: asyncio.Event().wait())
+    async with leading(api, operator) as (_, running):
+        await until(lambda: api.objects["leases"])
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    assert holder(api) == ""
+    assert "Cleanup at shutdown did not finish" in caplog.text
+
+
+@pytest.mark.parametrize("exit_code", [0, 1], ids=["standby", "lost-lease"])
+async def test_on_shutdown_is_skipped_while_another_replica_leads(exit_code):
+    api, calls = Discoverable(), []
+    taken = {
+        "metadata": {"name": "toy", "namespace": "a"},
+        "spec": {"holderIdentity": "two", "leaseDurationSeconds": 600},
+    }
+
+    async def on_shutdown(world):
+        calls.append(world)
+
+    if exit_code == 0:
+        await api.put("leases", taken)
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
+        await until(lambda: api.objects["leases"])
+        if exit_code == 0:
+            signal.raise_signal(signal.SIGTERM)
+        else:
+            await api.put("leases", taken)
+        assert await running == exit_code
+    assert not calls

@@ -1,0 +1,58 @@
+"""An operator that is uninstalled during a rolling restart leaves the cluster able to recover its replicas."""
+
+import itertools
+
+import pytest
+
+from es_operator.observation import ALLOCATION
+from es_operator.operator import OPERATOR
+from tests.world.es.test_cases import edited, goes_on, settled
+
+
+async def restarting(reconciles, replicas=1):
+    world = await settled(0, replicas=replicas)
+    world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
+    with world.connected():
+        await goes_on(world, reconciles)
+    return world
+
+
+async def shut_down(world):
+    with world.connected():
+        await OPERATOR.on_shutdown(world.operator.world)
+
+
+@pytest.mark.parametrize("replicas", [0, 1])
+async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replicas):
+    restricted = 0
+    for reconciles in itertools.count(1):
+        world = await restarting(reconciles, replicas)
+        restricted += world.es.persistent.get(ALLOCATION) == "primaries"
+        await shut_down(world)
+        assert ALLOCATION not in world.es.persistent, f"after {reconciles} reconciles"
+        if restricted and world.conditions["Progressing"]["status"] == "False":
+            break
+    assert restricted >= 3
+
+
+async def test_allocation_that_the_user_disabled_stays_disabled():
+    world = await restarting(3)
+    world.es.persistent[ALLOCATION] = "none"
+    await shut_down(world)
+    assert world.es.persistent[ALLOCATION] == "none"
+
+
+async def test_a_paused_cluster_is_not_changed():
+    world = await restarting(3)
+    world.wish(paused=True)
+    with world.connected():
+        await world.look()
+    await shut_down(world)
+    assert world.es.persistent[ALLOCATION] == "primaries"
+
+
+async def test_a_settled_cluster_is_not_asked(monkeypatch):
+    world, requests = await settled(0), []
+    monkeypatch.setattr(world.wires, "ask", lambda *request: requests.append(request))
+    await shut_down(world)
+    assert not requests

@@ -128,6 +128,8 @@ class ClusterStage(ABC):
             return "the StatefulSet was not looked at"
         if status.get("updatedReplicas", 0) != spec["replicas"]:
             return f"{status.get('updatedReplicas')} pods are of the present template"
+        if status.get("availableReplicas", 0) != spec["replicas"]:  # its controller learns of a ready pod late
+            return f"the StatefulSet counts {status.get('availableReplicas')} available pods"
         return ""
 
     async def create(self, rules: Sequence[Rule] = (), lasting: float | None = None, **spec: Any) -> Played:

@@ -288,7 +288,7 @@ def _serving(seen: Observation) -> dict[str, str]:
 
 
 def _files_in_use(seen: Observation) -> dict[str, str]:
-    """Those that a pod or a template still names; all of a group that is to go: nobody could write one of them anew.
+    """Those that a pod or a template still names; all of a group that is being removed, since they cannot be rebuilt.
 
     During an import, or with a late cache, only its PVCs or Elasticsearch may show that such a group exists.
     """

@@ -281,7 +281,7 @@ def _hindrance(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record:
         "reason"
     )
     if accepted.get("status") == "False" and not continues:
-        return f"{key.name} has to be mended first: {accepted.get('message', '')}"
+        return f"{key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [claim.metadata.name for claim in world.owned(key, CLAIM) if claim.metadata.deletion_timestamp]:
         return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
     pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]

@@ -201,7 +201,7 @@ async def test_why_its_cluster_would_not_take_it_up_is_told_before_the_snapshot_
     assert (await hindered({})).steps
     for plan, said in (
         (await hindered({"paused": True}), "take spec.paused out"),
-        (await hindered({}, refused), "db has to be mended first: spec.storage.size: less"),
+        (await hindered({}, refused), "db must be fixed first: spec.storage.size: less"),
         (await hindered({}, None, hanging), "db-1 cannot: it should have ended by now; if its node rack-7 is off"),
     ):
         assert (plan.steps, plan.status["phase"]) == ((), "Pending")

@@ -8,6 +8,7 @@ from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager
 from dataclasses import replace
 from typing import Any
+from unittest.mock import AsyncMock
 
 import pytest
 from aiohttp import web
@@ -138,24 +139,27 @@ async def test_on_shutdown_that_hangs_does_not_keep_the_lease(monkeypatch, caplo
     assert "Cleanup at shutdown did not finish" in caplog.text
 
 
-@pytest.mark.parametrize("exit_code", [0, 1], ids=["standby", "lost-lease"])
-async def test_on_shutdown_is_skipped_while_another_replica_leads(exit_code):
-    api, calls = Discoverable(), []
-    taken = {
-        "metadata": {"name": "toy", "namespace": "a"},
-        "spec": {"holderIdentity": "two", "leaseDurationSeconds": 600},
-    }
-
-    async def on_shutdown(world):
-        calls.append(world)
-
-    if exit_code == 0:
-        await api.put("leases", taken)
+async def test_on_shutdown_is_skipped_in_a_standby_replica():
+    api, on_shutdown = Discoverable(), AsyncMock()
+    spec = {"holderIdentity": "two", "leaseDurationSeconds": 600}
+    await api.put("leases", {"metadata": {"name": "toy", "namespace": "a"}, "spec": spec})
     async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
-        await until(lambda: api.objects["leases"])
-        if exit_code == 0:
-            signal.raise_signal(signal.SIGTERM)
-        else:
-            await api.put("leases", taken)
-        assert await running == exit_code
-    assert not calls
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    on_shutdown.assert_not_called()
+
+
+@pytest.mark.parametrize("error", [None, RuntimeError("election failed")], ids=["lost", "crashed"])
+async def test_on_shutdown_is_skipped_after_the_lease_is_gone(error, monkeypatch):
+    api, on_shutdown, gone = Discoverable(), AsyncMock(), asyncio.Event()
+
+    async def hold(*_):
+        await gone.wait()
+        if error:
+            raise error
+
+    monkeypatch.setattr(Election, "_hold", hold)
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
+        gone.set()
+        assert await running == 1
+    on_shutdown.assert_not_called()

@@ -6,7 +6,7 @@ import pytest
 
 from common.control import accepted_spec
 from common.kube.resource import SERVICE_MONITOR
-from prom_operator.calls import ReadReferences
+from prom_operator.calls import KeepPods, ReadReferences
 from prom_operator.servers.inherited import INPUT_HASH, NOTE
 from tests.unit.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
 from tests.unit.prom.worlds import applied, configuration_of, one, resource, service_monitor
@@ -95,6 +95,22 @@ def test_a_spec_from_before_prometheus_operator_ran_is_not_used(note):
     plan = world.edit(retention="1y", **INVALID)
     assert plan.reasons[0].code == "InvalidSpec"
     assert plan.steps == ()
+
+
+def test_an_edit_is_not_accepted_while_prometheus_operators_pods_are_being_adopted():
+    world = Deployed()
+    del world.stateful_sets[world.name]["spec"]["template"]["metadata"]["labels"]["triad.dev/kind"]
+    world.change_stateful_set(annotations={INPUT_HASH: "7"})
+    plan = world.edit(retention="1y")
+    assert actions(plan, KeepPods)
+    assert plan.provisional
+
+
+def test_an_edit_is_not_accepted_unchecked_while_the_namespace_is_being_deleted():
+    world = Deployed()
+    metadata = {"name": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
+    world.put({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
+    assert world.edit(**INVALID).provisional
 
 
 @every_kind

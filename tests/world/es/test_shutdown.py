@@ -4,8 +4,10 @@ import itertools
 
 import pytest
 
+from es_operator.api import v1
 from es_operator.observation import ALLOCATION
 from es_operator.operator import OPERATOR
+from tests.world.cluster import NAME
 from tests.world.es.test_cases import edited, goes_on, settled
 
 
@@ -33,6 +35,15 @@ async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replica
         if restricted and world.conditions["Progressing"]["status"] == "False":
             break
     assert restricted >= 3
+
+
+async def test_allocation_is_enabled_before_the_status_reports_the_restart():
+    world = await restarting(3)
+    assert world.es.persistent[ALLOCATION] == "primaries"
+    cached = world.operator.world.resource(world.trade.key)
+    cached.status["conditions"] = (await settled(0)).api.get(v1.KIND.resource, NAME).status["conditions"]
+    await shut_down(world)
+    assert ALLOCATION not in world.es.persistent
 
 
 async def test_allocation_that_the_user_disabled_stays_disabled():

@@ -1,7 +1,5 @@
 """S3 keys without the plugin, restores that overwrite data, and an uninstall, against real Elasticsearch nodes."""
 
-import pytest
-
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from es_operator.observation import ALLOCATION
@@ -56,7 +54,6 @@ def test_a_restore_over_a_closed_index_and_global_state_can_be_undone(search, bu
     assert state() == (2, "2")
 
 
-@pytest.mark.alone
 def test_replicas_recover_if_the_operator_is_uninstalled_during_a_rolling_restart(search, cluster, operators):
     operator = next(each for each in operators if each.deployment == "es-operator")
     nodes = ALL | {"count": 2}

@@ -6,12 +6,11 @@ import asyncio
 import logging
 
 from common.control.operator import Key, World
-from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from es_operator.caches import from_caches
 from es_operator.client import connected
 from es_operator.clusters import CLUSTERS
-from es_operator.observation import ALLOCATION
+from es_operator.observation import ALLOCATION, Observation
 from es_operator.observe import credentials_now
 
 log = logging.getLogger(__name__)
@@ -36,8 +35,11 @@ async def enable_allocation(world: World) -> None:
 
 async def _enable_allocation(key: Key, world: World) -> None:
     resource = world.resource(key)
-    addresses = [pod.status.pod_ip for pod in world.owned(key, POD) if pod.ready]
-    if resource is None or resource.spec is None or not addresses or not _may_be_restarting(key, resource, world):
+    if resource is None or resource.spec is None:
+        return
+    seen = from_caches(key, resource, world)
+    addresses = [pod.ip for pod in seen.pods if pod.ready]
+    if not addresses or not _may_be_restarting(resource, seen):
         return
     async with connected(addresses, await credentials_now(key, resource, world)) as client:
         if (await client.settings()).get(ALLOCATION) == "primaries":
@@ -45,10 +47,10 @@ async def _enable_allocation(key: Key, world: World) -> None:
             log.info("Enabled shard allocation before exiting", extra={"key": str(key)})
 
 
-def _may_be_restarting(key: Key, resource: CustomResource, world: World) -> bool:
+def _may_be_restarting(resource: CustomResource, seen: Observation) -> bool:
     """Judged without a request, so that settled clusters do not delay the exit. A paused cluster is never changed."""
     if resource.hub.paused:
         return False
     conditions = resource.status.get("conditions") or ()
     unsettled = any(c["type"] in ("Progressing", "Degraded") and c["status"] != "False" for c in conditions)
-    return unsettled or bool(from_caches(key, resource, world).outdated)
+    return unsettled or bool(seen.outdated)

@@ -3,8 +3,12 @@
 import itertools
 
 import pytest
+from msgspec.structs import replace
 
+from common.kube.resource import POD
+from common.workload import names
 from es_operator.api import v1
+from es_operator.client import MOST_ENDPOINTS
 from es_operator.observation import ALLOCATION
 from es_operator.operator import OPERATOR
 from tests.world.cluster import NAME
@@ -67,3 +71,15 @@ async def test_a_settled_cluster_is_not_asked(monkeypatch):
     monkeypatch.setattr(world.wires, "ask", lambda *request: requests.append(request))
     await shut_down(world)
     assert not requests
+
+
+async def test_only_elasticsearch_pods_are_asked():
+    world = await restarting(3)
+    pods = world.operator.world.store(POD)
+    ready = next(pod for pod in pods if pod.ready)
+    labels = {**ready.metadata.labels, names.APPLICATION: "kibana"}
+    for number in range(MOST_ENDPOINTS):
+        metadata = replace(ready.metadata, name=f"a-kibana-{number}", labels=labels)
+        pods.put(replace(ready, metadata=metadata, status=replace(ready.status, pod_ip=f"192.0.2.{number}")))
+    await shut_down(world)
+    assert ALLOCATION not in world.es.persistent

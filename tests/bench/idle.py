@@ -8,7 +8,7 @@ from typing import Any
 
 from deploy.install.cluster import Cluster
 from tests.bench.process import OperatorProcess
-from tests.writes import write_requests
+from tests.support.writes import write_requests
 
 IDLE_SECONDS = 30
 QUIET_AFTER = 20  # seconds for events and statuses of what came before to be written

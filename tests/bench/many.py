@@ -19,7 +19,7 @@ from tests.bench.clusters import Subject
 from tests.bench.idle import idle
 from tests.bench.process import OperatorProcess
 from tests.bench.seen import StatefulSets
-from tests.writes import write_requests
+from tests.support.writes import write_requests
 
 ALL_WITHIN = 300  # seconds
 REST_WITHIN = 600  # seconds

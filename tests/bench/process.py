@@ -14,7 +14,7 @@ from typing import Self
 
 import aiohttp
 
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 READY_WITHIN = 60  # seconds
 AT_REST_AFTER = 5  # seconds: what is measured is an operator that runs, not its start

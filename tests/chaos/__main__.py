@@ -18,13 +18,13 @@ from deploy.demo.settle import settle
 from deploy.install.cluster import Cluster
 from deploy.install.kubeconfig import kubeconfig
 from deploy.install.waiting import NotInTime
-from tests import outside
 from tests.chaos.faults import FAULTS, Fault
 from tests.chaos.others import Others
 from tests.chaos.scene import Scene
 from tests.chaos.storm import Storm
 from tests.chaos.verdict import identity, invariants
-from tests.clients.load import Broken, Load, Mix
+from tests.support import operator_process
+from tests.support.clients.load import Broken, Load, Mix
 
 READY_WITHIN = 420  # seconds for everything to be there before it begins
 SETTLED_WITHIN = 420  # seconds for everything to be well again afterwards
@@ -70,7 +70,7 @@ def _options() -> argparse.Namespace:
     parser.add_argument("--only", nargs="*", default=[], metavar="FAULT", help="inflict these on etcd, and no others")
     parser.add_argument("--namespace", default="default", help="where the applications are")
     parser.add_argument(
-        "--outside", action="store_true", default=outside.asked_for(),
+        "--outside", action="store_true", default=operator_process.asked_for(),
         help="etcd alone, its operator beside the cluster: for a cluster that others use too (OPERATORS=outside)",
     )  # fmt: skip
     return parser.parse_args()

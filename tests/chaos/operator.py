@@ -9,7 +9,7 @@ from deploy.install.operators import Installation
 from deploy.install.waiting import State
 from tests.chaos.line import Line
 from tests.chaos.node import container_process, cut, mend
-from tests.outside import OutsideOperator
+from tests.support.operator_process import OutsideOperator
 
 TO_THE_API = (("OUTPUT", "-p", "tcp", "--dport", "443"), ("OUTPUT", "-p", "tcp", "--dport", "6443"))
 

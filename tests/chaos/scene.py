@@ -17,8 +17,8 @@ from tests.chaos.node import Node
 from tests.chaos.operator import InstalledOperator, Operator, OperatorBeside
 from tests.chaos.samples import REPLICAS
 from tests.chaos.target import Target
-from tests.clients.connection import Dial
-from tests.outside import OutsideOperator
+from tests.support.clients.connection import Dial
+from tests.support.operator_process import OutsideOperator
 
 EXAMPLES = ROOT / "deploy"
 ETCD_OPERATOR = "etcd-operator"

@@ -16,7 +16,7 @@ from urllib3.exceptions import HTTPError
 from deploy.install.waiting import State, look
 from tests.chaos.faults import Draw, Fault, Inflicted
 from tests.chaos.target import NotNow, Target
-from tests.clients.figures import Figures
+from tests.support.clients.figures import Figures
 
 PAUSE = (1.0, 8.0)  # seconds between all being well and the next fault
 TWO_AT_ONCE = 0.25  # the share of faults that come with another

@@ -22,9 +22,9 @@ from deploy.install.kubeconfig import kubeconfig as find_kubeconfig
 from deploy.install.operators import Installation
 from deploy.install.operators import operators as all_operators
 from deploy.install.waiting import State, eventually
-from tests import outside
 from tests.e2e.bucket import Bucket
 from tests.e2e.dump import dump
+from tests.support import operator_process
 
 NAMESPACE_GONE_WITHIN = 180  # seconds: pods end with their own grace period
 KUBECTL_SECONDS = 120
@@ -69,7 +69,7 @@ def cluster(kubeconfig: str) -> Iterator[Cluster]:
 @pytest.fixture(scope="session")
 def operators(cluster: Cluster) -> tuple[Installation, ...]:
     """The three operators, installed by their manifests and available."""
-    if outside.asked_for():
+    if operator_process.asked_for():
         return ()
     installations = all_operators()
     for installation in installations:

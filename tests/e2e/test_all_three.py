@@ -27,8 +27,8 @@ from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.conftest import Kubectl
 from tests.e2e.dump import dump
+from tests.support.writes import NOT_OURS, write_requests
 from tests.unit.repository.dashboards import panels
-from tests.writes import NOT_OURS, write_requests
 
 READY_WITHIN = 600  # seconds
 IDLE_SECONDS = 60

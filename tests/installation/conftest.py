@@ -17,7 +17,7 @@ from deploy.local.images.oci import Entry, folder_entries, write_layer
 from deploy.local.shell import run
 from deploy.local.tools import tool
 from tests.e2e.bucket import Bucket
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 BASE_PACKAGES = ("python3", "python3-pip", "libstdc++6", "dash", "coreutils")
 

@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from tests import connections
+from tests.support import connections
 
 ROOT = Path(__file__).parents[2]
 CLUSTER = "triad-it"

@@ -25,7 +25,7 @@ from deploy.local.shell import run
 from tests.parity.cases import API, Case, Manifest
 from tests.parity.credentials import credentials
 from tests.parity.outputs import Output, rule_file
-from tests.ports import free_port
+from tests.support.ports import free_port
 
 ORACLE = BUILDS["prometheus-operator"]
 MODULE = "github.com/prometheus-operator/prometheus-operator"

@@ -17,7 +17,7 @@ from prom_operator.reads import ReferredData
 from tests.parity.cases import Case, Manifest
 from tests.parity.credentials import credentials
 from tests.parity.outputs import Output
-from tests.unit.prom.worlds import Cluster, applied, text_of
+from tests.support.prom.observations import Cluster, applied, text_of
 
 At = tuple[str, str, str]
 

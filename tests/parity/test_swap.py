@@ -17,9 +17,9 @@ import yaml
 from kubernetes import config as official_config
 
 from tests.integration.prom.conftest import Space
-from tests.integration.waiting import eventually
 from tests.parity.live import Server, our_operator, prometheus_operator
 from tests.parity.outputs import differences
+from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.timeout(600)
 SLOW = 60  # seconds; it looks at each resource every five at most

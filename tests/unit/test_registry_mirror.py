@@ -24,9 +24,9 @@ from etcd_operator.operator import OPERATOR as ETCD
 from etcd_operator.restore.jobs import begin, tidying_job
 from etcd_operator.restore.seen import RestoreSeen, RunSeen
 from prom_operator.operator import OPERATOR as PROM
-from tests.unit.es import worlds as es
-from tests.unit.etcd.world import cluster
-from tests.unit.prom import worlds as prom
+from tests.support.es import observations as es
+from tests.support.etcd.observations import cluster
+from tests.support.prom import observations as prom
 
 ROOT = Path(__file__).parents[2]
 MIRROR = "mirror.example:5000/a/b"

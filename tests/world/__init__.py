@@ -1,1 +1,1 @@
-"""Simulated worlds in which an operator's real rules run through random faults from a seed: one an application."""
+"""Tests that run the operators in the simulated clusters of tests/support/simulation."""

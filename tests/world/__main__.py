@@ -11,10 +11,10 @@ from concurrent.futures import ProcessPoolExecutor
 from itertools import repeat
 from typing import Any
 
-from tests.world.es.course import ES
-from tests.world.etcd.course import ETCD
-from tests.world.play import Course
-from tests.world.run import replay, run
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.play import Course
+from tests.support.simulation.run import replay, run
 
 COURSES: dict[str, Course[Any]] = {course.name: course for course in (ETCD, ES)}
 

@@ -11,7 +11,7 @@ from elasticsearch import ApiError, TransportError
 from elasticsearch import Elasticsearch as OfficialClient
 
 from tests.chaos.writer import BACKOFF
-from tests.clients.figures import Figures
+from tests.support.clients.figures import Figures
 
 PAUSE = 0.1  # seconds between two searches
 NEWEST = [{"number": {"order": "desc", "unmapped_type": "long"}}]  # there may be no document yet

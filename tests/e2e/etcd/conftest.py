@@ -11,11 +11,11 @@ import pytest
 from deploy.install.cluster import Cluster, pod_is_ready
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
-from tests.clients.connection import Dial
-from tests.clients.load import Load, Mix
-from tests.clients.secured import secured
 from tests.e2e.installed import Installed
-from tests.outside import OutsideOperator
+from tests.support.clients.connection import Dial
+from tests.support.clients.load import Load, Mix
+from tests.support.clients.secured import secured
+from tests.support.operator_process import OutsideOperator
 
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
 CLIENT_PORT = 2379

@@ -10,9 +10,9 @@ from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
 from etcd_operator.client import Answer, Session, TooSoon, Unanswered, session
-from tests.clients.connection import Dial, Try
-from tests.clients.connection import Session as Connection
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
+from tests.support.clients.connection import Dial, Try
+from tests.support.clients.connection import Session as Connection
 
 X = TypeVar("X")
 LIMITS = Try(5.0, True)

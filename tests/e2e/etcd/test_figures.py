@@ -16,9 +16,9 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.bench import table
-from tests.clients.load import Load, Mix
 from tests.e2e.etcd.by_hand import by_hand
 from tests.e2e.etcd.conftest import Etcd
+from tests.support.clients.load import Load, Mix
 
 OLD, NEW = "3.5.35", "3.6.16"
 STORAGE = {"size": "256Mi"}

@@ -9,9 +9,9 @@ from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
 from etcd_operator.client import Unanswered
-from tests.clients.connection import NOT_TAKEN
 from tests.e2e.etcd import members
 from tests.e2e.etcd.conftest import Etcd
+from tests.support.clients.connection import NOT_TAKEN
 
 VERSION = "3.6.16"
 STORAGE = {"size": "256Mi"}

@@ -11,10 +11,10 @@ from kubernetes.client.exceptions import ApiException
 
 from deploy.install.cluster import Cluster, pod_is_ready
 from deploy.install.waiting import State, eventually
-from tests.clients.load import Mix
 from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.nodes.scenarios import TIMEOUT_SECONDS, Application, Clients, Scenarios, installed
 from tests.e2e.nodes.workers import Workers
+from tests.support.clients.load import Mix
 
 SIZE = 3
 

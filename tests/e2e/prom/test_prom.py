@@ -12,7 +12,7 @@ from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.bench.table import keep
 from tests.e2e.prom.conftest import Server
-from tests.unit.prom.large import heavy
+from tests.support.prom.large_monitors import heavy
 
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
 ITSELF = {

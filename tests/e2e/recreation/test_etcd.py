@@ -8,12 +8,12 @@ from aetcd import rpc
 from common.pki.certify import certify
 from common.pki.pair import Pair, Subject
 from deploy.install.waiting import State, eventually
-from tests.clients.connection import OPTIONS
-from tests.clients.watcher import after
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.etcd.test_tls import read
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
 from tests.e2e.recreation.scenario import survive_recreation
+from tests.support.clients.connection import OPTIONS
+from tests.support.clients.watcher import after
 
 SIZE = 3
 

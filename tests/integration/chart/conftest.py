@@ -13,8 +13,8 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.local.tools import tool
 from tests.integration.chart.commands import CHART, ROOT, environment_of, helm, run
-from tests.integration.waiting import eventually
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.waiting import eventually
 
 
 class Release:

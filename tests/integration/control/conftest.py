@@ -14,7 +14,7 @@ from kubernetes import client as official
 from kubernetes import config as official_config
 
 from tests.integration.control.cut import Wire
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 from tests.toy.operator import BOX
 
 ROOT = Path(__file__).parents[3]

@@ -7,8 +7,8 @@ from common.control.claim_protection import PRUNE_PROTECTION
 from common.kube.resource import CLAIM, CONFIG_MAP, EVENT, STATEFUL_SET
 from common.workload import names
 from deploy.install.cluster import Cluster
-from tests.integration.waiting import eventually
-from tests.vault.operator import FOREIGN, GROUP, LEGACY_RESTORE, NAME, RESTORE, SNAPSHOT, VAULT
+from tests.support.vault.operator import FOREIGN, GROUP, LEGACY_RESTORE, NAME, RESTORE, SNAPSHOT, VAULT
+from tests.support.waiting import eventually
 
 ARGO = {"argocd.argoproj.io/instance": "app"}
 
@@ -63,7 +63,7 @@ def user(kubeconfig, namespace):
 
 @pytest.fixture
 def operator(start):
-    return start(module="tests.vault")
+    return start(module="tests.support.vault")
 
 
 @pytest.mark.parametrize(
@@ -83,7 +83,7 @@ def test_an_invalid_edit_does_not_stop_healing_after_a_restart(user, operator, s
     user.await_reason(kind, "db", "Accepted", reason)
     operator.stop()
     user.delete(STATEFUL_SET, "db")
-    start(module="tests.vault")
+    start(module="tests.support.vault")
     assert eventually(lambda: user.get(STATEFUL_SET, "db"))["spec"]["replicas"] == 3
     assert "last accepted spec" in user.condition(kind, "db", "Accepted")["message"]
     user.create(kind.resource, "db", spec={"size": 5})

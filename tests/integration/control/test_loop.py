@@ -10,7 +10,7 @@ from functools import partial
 from typing import Any
 
 from tests.integration.control.conftest import ROOT, Boxes
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 
 def writes(api: Any) -> dict[str, str]:

@@ -8,7 +8,7 @@ import sys
 from typing import Any
 
 from tests.integration.control.conftest import ROOT, Boxes
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 
 def why(kubeconfig: str, *arguments: str) -> subprocess.CompletedProcess[str]:

@@ -14,7 +14,7 @@ from kubernetes import client as official
 from kubernetes import config as official_config
 from kubernetes.client.exceptions import ApiException
 
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
 PLURAL = "elasticsearchclusters"

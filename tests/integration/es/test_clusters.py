@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from tests.integration.es.conftest import OLD, Clusters, status_of
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 NODE_SETS = [{"name": "all", "count": 3}]
 HOSTILE = ["{{ 7*7 }}", "a: &x [*x]", "line\nbreak: true", "quote\"'`", "\u2028---\u2028", "x" * 300]

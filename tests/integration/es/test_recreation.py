@@ -1,7 +1,7 @@
 """Credentials follow the volumes when the resource is deleted, with a real garbage collector."""
 
 from tests.integration.es.test_security import KEYSTORE, NODE_SETS, SECRETS, secrets
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 DELETED = [{**NODE_SETS[0], "storage": {"whenDeleted": "Delete"}}]
 

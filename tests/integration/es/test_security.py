@@ -7,7 +7,7 @@ from typing import Any
 
 from common.pki.read import facts
 from tests.integration.es.conftest import OLD, Clusters
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 NODE_SETS = [{"name": "all", "count": 3}]
 KEYSTORE = "c-es-keystore"  # every cluster has one

@@ -11,7 +11,7 @@ import pytest
 from kubernetes import client as official
 
 from tests.integration.es.conftest import HUB, Clusters, status_of
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 NODE_SETS = [{"name": "all", "count": 3}]
 PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}

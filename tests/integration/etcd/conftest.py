@@ -13,7 +13,7 @@ from typing import Any
 import pytest
 
 from deploy.install.cluster import Cluster
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"

@@ -14,7 +14,7 @@ import yaml
 from kubernetes.client.exceptions import ApiException
 
 from tests.integration.etcd.conftest import BY_HAND, ROOT, V1, V1BETA1, V1BETA2, Etcds
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 HOSTILE = Path(__file__).parents[2] / "golden" / "etcd" / "hostile"
 REFUSED_BY_US = {

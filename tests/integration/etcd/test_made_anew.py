@@ -7,7 +7,7 @@ from typing import Any
 from kubernetes.client.exceptions import ApiException
 
 from tests.integration.etcd.conftest import BY_HAND, V1, Etcds
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 
 def asked_for(claims: list[dict[str, Any]]) -> set[tuple[str, str]]:

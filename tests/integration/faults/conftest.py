@@ -17,8 +17,8 @@ from es_operator.operator import OPERATOR as ELASTICSEARCH
 from etcd_operator.operator import OPERATOR as ETCD
 from tests.integration.faults.etcds import VERSIONS, EtcdStage
 from tests.integration.faults.plays import Made
-from tests.kubelet.node import Node
-from tests.loopback import S3
+from tests.support.kubelet.node import Node
+from tests.support.servers import S3
 
 
 @pytest.fixture(scope="session")

@@ -18,8 +18,8 @@ from etcd_operator.api.v1 import KIND
 from etcd_operator.dial import ONCE
 from etcd_operator.flags import CLIENT_PORT
 from etcd_operator.record import V2_LOG
-from tests.faults.state import State
 from tests.integration.faults.stages import NAME, ClusterStage, operators_program, progressing
+from tests.support.faults.state import State
 
 OLDER, BEFORE, NEWEST = VERSIONS = ("3.5.35", "3.6.8", "3.6.16")
 _IMAGE = re.compile(r"quay\.io/coreos/etcd:v(.+)")

@@ -8,11 +8,11 @@ from collections.abc import Awaitable, Callable, Iterable, Sequence
 from functools import partial
 from typing import Any
 
-from tests.faults.schedule import at_random
-from tests.faults.stage import Played
-from tests.faults.state import State, differences
-from tests.faults.vocabulary import Rule, stop_after
 from tests.integration.faults.stages import ClusterStage
+from tests.support.faults.schedule import at_random
+from tests.support.faults.stage import Played
+from tests.support.faults.state import State, differences
+from tests.support.faults.vocabulary import Rule, stop_after
 
 SIDE_BY_SIDE = 4
 """Clusters at a time: they mostly wait, for elections and for members that catch up."""

@@ -12,12 +12,12 @@ from common.kube.config import Access
 from common.workload.image import operators_image
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.v1 import KIND
-from tests.faults.stage import Played
-from tests.faults.state import State
-from tests.faults.vocabulary import Rule
-from tests.integration.faults.played_es.nodes import PROCESS, Nodes
 from tests.integration.faults.stages import ClusterStage, operators_program, progressing
-from tests.loopback import S3
+from tests.support.es.fake_nodes.nodes import PROCESS, Nodes
+from tests.support.faults.stage import Played
+from tests.support.faults.state import State
+from tests.support.faults.vocabulary import Rule
+from tests.support.servers import S3
 
 SETTINGS, DATA = "/usr/share/elasticsearch/config/elasticsearch.yml", "/usr/share/elasticsearch/data"
 ALIKE = {

@@ -30,11 +30,11 @@ from common.kube.resource import (
     Resource,
 )  # fmt: skip
 from common.resources.kind import Kind
-from tests.faults.stage import Played, Stage
-from tests.faults.state import State, Whole, state
-from tests.faults.vocabulary import Rule
-from tests.kubelet.kubelet import Kubelet
-from tests.loopback import S3
+from tests.support.faults.stage import Played, Stage
+from tests.support.faults.state import State, Whole, state
+from tests.support.faults.vocabulary import Rule
+from tests.support.kubelet.kubelet import Kubelet
+from tests.support.servers import S3
 
 NAME = "x"
 OWNED = (STATEFUL_SET, SERVICE, CONFIG_MAP, DISRUPTION_BUDGET, CLAIM, POD, SECRET, JOB, CRON_JOB)

@@ -16,10 +16,10 @@ from common.kube.config import Access
 from common.kube.resource import CONFIG_MAP
 from common.resources.crd import crds_of
 from common.resources.register import register
-from tests.faults.schedule import at_random
-from tests.faults.stage import Stage
-from tests.faults.state import State, differences, state
-from tests.faults.vocabulary import Lose, On, Rule, stop_after
+from tests.support.faults.schedule import at_random
+from tests.support.faults.stage import Stage
+from tests.support.faults.state import State, differences, state
+from tests.support.faults.vocabulary import Lose, On, Rule, stop_after
 from tests.toy.operator import BOX, OPERATOR
 
 BOXES = 4

@@ -14,9 +14,6 @@ import pytest
 
 from common.kube.config import Access
 from es_operator.api import v1_restore, v1_snapshot
-from tests.faults.stage import Played
-from tests.faults.state import State
-from tests.faults.vocabulary import Lag, On, Rule, Stale, Stop
 from tests.integration.faults.plays import (
     LINES,
     STORM,
@@ -31,7 +28,10 @@ from tests.integration.faults.plays import (
 )  # fmt: skip
 from tests.integration.faults.searches import SearchStage
 from tests.integration.faults.stages import NAME, bucket
-from tests.loopback import S3
+from tests.support.faults.stage import Played
+from tests.support.faults.state import State
+from tests.support.faults.vocabulary import Lag, On, Rule, Stale, Stop
+from tests.support.servers import S3
 
 OLDER, NEWER = "8.19.0", "8.19.4"
 

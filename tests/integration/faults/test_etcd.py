@@ -12,9 +12,9 @@ from typing import Any
 
 import pytest
 
-from tests.faults.vocabulary import Lag, On, Rule, Stale, stop_after
 from tests.integration.faults.etcds import BEFORE, NEWEST, OLDER
 from tests.integration.faults.plays import LINES, STORM, Course, Life, Made, cut_off_while_created
+from tests.support.faults.vocabulary import Lag, On, Rule, Stale, stop_after
 
 pytestmark = pytest.mark.timeout(900)
 

@@ -14,13 +14,13 @@ import pytest
 
 from common.kube.config import Access
 from etcd_operator.api import v1_restore, v1_snapshot
-from tests.faults.stage import Played
-from tests.faults.state import State
-from tests.faults.vocabulary import Rule
 from tests.integration.faults.etcds import NEWEST, OLDER, EtcdStage
 from tests.integration.faults.plays import ALONE, LINES, Course, cuts, otherwise, side_by_side, too_few
 from tests.integration.faults.stages import NAME, bucket
-from tests.loopback import S3
+from tests.support.faults.stage import Played
+from tests.support.faults.state import State
+from tests.support.faults.vocabulary import Rule
+from tests.support.servers import S3
 
 SHORT_LIVED = f"{NAME}-tidy-"
 """Jobs that Kubernetes takes away half a minute after they ended, and with them their pods."""

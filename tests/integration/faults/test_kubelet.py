@@ -14,8 +14,8 @@ import pytest
 from common.kube.client import Client
 from common.kube.config import Access
 from common.kube.resource import JOB, NAMESPACE, POD, SECRET
-from tests.faults.state import Whole
-from tests.kubelet.kubelet import Kubelet
+from tests.support.faults.state import Whole
+from tests.support.kubelet.kubelet import Kubelet
 
 IMAGE = "shell"
 WITHIN = 30.0  # seconds

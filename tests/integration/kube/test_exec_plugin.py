@@ -9,7 +9,7 @@ from common.kube.client import Client
 from common.kube.config import access_from
 from common.kube.resource import NAMESPACE
 from deploy.local.tools import tool
-from tests.unit.kube.authentication import Plugin
+from tests.support.kube.authentication import Plugin
 from tests.unit.kube.test_config import kubeconfig as write_kubeconfig
 
 

@@ -17,8 +17,8 @@ import pytest
 from kubernetes import client as official
 from kubernetes import config as official_config
 
-from tests.integration.waiting import eventually
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
 GROUP = "monitoring.coreos.com"

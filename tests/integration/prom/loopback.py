@@ -8,8 +8,8 @@ import urllib.request
 from pathlib import Path
 from typing import Any
 
-from tests.loopback import Process, program
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.servers import Process, program
 
 CONFIGURATION = """
 global: {scrape_interval: 1s}

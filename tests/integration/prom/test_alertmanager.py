@@ -12,7 +12,7 @@ import pytest
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import GROUP, Process, Space, found
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 Start = Callable[..., Process]
 HOOK = {"url": "http://hook.example.com/", "httpConfig": {"basicAuth": {"username": {"name": "s", "key": "u"}}}}

@@ -13,8 +13,8 @@ from hypothesis import strategies as st
 from deploy.local.builds import BUILDS, build_all
 from tests.integration.prom import alertmanagers
 from tests.integration.prom.test_promtool import folder, slow  # noqa: F401 - a fixture
-from tests.unit.prom.alertmanager.worlds import cluster, text_of
-from tests.unit.prom.worlds import alertmanager_config
+from tests.support.prom.alertmanager import cluster, text_of
+from tests.support.prom.observations import alertmanager_config
 
 pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, amtool is built first
 

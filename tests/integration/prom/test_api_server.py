@@ -9,7 +9,7 @@ from typing import Any
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import Process, Space, found
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 Start = Callable[..., Process]
 SELECTING = {"serviceMonitorSelector": {"matchLabels": {"team": "a"}}, "ruleSelector": {}, "replicas": 0}

@@ -11,7 +11,7 @@ from typing import Any
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import Process, Space
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 ALL: dict[str, Any] = {"replicas": 0, "serviceMonitorSelector": {}, "podMonitorSelector": {}}
 WRONG = {"selector": {}, "endpoints": [{"port": "("}]}

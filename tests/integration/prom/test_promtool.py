@@ -23,7 +23,7 @@ from tests.integration.prom import resources
 from tests.integration.prom.mutations import mutated
 from tests.parity.cases import Case
 from tests.parity.ours import written
-from tests.unit.prom.worlds import EVERYTHING, Cluster, applied, prometheus, resource, text_of
+from tests.support.prom.observations import EVERYTHING, Cluster, applied, prometheus, resource, text_of
 
 pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, promtool is built first
 

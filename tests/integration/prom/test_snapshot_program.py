@@ -16,8 +16,8 @@ import pytest
 
 from deploy.install.waiting import State, eventually
 from tests.integration.prom.loopback import Prometheus
-from tests.loopback import ACCESS, S3
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.servers import ACCESS, S3
 
 ROOT = Path(__file__).parents[3]
 

@@ -9,7 +9,7 @@ import pytest
 from kubernetes import client as official
 
 from tests.integration.prom.conftest import Process, Space
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 GROUP = "data.triad.dev"
 PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}

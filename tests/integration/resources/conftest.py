@@ -15,7 +15,7 @@ from common.kube.config import access_from
 from common.kube.resource import CRD, Resource
 from common.resources.crd import crds_of
 from common.resources.register import register
-from tests.unit.resources.sample import KIND, OLD_KIND
+from tests.support.kube.sample_types import KIND, OLD_KIND
 
 OLD = dataclasses.replace(OLD_KIND, resource=Resource("old.sample.triad.dev", "v1", "Sample", "samples"), storage=True)
 """A type from before there were schemas, in a group of its own."""

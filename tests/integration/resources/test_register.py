@@ -19,7 +19,7 @@ from common.kube.resource import CRD, Resource
 from common.resources.crd import crd_of
 from common.resources.register import RegistrationError, register
 from tests.integration.resources.conftest import remove
-from tests.unit.resources.sample import KIND, OLD_KIND
+from tests.support.kube.sample_types import KIND, OLD_KIND
 
 OURS = crd_of([KIND, OLD_KIND])
 NAME: str = OURS["metadata"]["name"]

@@ -14,7 +14,7 @@ from common.kube.errors import Invalid
 from common.resources.decode import decode
 from common.resources.kind import Kind
 from tests.integration.resources.conftest import OLD
-from tests.unit.resources.sample import KIND, RIGHT, WRONG
+from tests.support.kube.sample_types import KIND, RIGHT, WRONG
 
 pytestmark = pytest.mark.usefixtures("registered")
 

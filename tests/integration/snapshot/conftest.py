@@ -11,7 +11,7 @@ from typing import Any
 
 import pytest
 
-from tests.loopback import S3, Etcd
+from tests.support.servers import S3, Etcd
 
 ROOT = Path(__file__).parents[3]
 

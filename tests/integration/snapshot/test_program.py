@@ -16,8 +16,8 @@ import pytest
 from deploy.install.waiting import MARGIN
 from tests.integration.snapshot.conftest import Snapshots
 from tests.integration.snapshot.distance import far_away
-from tests.loopback import ACCESS, S3, Etcd
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.servers import ACCESS, S3, Etcd
 
 
 def status(etcd: Etcd, file: Path) -> dict[str, int]:

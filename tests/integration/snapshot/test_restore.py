@@ -19,8 +19,8 @@ from common.snapshot.hold import HELD, HELD_SECONDS
 from etcd_operator.restore.check import Beside, alone, compare
 from etcd_operator.restore.outcome import Chosen
 from tests.integration.snapshot.conftest import ROOT, Snapshots
-from tests.loopback import Etcd
-from tests.ports import free_port
+from tests.support.ports import free_port
+from tests.support.servers import Etcd
 
 ID, POD = "abc", "db-0"
 

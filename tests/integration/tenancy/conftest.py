@@ -11,7 +11,7 @@ from deploy.install.cluster import Cluster
 from tests.integration.tenancy.chart import POLICIES, ROLES, objects, render
 from tests.integration.tenancy.kinds import GUARDED, KINDS, VERSIONS
 from tests.integration.tenancy.users import User, binding, rbac
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 GRANTS = ("select-namespaces", "scrape-namespaces", "use-server-credentials")
 EQUIVALENT_RIGHTS = [

@@ -8,7 +8,7 @@ from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from tests.integration.tenancy.conftest import GRANTS
 from tests.integration.tenancy.kinds import GUARDED, ISSUER, KINDS, LEGACY_ELASTICSEARCH, ZONE_CLASSES, nested
 from tests.integration.tenancy.users import binding
-from tests.integration.waiting import eventually
+from tests.support.waiting import eventually
 
 NAME = "kubernetes.io/metadata.name"
 TEAM = {"matchLabels": {"team": "a"}}

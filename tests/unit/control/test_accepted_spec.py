@@ -6,8 +6,8 @@ from common.control import accepted_spec
 from common.control.clusters import eldest
 from common.control.plan import Reason
 from common.control.status import status_of
-from tests.unit.control.vaults import accepted, key_of, plan_of, resource, world_with
-from tests.vault.operator import OPERATOR, VAULT
+from tests.support.vault.builders import accepted, key_of, plan_of, resource, world_with
+from tests.support.vault.operator import OPERATOR, VAULT
 
 THREE = accepted(VAULT, {"size": 3})
 

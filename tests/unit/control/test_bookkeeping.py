@@ -12,11 +12,11 @@ from common.kube.errors import Forbidden
 from common.kube.objects import Body
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
+from tests.support.kube.api_server import ApiServer, until
+from tests.support.vault.builders import CREATED, accepted, key_of
+from tests.support.vault.operator import OPERATOR, RESTORE, VAULT
 from tests.toy.operator import BOX, Ring
 from tests.unit.control.test_loop import KEY, LOOKED_AFTER, box, working
-from tests.unit.control.vaults import CREATED, accepted, key_of
-from tests.unit.kube.apiserver import ApiServer, until
-from tests.vault.operator import OPERATOR, RESTORE, VAULT
 
 HEALTHY = {"replicas": 3, "observedGeneration": 1, "conditions": [{"type": "Available", "status": "True"}]}
 

@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
+from tests.support.kube.authentication import SecureApi
 from tests.unit.control.test_loop import box
-from tests.unit.kube.authentication import SecureApi
 from tests.unit.kube.test_config import kubeconfig
 
 ROOT = Path(__file__).parents[3]

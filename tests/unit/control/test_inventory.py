@@ -3,8 +3,8 @@ import pytest
 from common.control import inventory
 from common.kube.objects import Claim, Meta
 from common.kube.resource import CLAIM
-from tests.unit.control.vaults import plan_of, resource, world_with
-from tests.vault.operator import VAULT
+from tests.support.vault.builders import plan_of, resource, world_with
+from tests.support.vault.operator import VAULT
 
 PVC = Claim(metadata=Meta(name="data-db-0", namespace="a"))
 LISTED = {inventory.ANNOTATION: inventory.encode(resource(VAULT, uid="old"), [(CLAIM, PVC)])}

@@ -24,8 +24,8 @@ from common.kube.informer import Watch
 from common.kube.objects import Body
 from common.kube.resource import CONFIG_MAP, SERVICE
 from common.resources.decode import decode
+from tests.support.kube.api_server import ApiServer, until
 from tests.toy.operator import BOX, OLD_BOX, OPERATOR, Ring, rung
-from tests.unit.kube.apiserver import ApiServer, until
 
 KEY = Key(BOX.key, "a", "x")
 LOOKED_AFTER: dict[str, Any] = {"size": 0, "conditions": [], "observedGeneration": 1}

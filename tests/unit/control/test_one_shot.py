@@ -5,8 +5,8 @@ from common.control import one_shot
 from common.kube.objects import Body, Claim, Meta
 from common.kube.resource import CLAIM, CONFIG_MAP
 from common.workload.names import INSTANCE
-from tests.unit.control.vaults import plan_of, resource, world_with
-from tests.vault.operator import LEGACY_RESTORE, RESTORE, SNAPSHOT, VAULT
+from tests.support.vault.builders import plan_of, resource, world_with
+from tests.support.vault.operator import LEGACY_RESTORE, RESTORE, SNAPSHOT, VAULT
 
 
 def exported(kind, status, spec=None, **annotations):

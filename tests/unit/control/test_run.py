@@ -22,9 +22,9 @@ from common.control.run import _Daemon
 from common.kube.apply import Applier
 from common.kube.lease import Election
 from common.resources.kind import CustomResource
+from tests.support.kube.api_server import ApiServer, until
 from tests.toy.operator import BOX, OPERATOR
 from tests.unit.control.test_loop import KEY, box
-from tests.unit.kube.apiserver import ApiServer, until
 
 VERSION = {"groupVersion": "toy.triad.dev/v1", "version": "v1"}
 

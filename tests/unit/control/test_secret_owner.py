@@ -8,9 +8,9 @@ from common.kube.errors import Conflict, Forbidden
 from common.kube.objects import Object
 from common.kube.resource import SECRET
 from common.kube.store import Store
-from tests.unit.control.vaults import resource, world_with
-from tests.unit.kube.apiserver import ApiServer
-from tests.vault.operator import VAULT
+from tests.support.kube.api_server import ApiServer
+from tests.support.vault.builders import resource, world_with
+from tests.support.vault.operator import VAULT
 
 OTHER = {"apiVersion": "v1", "kind": "ConfigMap", "name": "other", "uid": "other", "controller": False}
 DB = resource(VAULT)

@@ -10,9 +10,9 @@ from common.control.bring_in import Intake
 from common.control.operator import Key, World
 from common.kube.errors import NotFound
 from common.resources.decode import decode
+from tests.support.kube.api_server import ApiServer, failure
 from tests.toy.operator import BOX, OLD_BOX
 from tests.unit.control.test_loop import box
-from tests.unit.kube.apiserver import ApiServer, failure
 
 
 async def test_a_type_that_somebody_deleted_keeps_nothing_of_the_others_from_being_seen() -> None:

@@ -14,7 +14,7 @@ from common.kube.errors import Taken
 from common.kube.objects import Body
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.store import Store
-from tests.unit.kube.apiserver import ApiServer, config_map
+from tests.support.kube.api_server import ApiServer, config_map
 
 
 def body_store() -> Store[Any]:

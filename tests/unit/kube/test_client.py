@@ -21,7 +21,7 @@ from common.kube.config import Access
 from common.kube.errors import ApiError, Conflict, Forbidden, Gone, Invalid, TooManyRequests, Unreachable
 from common.kube.objects import Body, Object
 from common.kube.resource import CONFIG_MAP, LEASE, SECRET
-from tests.unit.kube.apiserver import ApiServer, config_map, failure, until
+from tests.support.kube.api_server import ApiServer, config_map, failure, until
 
 
 async def test_what_is_not_there_is_none() -> None:

@@ -12,9 +12,9 @@ from common.kube.client import Client
 from common.kube.errors import Unauthorized
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import CONFIG_MAP
+from tests.support.kube.api_server import until
+from tests.support.kube.authentication import CA, V1, Plugin, SecureApi, kopf_watching
 from tests.unit.control.test_loop import box
-from tests.unit.kube.apiserver import until
-from tests.unit.kube.authentication import CA, V1, Plugin, SecureApi, kopf_watching
 
 both_forms = pytest.mark.parametrize("form", ["token", "certificate"])
 SECRET = "s3cret"

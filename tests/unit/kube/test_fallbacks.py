@@ -9,7 +9,7 @@ from common.kube import fallbacks
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Meta, Object
 from common.kube.resource import NODE
-from tests.unit.kube.apiserver import ApiServer, failure, until
+from tests.support.kube.api_server import ApiServer, failure, until
 
 
 @asynccontextmanager

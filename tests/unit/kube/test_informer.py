@@ -14,7 +14,7 @@ from common.kube import informer as module
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Meta, Object
 from common.kube.resource import CONFIG_MAP, NAMESPACE
-from tests.unit.kube.apiserver import ApiServer, config_map, failure, line, until
+from tests.support.kube.api_server import ApiServer, config_map, failure, line, until
 
 Changes = list[tuple[str, str]]
 WATCH = Watch(CONFIG_MAP, Object)

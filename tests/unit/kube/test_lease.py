@@ -11,7 +11,7 @@ from aiohttp import web
 
 from common.kube.client import Client
 from common.kube.lease import Election
-from tests.unit.kube.apiserver import ApiServer, failure, until
+from tests.support.kube.api_server import ApiServer, failure, until
 
 
 class Replica:

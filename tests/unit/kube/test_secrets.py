@@ -5,7 +5,7 @@ from typing import Any
 
 from common.kube.objects import Meta
 from common.kube.secrets import SecretValues, read_secret
-from tests.unit.kube.apiserver import ApiServer
+from tests.support.kube.api_server import ApiServer
 
 
 def secret(**values: str) -> dict[str, Any]:

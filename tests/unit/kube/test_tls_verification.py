@@ -20,9 +20,9 @@ from common.kube.kubeconfig import ConfigError
 from common.kube.resource import CONFIG_MAP
 from common.pki.pair import Pair
 from deploy.install.cluster import Cluster
+from tests.support.kube.api_server import until
+from tests.support.kube.authentication import CA, SecureApi, kopf_watching
 from tests.unit.control.test_loop import box
-from tests.unit.kube.apiserver import until
-from tests.unit.kube.authentication import CA, SecureApi, kopf_watching
 
 USER = {"token": "first"}
 

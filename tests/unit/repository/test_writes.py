@@ -1,6 +1,6 @@
 """Counting write requests is what "idle means idle" rests on."""
 
-from tests.writes import counted
+from tests.support.writes import counted
 
 METRICS = """\
 # HELP apiserver_request_total [STABLE] Counter of apiserver requests

@@ -8,7 +8,7 @@ import pytest
 
 from common.resources.compatibility import shrinks
 from common.resources.crd import crd_of
-from tests.unit.resources.sample import KIND, OLD_KIND
+from tests.support.kube.sample_types import KIND, OLD_KIND
 
 Change = Callable[[dict[str, Any], dict[str, Any]], Any]
 """Takes the CRD and the properties of the spec of its first version, and changes them in place."""

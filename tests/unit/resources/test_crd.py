@@ -6,7 +6,7 @@ import pytest
 
 from common.kube.resource import Resource
 from common.resources.crd import crd_of, crds_of
-from tests.unit.resources.sample import KIND, OLD_KIND
+from tests.support.kube.sample_types import KIND, OLD_KIND
 
 OTHER = Resource("sample.triad.dev", "v1", "Other", "others")
 

@@ -14,7 +14,7 @@ from hypothesis import strategies as st
 from common.resources.decode import LONGEST_MESSAGE, Malformed, decode, readable
 from common.resources.kind import CustomResource
 from common.resources.schema import structural_schema
-from tests.unit.resources.sample import KIND, OLD_KIND, RIGHT, WRONG, Mode, Set, Spec, Storage
+from tests.support.kube.sample_types import KIND, OLD_KIND, RIGHT, WRONG, Mode, Set, Spec, Storage
 
 VALID: dict[str, Any] = {"version": "3.6.1"}
 

@@ -10,7 +10,7 @@ import pytest
 
 from common.resources.crd import crd_of
 from common.resources.register import LiveCrd, RegistrationError, why_left_alone
-from tests.unit.resources.sample import KIND, OLD_KIND
+from tests.support.kube.sample_types import KIND, OLD_KIND
 
 NEW = crd_of([KIND, OLD_KIND])
 OLD = crd_of([KIND])

@@ -9,7 +9,7 @@ from msgspec import Meta, Struct
 
 from common.resources.fields import UNLISTED, IntOrString, doc
 from common.resources.schema import Unsupported, structural_schema
-from tests.unit.resources.sample import OldSpec, Spec
+from tests.support.kube.sample_types import OldSpec, Spec
 
 
 def of(type_: Any) -> dict[str, Any]:

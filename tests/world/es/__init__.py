@@ -1,1 +1,1 @@
-"""Elasticsearch in a simulated world."""
+"""The Elasticsearch operator in a simulated cluster."""

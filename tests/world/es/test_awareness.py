@@ -7,11 +7,11 @@ import pytest
 from common.kube.resource import POD
 from es_operator.observation import AWARENESS
 from es_operator.rules import awareness
-from tests.world.cluster import NAME
-from tests.world.es.course import ES
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.invariants import Broken
+from tests.support.simulation.play import rest
 from tests.world.es.test_cases import SEEDS, edited, settled
-from tests.world.judge import Broken
-from tests.world.play import rest
 
 
 async def two_pods_share_a_node(seed):

@@ -10,10 +10,10 @@ import pytest
 from common.kube.resource import CLAIM, POD, STATEFUL_SET
 from es_operator.distribution import DISTRIBUTIONS
 from es_operator.observation import EXCLUDED
-from tests.world.cluster import NAME
-from tests.world.es.course import ES
-from tests.world.es.world import EsWorld, node_set
-from tests.world.play import rest
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.world import EsWorld, node_set
+from tests.support.simulation.play import rest
 
 MASTERS, DATA = node_set("m", 3, "master"), node_set("d", 3, "data")
 SEEDS = range(5)

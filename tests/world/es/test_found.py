@@ -8,11 +8,11 @@ import pytest
 
 from common.kube.resource import CONFIG_MAP, POD, STATEFUL_SET
 from es_operator.objects import MASTERS_KEY, UUID_KEY
-from tests.world.cluster import NAME
-from tests.world.es.course import ES
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.world import EsWorld
+from tests.support.simulation.play import rest
 from tests.world.es.test_cases import DATA, MASTERS, SEEDS, edited, goes_on, settled
-from tests.world.es.world import EsWorld
-from tests.world.play import rest
 
 
 @pytest.mark.parametrize("seed", SEEDS)

@@ -6,10 +6,10 @@ from dataclasses import replace
 
 import pytest
 
-from tests.world.es import faults
-from tests.world.es.course import ES
-from tests.world.es.mutations import MUTATIONS
-from tests.world.judge import Broken
+from tests.support.simulation.es import faults
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.mutations import MUTATIONS
+from tests.support.simulation.invariants import Broken
 
 pytestmark = pytest.mark.timeout(600)
 FOCUS = {

@@ -8,12 +8,12 @@ from common.kube.resource import CLAIM, POD, SECRET, STATEFUL_SET
 from es_operator.act import act
 from es_operator.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
 from es_operator.layout import DRAINED
-from tests.world import operations
-from tests.world.cluster import NAME
-from tests.world.es.course import ES
+from tests.support.simulation import operations
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.course import ES
+from tests.support.simulation.faults import destroy
+from tests.support.simulation.play import rest
 from tests.world.es.test_cases import SEEDS, edited, goes_on, settled
-from tests.world.faults import destroy
-from tests.world.play import rest
 
 DATA, LAST = f"{NAME}-es-d", f"{NAME}-es-d-2"
 RECREATIONS = [operations.export_and_import, operations.orphan_and_recreate, operations.recreate_crd]

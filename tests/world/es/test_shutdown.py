@@ -11,7 +11,7 @@ from es_operator.api import v1
 from es_operator.client import MOST_ENDPOINTS
 from es_operator.observation import ALLOCATION
 from es_operator.operator import OPERATOR
-from tests.world.cluster import NAME
+from tests.support.simulation.cluster import NAME
 from tests.world.es.test_cases import edited, goes_on, settled
 
 

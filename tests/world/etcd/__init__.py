@@ -1,1 +1,1 @@
-"""etcd in a simulated world."""
+"""The etcd operator in a simulated cluster."""

@@ -4,10 +4,10 @@ from __future__ import annotations
 
 import pytest
 
-from tests.world.etcd.course import ETCD
-from tests.world.etcd.mutations import MUTATIONS
-from tests.world.etcd.raft import Forked
-from tests.world.judge import Broken
+from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.etcd.mutations import MUTATIONS
+from tests.support.simulation.etcd.raft import Forked
+from tests.support.simulation.invariants import Broken
 
 pytestmark = pytest.mark.timeout(600)
 RARELY_NEEDED = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}

@@ -8,10 +8,10 @@ from typing import Any
 import msgspec
 
 from common.workload.templates import Templates
-from tests.world.etcd.course import ETCD
-from tests.world.etcd.world import EtcdWorld
-from tests.world.play import play, rest
-from tests.world.run import remembering_objects, replay
+from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.etcd.world import EtcdWorld
+from tests.support.simulation.play import play, rest
+from tests.support.simulation.run import remembering_objects, replay
 
 
 def test_a_seed_replays_to_the_letter() -> None:

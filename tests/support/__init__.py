@@ -1,0 +1,1 @@
+"""Builders, fakes, simulators and process helpers that the test suites share."""

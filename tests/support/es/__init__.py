@@ -1,0 +1,1 @@
+"""Builders and fakes for the Elasticsearch operator's tests."""

@@ -1,0 +1,1 @@
+"""The simulated Elasticsearch, served at real addresses for the fault tests."""

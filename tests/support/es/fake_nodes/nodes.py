@@ -1,0 +1,150 @@
+"""Elasticsearch as in the simulated world, but at real addresses, and with the clock of this one.
+
+Each node is a process in its pod, and answers at the pod's address as long as that process lives.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import itertools
+import random
+import socket
+import time
+from pathlib import Path
+from types import TracebackType
+from typing import Any, Self
+
+import msgspec
+from aiohttp import web
+
+from es_operator.client import PORT
+from es_operator.versions import version_of
+from tests.support.es.fake_nodes.repositories import Repositories
+from tests.support.simulation.es.answers import Answer, Api
+from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.node import Disk, Node, settings_in
+from tests.support.simulation.es.shards import Shard
+from tests.support.simulation.trace import Story
+
+PROCESS = Path(__file__).with_name("process.py")
+"""What a pod runs in the place of Elasticsearch."""
+SPEED = 10.0
+"""Seconds that pass for Elasticsearch in one of ours: shards are copied in a moment."""
+ROUND = 1.0  # of its seconds
+SHORTLY = 0.01  # of ours
+
+
+class Told(msgspec.Struct, frozen=True):
+    """What a process says of itself."""
+
+    name: str
+    address: str
+    version: str
+    settings: str
+    data: str
+
+
+class Nodes:
+    """All nodes of one cluster; an async context manager. A client writes to its indices all the while."""
+
+    def __init__(self) -> None:
+        began = time.monotonic()
+        self.formed: list[str] = []
+        """The UUIDs of all clusters that were ever formed."""
+        self.was_red = False
+        self.es = Elasticsearch(
+            random.Random(0), Story(told=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
+        )
+        self._api = Api(self.es)
+        self._repositories = Repositories(self.es)
+        self._disks: dict[str, Disk] = {}
+        self._lives = itertools.count()
+        self._processes: dict[asyncio.Task[Any], asyncio.StreamWriter] = {}
+
+    async def __aenter__(self) -> Self:
+        self._server = await asyncio.start_server(self._live, "127.0.0.1", 0)
+        self.port = int(self._server.sockets[0].getsockname()[1])
+        self._passing = asyncio.create_task(self._pass_time())
+        return self
+
+    async def __aexit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        self._passing.cancel()
+        await asyncio.gather(self._passing, return_exceptions=True)
+        self._server.close()
+        for connection in self._processes.values():
+            connection.close()
+        await asyncio.gather(*self._processes, return_exceptions=True)
+
+    async def create_index(self, replicas: int) -> None:
+        """With one shard; until all of its copies are there."""
+        oldest = min(node.version for node in self.es.members.values())
+        self.es.shards.append(Shard(f"index-{len(self.es.shards)}", 0, replicas, oldest))
+        while self._api.health()["status"] != "green":  # noqa: ASYNC110 - only time brings it there
+            await asyncio.sleep(ROUND / SPEED)
+
+    def state(self) -> dict[str, Any]:
+        """What must come to the same whatever befell the operator."""
+        return {
+            "clusters formed": len(self.formed), "was red": self.was_red, "health": self._api.health(),
+            "persistent": dict(self.es.persistent), "transient": dict(self.es.transient),
+            "exclusions from voting": sorted(name for name, _ in self.es.exclusions),
+            "indices": sorted(s.index for s in self.es.shards), "repositories": len(self._repositories.registered),
+        }  # fmt: skip
+
+    async def _pass_time(self) -> None:
+        while True:
+            self.es.round()
+            for shard in self.es.shards:
+                self.was_red |= bool(shard.in_sync) and not shard.started
+                self.es.write(shard)
+            await asyncio.sleep(ROUND / SPEED)
+
+    async def _live(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        """One process, from its first words to its end."""
+        task, life = asyncio.current_task(), str(next(self._lives))
+        assert task is not None
+        self._processes[task] = writer
+        try:
+            told = msgspec.json.decode(await reader.readline(), type=Told)
+            version = version_of(told.version)
+            assert version is not None
+            outcome = self.es.start(told.name, life, self._disks.get(told.data), version, settings_in(told.settings))
+            if isinstance(outcome, str):
+                writer.write(outcome.encode())
+                await writer.drain()
+                return
+            self._disks[told.data] = outcome
+            await self._answer(self.es.running[life], told.address, reader)
+        finally:
+            del self._processes[task]
+            writer.close()
+
+    def _said(self, node: Node, method: str, path: str, body: Any) -> Answer:
+        found = self._repositories.answer(method, path, body) if self.es.joined(node) else None
+        return found or self._api.answer(node, method, path, body)
+
+    async def _answer(self, node: Node, address: str, reader: asyncio.StreamReader) -> None:
+        """Until its process has ended."""
+        node.ip = address
+
+        async def answer(request: web.Request) -> web.Response:
+            body = await request.json() if request.can_read_body else None
+            status, said = self._said(node, request.method, request.raw_path, body)
+            return web.json_response(said, status=status)
+
+        application = web.Application()
+        application.router.add_route("*", "/{path:.*}", answer)
+        runner = web.AppRunner(application, access_log=None, shutdown_timeout=0.0)
+        await runner.setup()
+        listening = socket.create_server((address, PORT))
+        try:
+            await web.SockSite(runner, listening).start()
+            await reader.read()
+        finally:
+            self.es.stop(node.uid)
+            # Whom asyncio accepts while its server closes, it forgets: python/cpython#109564.
+            asyncio.get_running_loop().remove_reader(listening)
+            await asyncio.sleep(SHORTLY)
+            await runner.cleanup()

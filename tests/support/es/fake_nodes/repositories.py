@@ -1,0 +1,96 @@
+"""Snapshots of the Elasticsearch that is played: each is whole at once, and nothing of it is in S3."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
+from typing import Any
+
+from tests.support.simulation.es.answers import DONE, Answer, error
+from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.shards import Shard
+
+Snapshots = dict[str, dict[str, Any]]
+"""By name, as they are listed."""
+
+
+@dataclass
+class Repositories:
+    """Those of one cluster."""
+
+    es: Elasticsearch
+    registered: dict[str, Mapping[str, Any]] = field(default_factory=dict)
+    """By name: type and settings."""
+    stored: dict[str, Snapshots] = field(default_factory=dict)
+    """By path in the bucket. They stay when the repository is forgotten."""
+    put_back: dict[str, str] = field(default_factory=dict)
+    """Restored indices, and from which repository."""
+
+    def answer(self, method: str, path: str, body: Any) -> Answer | None:
+        """Status and body; None for what is not about snapshots."""
+        path, _, query = path.partition("?")
+        match method, path.strip("/").split("/"):
+            case "POST", ["_nodes", "reload_secure_settings"]:
+                return 200, {}
+            case "GET", ["_recovery"]:
+                return 200, {i: {"shards": [{"stage": "DONE", "source": {"repository": r}}]} for i, r in self._back()}
+            case "GET", ["_cluster", "state", "customs"]:
+                going = {r for i, r in self.put_back.items() if (i, r) not in self._back()}
+                return 200, {"restore": {"snapshots": [{"repository": name} for name in sorted(going)]}}
+            case "GET", ["_cluster", "state", "routing_table" | "metadata"]:
+                return 200, {}
+            case "GET", ["_cluster", "health"] if "level=indices" in query:
+                return 200, {"indices": {s.index: {"status": "green" if s.started else "red"} for s in self.es.shards}}
+            case _, ["_snapshot", name, *rest] if name != "_status":
+                return self._of_repository(method, name, rest, body)
+        return None
+
+    def _back(self) -> list[tuple[str, str]]:
+        there = {s.index for s in self.es.shards if s.started}
+        return [(index, repository) for index, repository in self.put_back.items() if index in there]
+
+    def _of_repository(self, method: str, name: str, rest: list[str], body: Any) -> Answer:
+        if method == "PUT" and not rest:
+            self.registered[name] = body
+            return DONE
+        if name not in self.registered:
+            return error(404, "repository_missing_exception", f"[{name}] missing")
+        snapshots = self.stored.setdefault(self.registered[name]["settings"].get("base_path", ""), {})
+        match method, rest:
+            case "GET", []:
+                return 200, {name: self.registered[name]}
+            case "DELETE", []:
+                del self.registered[name]
+                return DONE
+            case "POST", ["_verify"]:
+                return 200, {"nodes": {}}
+            case "GET", [pattern]:
+                found = [one for at, one in sorted(snapshots.items()) if fnmatchcase(at, pattern)]
+                return 200, {"snapshots": found}
+            case "PUT", [snapshot]:
+                snapshots[snapshot] = self._taken(snapshot, body)
+                return 200, {"accepted": True}
+            case "POST", [snapshot, "_restore"]:
+                return self._restore(name, snapshots[snapshot], body)
+        raise AssertionError(f"nobody has sent {method} {rest} to a repository before")
+
+    def _taken(self, name: str, wish: Mapping[str, Any]) -> dict[str, Any]:
+        indices = sorted({s.index for s in self.es.shards})
+        return {
+            "snapshot": name, "state": "SUCCESS", "indices": indices, "metadata": wish.get("metadata"),
+            "start_time_in_millis": int(time.time() * 1000), "version": str(min(s.created for s in self.es.shards)),
+        }  # fmt: skip
+
+    def _restore(self, repository: str, snapshot: Mapping[str, Any], wish: Mapping[str, Any]) -> Answer:
+        to = re.sub(r"\$(\d)", r"\\\1", wish.get("rename_replacement", ""))
+        for index in snapshot["indices"]:
+            name = re.sub(wish["rename_pattern"], to, index, count=1) if to else index
+            if any(s.index == name for s in self.es.shards):
+                reason = f"cannot restore index [{name}] because an open index with same name already exists"
+                return error(500, "snapshot_restore_exception", reason)
+            self.es.shards.append(Shard(name, 0, 1, min(n.version for n in self.es.members.values())))
+            self.put_back[name] = repository
+        return 200, {"accepted": True}

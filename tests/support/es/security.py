@@ -1,0 +1,114 @@
+"""One cluster's certificates and users, from decisions to Secrets: real rules and effects before an API server."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import msgspec
+
+from common.control.operator import Key, World
+from common.control.plan import Call, Plan, Step
+from common.kube.client import Client
+from common.kube.objects import Body, Object
+from common.kube.resource import CONFIG_MAP, SECRET
+from common.kube.secrets import Secret, SecretValues, read_secret
+from common.resources.kind import CustomResource
+from es_operator.objects import config_map
+from es_operator.observation import Observation
+from es_operator.observe import secured_now
+from es_operator.operator import OPERATOR
+from es_operator.rules.auth import tell_nodes, users
+from es_operator.rules.certificates import certificates
+from es_operator.rules.upgrade import release
+from es_operator.secure import secure
+from tests.support.es.observations import replaced, resource, running, spec_of
+from tests.support.kube.api_server import ApiServer
+
+DAY = 86400.0
+
+
+class Stage:
+    """A cluster of three nodes, on terms that its resource asks for."""
+
+    def __init__(self, api: ApiServer, client: Client, found: CustomResource, kind: str) -> None:
+        self.now = 1_800_000_000.0
+        self.api = api
+        self.client = client
+        self.resource = found
+        self.kind = kind
+        self.key = Key(found.kind.key, "ns", "c")
+        self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: self.now)
+        self.world.secrets = SecretValues(client)
+        self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
+        self.runs = False
+        self.unfollowed: dict[str, tuple[str, ...]] = {}
+        """While one authority takes over: who does not trust it, and who does not show a certificate of it."""
+
+    async def see(self) -> Observation:
+        seen = await secured_now(self.key, self.resource, self.world)
+        if not self.runs:
+            return seen
+        nodes = running(spec_of(), "v1")
+        tls = msgspec.structs.replace(seen.tls, **{"distrusting": (), "stale": (), **self.unfollowed})
+        return replaced(seen, tls=tls, workloads=nodes.workloads, pods=nodes.pods, cluster=nodes.cluster, now=self.now)
+
+    async def turn(self) -> list[str]:
+        """One look, and all that it decides about certificates and users. Returns the calls."""
+        seen = await self.see()
+        steps = (*certificates(seen), *users(seen))
+        for step in steps:
+            assert isinstance(step.action, Call)
+            await secure(step.action, self.key, self.resource, self.world, self.client)
+        return [_words(step) for step in steps]
+
+    async def start(self) -> None:
+        """Make it all, write down the terms, and let the nodes run."""
+        seen = await self.see()
+        written = msgspec.json.encode(config_map(seen, release(seen)))
+        self.world.store(CONFIG_MAP).put(msgspec.json.decode(written, type=Body))
+        while await self.turn():
+            pass
+        self.runs = True
+
+    async def told(self) -> Plan:
+        return tell_nodes(await self.see()) or Plan()
+
+    def edit(self, spec: dict[str, Any], **annotations: str) -> None:
+        """The resource as a person changed it."""
+        self.resource = resource(spec, self.kind)
+        notes = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
+        self.resource.metadata = msgspec.structs.replace(self.resource.metadata, annotations=notes)
+
+    async def secret(self, name: str) -> Secret:
+        found = await read_secret(self.client, "ns", name)
+        assert found is not None, name
+        return found
+
+    async def put(self, name: str, data: dict[str, bytes]) -> None:
+        """A Secret that a user makes, or changes."""
+        encoded = {k: base64.b64encode(v).decode() for k, v in data.items()}
+        manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "ns"}}
+        made = await self.api.put("secrets", {**manifest, "data": encoded})
+        self.world.store(SECRET).put(msgspec.json.decode(msgspec.json.encode(made), type=Object))
+
+    async def lose(self, name: str) -> None:
+        await self.api.remove("secrets", "ns", name)
+        self.world.store(SECRET).discard("ns", name)
+
+
+def _words(step: Step) -> str:
+    action: Any = step.action
+    parts: tuple[str, ...] = getattr(action, "parts", ()) or getattr(action, "new_passwords", ())
+    by = "" if getattr(action, "by_newest", True) else " by the former"
+    return " ".join((type(action).__name__, *parts)) + by
+
+
+@asynccontextmanager
+async def stage(spec: dict[str, Any] | None = None, kind: str = "v1") -> AsyncIterator[Stage]:
+    found = resource(spec or spec_of(), kind)
+    api = ApiServer()
+    async with api.client() as client:
+        yield Stage(api, client, found, kind)

@@ -1,0 +1,1 @@
+"""Builders for the etcd operator's tests."""

@@ -1,0 +1,127 @@
+"""One cluster's certificates, from decisions to Secrets: real rules and effects before a made-up API server."""
+
+from __future__ import annotations
+
+import base64
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import msgspec
+
+from common.certificates.calls import TlsCall
+from common.control.operator import World
+from common.control.plan import Step
+from common.kube.client import Client
+from common.kube.objects import Object
+from common.kube.resource import SECRET
+from common.kube.secrets import Secret, SecretValues, read_secret
+from common.resources.decode import decode
+from common.resources.kind import CustomResource
+from etcd_operator.act import desk
+from etcd_operator.api import v1
+from etcd_operator.observation import Observation
+from etcd_operator.operator import OPERATOR
+from etcd_operator.rules.certificates import certificates
+from etcd_operator.tls import terms
+from etcd_operator.tls.look import look
+from tests.support.etcd.observations import KEY, cluster
+from tests.support.kube.api_server import ApiServer
+
+DAY = 86400.0
+
+
+class Stage:
+    """A cluster of three members, on terms that its resource asks for."""
+
+    def __init__(self, api: ApiServer, client: Client, resource: CustomResource) -> None:
+        self.now = 1_800_000_000.0
+        self.api = api
+        self.client = client
+        self.resource = resource
+        self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: self.now)
+        self.world.secrets = SecretValues(client)
+        self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
+        self.trusts = {"db-0": "", "db-1": "", "db-2": ""}
+        """What each pod was started with."""
+        self.template = ""
+        self.stale: tuple[str, ...] = ()
+        self.made = False
+
+    @property
+    def terms(self) -> terms.Terms:
+        return terms.wished(KEY.name, self.resource.spec.tls)
+
+    async def see(self) -> Observation:
+        seen = await look(KEY, self.resource, self.resource.spec, self.terms, self.template, self.world)
+        whole = cluster("abc")
+        made = whole.stateful_set
+        assert made is not None
+        found = msgspec.structs.replace(seen.certificates, stale=self.stale)
+        return msgspec.structs.replace(
+            whole,
+            meta=self.resource.metadata,
+            spec=self.resource.spec,
+            now=self.now,
+            tls=found,
+            credentials=seen.credentials,
+            stateful_set=msgspec.structs.replace(made, terms=self.terms, trust=self.template) if self.made else None,
+            pods=tuple(msgspec.structs.replace(p, trust=self.trusts[p.name]) for p in whole.pods) if self.made else (),
+            members=whole.members if self.made else (),
+        )
+
+    async def turn(self) -> list[str]:
+        """One look, and all that it decides about certificates. Returns the calls and why."""
+        steps = certificates(await self.see())
+        for step in steps:
+            assert isinstance(step.action, TlsCall)
+            await desk(KEY, self.resource, self.world, self.client).do(step.action)
+        self.template = (await self.see()).tls.trust
+        return [_words(step) for step in steps]
+
+    def start(self, *pods: str) -> None:
+        """These pods start from the present template; all if none is named."""
+        self.made = True
+        for pod in pods or self.trusts:
+            self.trusts[pod] = self.template
+
+    def annotate(self, **notes: str) -> None:
+        meta = msgspec.structs.replace(self.resource.metadata, annotations={f"triad.dev/{k.replace('_', '-')}": v
+                                                                            for k, v in notes.items()})  # fmt: skip
+        self.resource.metadata = meta
+
+    async def secret(self, name: str) -> Secret:
+        found = await read_secret(self.client, KEY.namespace, name)
+        assert found is not None, name
+        return found
+
+    async def put(self, name: str, data: dict[str, bytes]) -> None:
+        """A Secret that a user makes."""
+        encoded = {k: base64.b64encode(v).decode() for k, v in data.items()}
+        manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": KEY.namespace}}
+        made = await self.api.put("secrets", {**manifest, "data": encoded})
+        self.world.store(SECRET).put(msgspec.json.decode(msgspec.json.encode(made), type=Object))
+
+    async def lose(self, name: str) -> None:
+        await self.api.remove("secrets", KEY.namespace, name)
+        self.world.store(SECRET).discard(KEY.namespace, name)
+
+
+def _words(step: Step) -> str:
+    action: Any = step.action
+    parts = getattr(action, "parts", ())
+    by = "" if getattr(action, "by_newest", True) else " by the former"
+    return " ".join((type(action).__name__, *parts)) + by
+
+
+@asynccontextmanager
+async def stage(**tls: Any) -> AsyncIterator[Stage]:
+    manifest = {
+        "metadata": {"name": "db", "namespace": "default", "uid": "uid-of-db"},
+        "spec": {"version": "3.6.16", "tls": tls},
+    }
+    resource = decode(v1.KIND, manifest)
+    assert resource.problem is None, resource.problem
+    api = ApiServer()
+    async with api.client() as client:
+        yield Stage(api, client, resource)

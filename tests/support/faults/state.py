@@ -1,0 +1,92 @@
+"""The objects of a namespace, without what differs between two runs that come to the same."""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+import msgspec
+from msgspec import field
+
+from common.kube.client import Client
+from common.kube.compare import HASH
+from common.kube.objects import Object
+from common.kube.resource import Resource
+from tests.support.faults.audit import EVERYWHERE
+
+State = dict[str, Any]
+"""By kind and name."""
+_OF_ONE_RUN = frozenset(
+    {
+        "uid", "resourceVersion", "generation", "observedGeneration", "creationTimestamp", "managedFields",
+        "lastTransitionTime", "lastUpdateTime", "startTime", "clusterIP", "clusterIPs", "hostIP", "hostIPs", "podIP",
+        "podIPs", "nodeName", "restartCount", "lastState", "imageID", "controller-revision-hash", "currentRevision",
+        "updateRevision", "collisionCount", "dbSize", "dbSizeInUse", HASH,
+    }
+)  # fmt: skip
+_WORDS = (
+    (re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"), "<uid>"),
+    (re.compile(r"\b[0-9a-f]{11,16}\b"), "<id>"),
+    (re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z"), "<time>"),
+    (re.compile(r"\b127\.\d+\.\d+\.\d+\b"), "<address>"),
+)
+
+
+class Whole(Object, kw_only=True):
+    """An object with everything that may be told of it."""
+
+    spec: dict[str, Any] = field(default_factory=dict)
+    status: dict[str, Any] = field(default_factory=dict)
+    data: dict[str, str] = field(default_factory=dict)
+
+
+async def state(
+    client: Client, namespace: str, resources: Sequence[Resource], alike: Mapping[str, str] | None = None
+) -> State:
+    """The objects as they are now. `alike`: further words, by regular expression, and what they are replaced by."""
+    words = [
+        (re.compile(re.escape(namespace)), "<namespace>"),
+        *_WORDS,
+        *((re.compile(pattern), word) for pattern, word in (alike or {}).items()),
+    ]
+    lists = await asyncio.gather(*(client.list_(resource, namespace, Whole) for resource in resources))
+    found = {}
+    for resource, (objects, _) in zip(resources, lists, strict=True):
+        for seen in objects:
+            whole = msgspec.to_builtins(seen)
+            if resource.kind == "PodDisruptionBudget":
+                del whole["status"]  # another controller counts the pods, a moment later
+            if resource.kind == "Secret":
+                whole["data"] = sorted(whole["data"])
+            found[f"{resource.kind}/{_normal(seen.metadata.name, words)}"] = _normal(whole, words)
+    found.pop(f"ConfigMap/{EVERYWHERE}", None)
+    return found
+
+
+def differences(one: Any, other: Any, at: str = "") -> list[str]:
+    """Where two states differ, one line each."""
+    if isinstance(one, dict) and isinstance(other, dict):
+        lines = []
+        for key in sorted(one.keys() | other.keys()):
+            lines += differences(one.get(key), other.get(key), f"{at}.{key}" if at else str(key))
+        return lines
+    if isinstance(one, list) and isinstance(other, list) and len(one) == len(other):
+        return [
+            line
+            for number, pair in enumerate(zip(one, other, strict=True))
+            for line in differences(*pair, f"{at}[{number}]")
+        ]
+    return [] if one == other else [f"{at}: {one!r} != {other!r}"]
+
+
+def _normal(value: Any, words: Sequence[tuple[re.Pattern[str], str]]) -> Any:
+    if isinstance(value, dict):
+        return {_normal(k, words): _normal(v, words) for k, v in value.items() if k not in _OF_ONE_RUN}
+    if isinstance(value, list | tuple):
+        return [_normal(v, words) for v in value]
+    if isinstance(value, str):
+        for pattern, word in words:
+            value = pattern.sub(word, value)
+    return value

@@ -1,0 +1,63 @@
+"""The node that the pods are bound to: an object whose Lease is renewed, so that its pods are not taken for lost."""
+
+from __future__ import annotations
+
+import asyncio
+from contextlib import suppress
+from datetime import UTC, datetime
+from types import TracebackType
+from typing import Any, Self
+
+import aiohttp
+
+from common.kube.config import Access
+from tests.support.kubelet.api import Api
+
+RENEW_SECONDS = 5.0
+LEASE_SECONDS = 40
+
+
+class Node:
+    """An async context manager; the node goes with it."""
+
+    def __init__(self, access: Access, name: str) -> None:
+        self.name = name
+        self._api = Api(access)
+
+    async def __aenter__(self) -> Self:
+        await self._api.open()
+        await self._api.put(f"/api/v1/nodes/{self.name}", {"apiVersion": "v1", "kind": "Node", **_named(self.name)})
+        await self._say_ready()
+        self._renewing = asyncio.create_task(self._renew())
+        return self
+
+    async def __aexit__(
+        self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
+    ) -> None:
+        self._renewing.cancel()
+        await asyncio.gather(self._renewing, return_exceptions=True)
+        await self._api.delete(f"/api/v1/nodes/{self.name}")
+        await self._api.close()
+
+    async def _say_ready(self) -> None:
+        now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+        ready = {
+            "type": "Ready", "status": "True", "reason": "KubeletReady", "message": "",
+            "lastHeartbeatTime": now, "lastTransitionTime": now,
+        }  # fmt: skip
+        manifest: dict[str, Any] = {"apiVersion": "v1", "kind": "Node", **_named(self.name)}
+        await self._api.put(f"/api/v1/nodes/{self.name}/status", manifest | {"status": {"conditions": [ready]}})
+
+    async def _renew(self) -> None:
+        while True:
+            with suppress(aiohttp.ClientError):
+                now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%S.%fZ")
+                spec = {"holderIdentity": self.name, "leaseDurationSeconds": LEASE_SECONDS, "renewTime": now}
+                lease = {"apiVersion": "coordination.k8s.io/v1", "kind": "Lease", **_named(self.name), "spec": spec}
+                at = f"/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/{self.name}"
+                await self._api.put(at, lease)
+            await asyncio.sleep(RENEW_SECONDS)
+
+
+def _named(name: str) -> dict[str, Any]:
+    return {"metadata": {"name": name}}

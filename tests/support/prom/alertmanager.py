@@ -1,0 +1,56 @@
+"""An Alertmanager and what it takes, in few words."""
+
+from __future__ import annotations
+
+import base64
+import gzip
+from typing import Any
+
+import yaml
+
+from common.control.plan import Plan
+from tests.support.prom.observations import Cluster, Manifest, alertmanager, one
+
+SELECTING: dict[str, Any] = {"alertmanagerConfigSelector": {}, "alertmanagerConfigNamespaceSelector": {}}
+OWN = """\
+route:
+  receiver: everybody
+receivers:
+- name: everybody
+"""
+
+
+def cluster(*manifests: Manifest, own: str = OWN, **spec: Any) -> Cluster:
+    """An Alertmanager `a` that takes everything; its own configuration is `own`."""
+    made = Cluster(alertmanager(**{**SELECTING, **spec}), *manifests)
+    made.secret("alertmanager-a", alertmanager_yaml=own)
+    return made
+
+
+def planned(*manifests: Manifest, own: str = OWN, **spec: Any) -> Plan:
+    return cluster(*manifests, own=own, **spec).plan("a", kind="Alertmanager")
+
+
+def text_of(plan: Plan) -> str:
+    data = one(plan, "Secret", "alertmanager-a-generated")["data"]["alertmanager.yaml.gz"]
+    return gzip.decompress(base64.b64decode(data)).decode()
+
+
+def configured(*manifests: Manifest, own: str = OWN, **spec: Any) -> dict[str, Any]:
+    """Its configuration, parsed."""
+    parsed = yaml.safe_load(text_of(planned(*manifests, own=own, **spec)))
+    assert isinstance(parsed, dict)
+    return parsed
+
+
+def left_out(*manifests: Manifest, own: str = OWN, **spec: Any) -> str:
+    """What the condition says of AlertmanagerConfigs that were left out; empty when none were."""
+    plan = planned(*manifests, own=own, **spec)
+    condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
+    return "" if condition.status == "True" else f"{condition.reason}: {condition.message}"
+
+
+def refusal(*manifests: Manifest, own: str = OWN, **spec: Any) -> str:
+    """Why the Alertmanager is refused; empty when it is not."""
+    plan = planned(*manifests, own=own, **spec)
+    return f"{plan.reasons[0].code}: {plan.reasons[0].message}" if plan.refused else ""

@@ -1,0 +1,96 @@
+"""A resource of any kind of server whose objects exist, with the records that the core keeps on it."""
+
+from common.control import accepted_spec
+from common.control.operator import Key
+from common.kube.resource import CLAIM, STATEFUL_SET
+from tests.support.prom.observations import NAMESPACE, Cluster, applied, resource
+
+STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
+SPECS = {
+    "Prometheus": {"serviceMonitorSelector": {}},
+    "PrometheusAgent": {"serviceMonitorSelector": {}},
+    "Alertmanager": {},
+    "ThanosRuler": {"ruleSelector": {}, "queryEndpoints": ["http://query:9090"]},
+}
+
+
+class Deployed(Cluster):
+    """The resource `x` with two ready replicas, each on a PVC."""
+
+    def __init__(self, kind="Prometheus", **spec):
+        super().__init__()
+        self.kind, self.key = kind, Key(self._kinds[kind].key, NAMESPACE, "x")
+        self.spec = {**SPECS[kind], "replicas": 2, "storage": STORAGE, **spec}
+        self.annotations, self.status, self.generation = {}, {}, 0
+        self.stateful_sets, self.claims = {}, {}
+        self.edit()
+        for manifest in applied(self.settle("x", kind)):
+            if manifest["kind"] == "StatefulSet":
+                self._start(manifest)
+        self.name = next(iter(self.stateful_sets), "")
+
+    def next_plan(self):
+        return self.plan("x", kind=self.kind)
+
+    def edit(self, **spec):
+        self.spec |= spec
+        self.generation += 1
+        self.write_resource()
+        return self.next_plan()
+
+    def write_resource(self):
+        manifest = resource(self.kind, "x", self.spec)
+        manifest["metadata"] |= {"annotations": self.annotations, "generation": self.generation}
+        self.put({**manifest, "status": self.status})
+
+    def accept(self):
+        """Record the spec, as the core does."""
+        found = self.world.resource(self.key)
+        encoded = accepted_spec.pending(found)
+        self.annotations[accepted_spec.ANNOTATION] = encoded
+        self.status = accepted_spec.recorded(found, self.status, encoded, self.time)
+        self.write_resource()
+
+    def change_stateful_set(self, name=None, *, annotations=(), spec=(), status=()):
+        live = self.stateful_sets[name or self.name]
+        live["metadata"]["annotations"].update(annotations)
+        live["spec"].update(spec)
+        live["status"].update(status)
+        self.put(live)
+
+    def orphan_pods(self):
+        self.world.store(STATEFUL_SET).discard(NAMESPACE, self.name)
+
+    def delete_claim(self, pod=None):
+        """Returns its name. It stays Terminating, because its pod uses it."""
+        claim = self.claims[pod or f"{self.name}-1"]
+        self.put({**claim, "metadata": {**claim["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}})
+        return claim["metadata"]["name"]
+
+    def remove_claim(self, name):
+        self.world.store(CLAIM).discard(NAMESPACE, name)
+
+    def _start(self, manifest):
+        name, spec = manifest["metadata"]["name"], manifest["spec"]
+        counts = dict.fromkeys(("replicas", "updatedReplicas", "availableReplicas"), spec["replicas"])
+        self.stateful_sets[name] = {**manifest, "metadata": {**manifest["metadata"], "uid": name}, "status": counts}
+        self.put(self.stateful_sets[name])
+        for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
+            status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
+            self.put(_object("Pod", pod, spec["template"]["metadata"]["labels"]) | {"status": status})
+            claim = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
+            self.claims[pod] = _object("PersistentVolumeClaim", claim, spec["selector"]["matchLabels"])
+            self.put(self.claims[pod])
+
+
+def _object(kind, name, labels):
+    metadata = {"name": name, "namespace": NAMESPACE, "uid": f"uid-{name}", "labels": labels}
+    return {"apiVersion": "v1", "kind": kind, "metadata": metadata}
+
+
+def condition(plan, type_):
+    return next(one for one in plan.conditions if one.type == type_)
+
+
+def actions(plan, *types):
+    return [step.action for step in plan.steps if isinstance(step.action, types)]

@@ -1,0 +1,132 @@
+"""A real etcd and a real S3 server as processes on loopback: no cluster, ended with the test that started them."""
+
+from __future__ import annotations
+
+import os
+import signal
+import socket
+import subprocess
+from pathlib import Path
+
+import grpc
+from aetcd import rpc
+
+from deploy.install.waiting import State, eventually
+from deploy.local.builds import BUILDS, build_all
+from tests.support.ports import free_port
+
+ACCESS, SECRET = "loopback", "loopback-secret"
+READY_WITHIN = 30  # seconds
+
+
+def program(module: str, name: str) -> Path:
+    """A program of the local cluster's builds; built if the cache has none."""
+    build_all([BUILDS[module]])
+    return BUILDS[module].output / name
+
+
+class Process:
+    """One program with a port of its own."""
+
+    def __init__(self, words: list[str], port: int, log: Path, environment: dict[str, str] | None = None) -> None:
+        self.port = port
+        self._words = words
+        self._log = log
+        self._environment = {**os.environ, **(environment or {})}
+        self._process: subprocess.Popen[bytes] | None = None
+
+    def start(self, *flags: str) -> None:
+        """Start it, with these flags after its own, and wait until it listens."""
+        with self._log.open("ab") as log:
+            self._process = subprocess.Popen(
+                [*self._words, *flags], stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self._environment
+            )
+        eventually(self._listens, READY_WITHIN, f"{self._words[0]} listening (see {self._log})")
+
+    def _listens(self) -> State:
+        with socket.socket() as probe:
+            listens = probe.connect_ex(("127.0.0.1", self.port)) == 0
+        return State(listens, "listens" if listens else "does not listen")
+
+    def stop(self, how: signal.Signals = signal.SIGKILL) -> None:
+        """End it; at once, as a machine that is gone, unless said otherwise."""
+        if self._process is not None:
+            self._process.send_signal(signal.SIGCONT)
+            self._process.send_signal(how)
+            self._process.wait(20)
+            self._process = None
+
+
+class Etcd(Process):
+    """One member, a cluster of its own."""
+
+    def __init__(self, folder: Path, module: str = "etcd-3.6.16") -> None:
+        port, peer = free_port(), free_port()
+        self.url = f"http://127.0.0.1:{port}"
+        self.folder = folder
+        self._etcdctl = program(module, "etcdctl")
+        self.etcdutl = program(module, "etcdutl")
+        own = f"http://127.0.0.1:{peer}"
+        words = [
+            str(program(module, "server")), f"--data-dir={folder / 'data'}", f"--listen-client-urls={self.url}",
+            f"--advertise-client-urls={self.url}", f"--listen-peer-urls={own}", f"--initial-advertise-peer-urls={own}",
+            f"--initial-cluster=default={own}", f"--initial-cluster-token={folder}", "--unsafe-no-fsync",
+            f"--quota-backend-bytes={8 << 30}",
+        ]  # fmt: skip
+        super().__init__(words, port, folder / "etcd.log")
+
+    def ctl(self, *words: str) -> str:
+        """etcdctl; returns what it prints."""
+        command = [str(self._etcdctl), f"--endpoints={self.url}", *words]
+        return subprocess.run(command, check=True, capture_output=True, timeout=60).stdout.decode()
+
+    def fill(self, keys: int, value_bytes: int = 100_000) -> None:
+        """Put keys with values that do not compress."""
+        with grpc.insecure_channel(self.url.removeprefix("http://")) as channel:
+            stub = rpc.KVStub(channel)
+            for number in range(keys):
+                stub.Put(rpc.PutRequest(key=f"key-{number}".encode(), value=os.urandom(value_bytes)), timeout=30)
+
+
+class S3(Process):
+    """versitygw over a folder, with one bucket."""
+
+    bucket = "snaps"
+
+    def __init__(self, folder: Path) -> None:
+        self.root = folder / "s3"
+        (self.root / self.bucket).mkdir(parents=True)
+        port = free_port()
+        self.url = f"http://127.0.0.1:{port}"
+        words = [
+            str(program("versitygw", "versitygw")),
+            "--port",
+            f"127.0.0.1:{port}",
+            "--quiet",
+            "posix",
+            str(self.root),
+        ]
+        super().__init__(words, port, folder / "s3.log", {"ROOT_ACCESS_KEY": ACCESS, "ROOT_SECRET_KEY": SECRET})
+        self.keys = folder / "keys"
+        self.keys.mkdir()
+        (self.keys / "access-key").write_text(ACCESS)
+        (self.keys / "secret-key").write_text(SECRET + "\n")
+
+    def may_only_read(self) -> None:
+        """From the next start on nobody writes."""
+        self._environment["VGW_READ_ONLY"] = "true"
+
+    def files(self) -> list[str]:
+        """Keys of the bucket's objects."""
+        root = self.root / self.bucket
+        found = (p for p in root.rglob("*") if p.is_file())
+        return sorted(p.relative_to(root).as_posix() for p in found if ".sgwtmp" not in p.parts)
+
+    def half_uploads(self) -> list[str]:
+        """Parts of uploads that never ended."""
+        parts = self.root / self.bucket / ".sgwtmp" / "multipart"
+        return sorted(p.as_posix() for p in parts.rglob("*") if p.is_file()) if parts.exists() else []
+
+    def path(self, key: str) -> Path:
+        """The file that holds an object."""
+        return self.root / self.bucket / key

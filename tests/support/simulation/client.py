@@ -1,0 +1,157 @@
+"""What every operator talks to: the API server, which may fail in the middle."""
+
+from __future__ import annotations
+
+import random
+from typing import Any
+
+import msgspec
+
+from common.kube.errors import ApiError, Conflict, NotFound, Unreachable
+from common.kube.resource import CLAIM, POD, STATEFUL_SET, Resource, resource_of
+from common.resources.kind import CustomResource
+from tests.support.simulation import volumes
+from tests.support.simulation.api import Api
+from tests.support.simulation.cluster import Kubernetes
+from tests.support.simulation.invariants import Judge
+from tests.support.simulation.trace import Story
+
+
+class Killed(BaseException):
+    """The operator was killed here."""
+
+
+class Gate:
+    """Every write passes here; it may fail before or after it took effect, or the operator may be killed there."""
+
+    def __init__(self, rng: random.Random, story: Story) -> None:
+        self._rng = rng
+        self._story = story
+        self.writes = 0
+        self.failing = 0.0
+        """Part of the writes that fail."""
+        self.killed_in: int | None = None
+        """After so many writes the operator is killed; -1: right after the next one."""
+
+    def before(self, what: str) -> None:
+        """A write is about to be made."""
+        if self.killed_in is not None:
+            self.killed_in -= 1
+            if self.killed_in < 0:
+                self.killed_in = None
+                self._story.say("the operator is killed before: {}", what)
+                raise Killed
+        if self._rng.random() < self.failing / 2:
+            self._story.say("the API server refuses: {}", what)
+            raise ApiError(500, "InternalError", "etcdserver: request timed out")
+
+    def after(self, what: str) -> None:
+        """It was made."""
+        self.writes += 1
+        self._story.say("  -> {}", what)
+        if self._rng.random() < self.failing / 2:
+            self._story.say("the answer is lost: {}", what)
+            raise Unreachable("no answer")
+
+
+class FakeClient:
+    """common.kube.client.Client over the world's objects, as far as the operator uses it."""
+
+    def __init__(self, api: Api, kubernetes: Kubernetes, judge: Judge, gate: Gate) -> None:
+        self._api = api
+        self._kubernetes = kubernetes
+        self._judge = judge
+        self._gate = gate
+
+    async def list_(
+        self, resource: Resource, namespace: str | None, type_: type[Any], label_selector: str = "", **_: Any
+    ) -> tuple[list[Any], str]:
+        """All objects, as they are now."""
+        wanted = dict(pair.split("=", 1) for pair in label_selector.split(",") if pair)
+        found = [
+            o for o in self._api.of(resource).values()
+            if all(o.metadata.labels.get(k) == v for k, v in wanted.items())
+        ]  # fmt: skip
+        return found, str(self._api.version)
+
+    async def get_as(self, resource: Resource, namespace: str | None, name: str, type_: type[Any]) -> Any:
+        """One object, as it is now."""
+        return self._api.get(resource, name)
+
+    async def delete(
+        self, resource: Resource, namespace: str | None, name: str, uid: str | None = None,
+        resource_version: str | None = None, propagation: str = "Background",
+    ) -> bool:  # fmt: skip
+        """Delete, with preconditions."""
+        what = f"delete {resource.kind} {name}"
+        self._gate.before(what)
+        if not self._api.check(resource, name, uid, resource_version):
+            return False
+        live = self._api.get(resource, name)
+        if live.metadata.deletion_timestamp is not None:
+            return True
+        if resource == POD:
+            self._judge.deletes_pod(live)
+            self._kubernetes.end(live)
+        elif resource == CLAIM:
+            self._judge.deletes_claim(live)
+            self._kubernetes.end_claim(live)
+        else:
+            self._judge.deletes(resource, live, propagation)
+            self._api.remove(resource, name)
+        self._gate.after(what)
+        return True
+
+    async def get(self, resource: Resource, namespace: str | None, name: str) -> bytes | None:
+        """One object as JSON."""
+        found = self._api.get(resource, name)
+        return None if found is None else msgspec.json.encode(found)
+
+    async def merge_patch(
+        self, resource: Resource, namespace: str | None, name: str, patch: Any, subresource: str | None = None
+    ) -> bytes:
+        """JSON merge patch: of metadata, a status, a claim's size, or a StatefulSet's replicas."""
+        what = f"patch {resource.kind} {name}"
+        self._gate.before(what)
+        if "spec" not in patch:
+            stored = self._api.patch(resource, name, patch)
+        elif resource == CLAIM:
+            self._judge.grows(name, patch["spec"]["resources"]["requests"]["storage"])
+            stored = volumes.patch(self._api, name, patch)
+        else:
+            stored = self._scale(name, patch)
+        self._gate.after(what)
+        if isinstance(stored, CustomResource):
+            spec = msgspec.Raw(stored.spec_json) if stored.spec_json else stored.spec
+            stored = {"metadata": stored.metadata, "spec": spec, "status": stored.status}
+        return msgspec.json.encode(stored)
+
+    def _scale(self, name: str, patch: Any) -> Any:
+        given = patch["metadata"]
+        if not self._api.check(STATEFUL_SET, name, given["uid"], given["resourceVersion"]):
+            raise NotFound(404, "NotFound", f"{name} is not there")
+        known = self._api.manifest(self._api.get(STATEFUL_SET, name))
+        assert known is not None
+        manifest = {**known, "spec": {**known["spec"], "replicas": patch["spec"]["replicas"]}}
+        if not self._api.get(STATEFUL_SET, name).metadata.owner_references:  # orphaned or imported since
+            manifest["metadata"] = {**known["metadata"], "ownerReferences": []}
+        self._judge.applies(manifest)
+        return self._api.apply(manifest, patch["spec"].get("persistentVolumeClaimRetentionPolicy"))
+
+    async def create(self, manifest: Any) -> bytes:
+        """Make an object that is not there yet."""
+        name = manifest["metadata"]["name"]
+        if self._api.get(resource_of(manifest), name) is not None:
+            raise Conflict(409, "AlreadyExists", f"{name} is there")
+        return msgspec.json.encode(await self.apply(manifest, ""))
+
+    async def apply(self, manifest: Any, field_manager: str, dry_run: bool = False, **_: Any) -> Any:
+        """Server-side apply. Returns the object itself instead of its JSON."""
+        if dry_run:
+            return manifest
+        what = f"apply {manifest['kind']} {manifest['metadata']['name']}"
+        self._gate.before(what)
+        self._judge.applies(manifest)
+        stored = self._api.apply(manifest)
+        self._gate.after(what)
+        return stored

@@ -1,0 +1,1 @@
+"""Elasticsearch in a simulated world."""

@@ -1,0 +1,173 @@
+"""Elasticsearch's HTTP API, as far as the operator asks: `answer(node, method, path, body)` gives status and JSON."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any
+from urllib.parse import parse_qs, unquote
+
+from es_operator.versions import Version
+from tests.support.simulation.es.elasticsearch import ABSENT, Elasticsearch
+from tests.support.simulation.es.node import ROLE_LETTERS, Node
+from tests.support.simulation.es.shards import Shard
+
+Answer = tuple[int, Any]
+MOST_EXCLUSIONS = 10  # cluster.max_voting_config_exclusions
+GIB = 1 << 30
+DONE: Answer = (200, {"acknowledged": True})
+
+
+def error(status: int, type_: str, reason: str) -> Answer:
+    """A refusal in Elasticsearch's form."""
+    return status, {"error": {"type": type_, "reason": reason}, "status": status}
+
+
+@dataclass(frozen=True)
+class Api:
+    """What any of the nodes answers."""
+
+    es: Elasticsearch
+
+    def answer(self, node: Node, method: str, path: str, body: Any = None) -> Answer:
+        """Status and body. A node that knows no master says only which cluster it was in."""
+        if path.startswith("/_cluster/state/version?local=true"):
+            return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
+        if not self.es.joined(node):
+            return error(503, "master_not_discovered_exception", "null")
+        path, _, query = path.partition("?")
+        parts = path.strip("/").split("/")
+        return self._read(parts) if method == "GET" else self._change(method, parts, parse_qs(query), body)
+
+    def _read(self, parts: list[str]) -> Answer:
+        match parts:
+            case ["_cluster", "health"]:
+                return 200, self.health()
+            case ["_cat", "nodes"]:
+                return 200, [self._node(n) for n in self.es.members.values()]
+            case ["_cluster", "state", "metadata,blocks", *_]:
+                excluded = [{"node_name": name, "node_id": i} for name, i in sorted(self.es.exclusions)]
+                return 200, {
+                    "cluster_uuid": self.es.uuid,
+                    "metadata": {
+                        "cluster_coordination": {
+                            "voting_config_exclusions": excluded,
+                            "last_committed_config": sorted(self.es.votes),
+                        }
+                    },
+                }
+            case ["_cluster", "settings"]:
+                return 200, {"persistent": dict(self.es.persistent), "transient": dict(self.es.transient)}
+            case ["_cat", "shards"]:
+                return 200, [row for s in self.es.shards for row in self._copies(s)]
+            case ["_cat", "allocation"]:
+                return 200, [self._disk(n) for n in self.es.members.values() if n.data]
+            case ["_snapshot", "_status"]:
+                return 200, {"snapshots": []}
+            case ["_all", "_settings", *_]:
+                return 200, {s.index: {"settings": {"index.version.created": _created(s)}} for s in self.es.shards}
+            case ["_migration", "deprecations"]:
+                return 200, {}
+            case ["_migration", "system_features"]:
+                return 200, {"migration_status": "NO_MIGRATION_NEEDED"}
+        raise AssertionError(f"nobody has asked for {parts} before")
+
+    def _change(self, method: str, parts: list[str], query: Mapping[str, list[str]], body: Any) -> Answer:
+        match method, parts:
+            case "PUT", ["_cluster", "settings"]:
+                for kind, known in (("persistent", self.es.persistent), ("transient", self.es.transient)):
+                    known.update(body.get(kind, {}))
+                    for name in [n for n, value in known.items() if value is None]:
+                        del known[name]
+                return DONE
+            case "POST", ["_cluster", "voting_config_exclusions", *named]:
+                return self._exclude(unquote(named[0]) if named else query["node_names"][0])
+            case "DELETE", ["_cluster", "voting_config_exclusions"]:
+                self.es.exclusions.clear()
+                return 200, {}
+            case "POST", ["_flush", *_]:
+                return 200, {}
+            case "POST", ["_cluster", "allocation", "explain"]:
+                return 200, self._explain(body)
+        raise AssertionError(f"nobody has sent {method} {parts} before")
+
+    def _explain(self, asked: Mapping[str, Any]) -> dict[str, Any]:
+        """Awareness is the only obstacle that is reported."""
+        es = self.es
+        shard = next(s for s in es.shards if s.index == asked["index"])
+        source = next((i for i in shard.started if es.members[i].name == asked["current_node"]), "")
+        free = [i for i, n in es.members.items() if n.data and n.name not in es.excluded and i not in shard.nodes]
+        blocked = [i for i in free if not es.allocator.spreads(shard, es.members, i, source)]
+        deciders = [{"explanation": "there are too many copies of the shard on nodes with this attribute"}]
+        decisions = [{"node_name": es.members[i].name, "deciders": deciders} for i in blocked]
+        return {"can_move_to_other_node": "no" if blocked else "yes", "node_allocation_decisions": decisions}
+
+    def _exclude(self, name: str) -> Answer:
+        es = self.es
+        found = {(name, n.id) for n in es.members.values() if n.name == name}
+        if not found and min(n.version for n in es.members.values()) < Version(7, 8, 0):
+            reason = f"add voting config exclusions request for [{name}] matched no master-eligible nodes"
+            return error(400, "illegal_argument_exception", reason)
+        found = found or {(name, ABSENT)}
+        if len(es.exclusions | found) > MOST_EXCLUSIONS:
+            return error(400, "illegal_argument_exception", f"add voting config exclusions request for [{name}]")
+        es.exclusions |= found
+        es.reconfigure()
+        if {i for _, i in found} & es.votes:
+            return error(503, "timeout_exception", f"timed out waiting for voting config exclusions [{name}]")
+        return 200, {}
+
+    def health(self) -> dict[str, Any]:
+        """_cluster/health."""
+        shards, now = self.es.shards, self.es.now()
+        red, yellow = any(not s.started for s in shards), any(s.missing or s.building for s in shards)
+        return {
+            "status": "red" if red else "yellow" if yellow else "green",
+            "number_of_nodes": len(self.es.members),
+            "number_of_data_nodes": sum(n.data for n in self.es.members.values()),
+            "active_shards": sum(len(s.started) for s in shards),
+            "relocating_shards": sum(len(s.moving) for s in shards),
+            "initializing_shards": sum(len(s.building) for s in shards),
+            "unassigned_shards": sum(s.missing for s in shards),
+            "delayed_unassigned_shards": sum(s.delayed(now) for s in shards),
+            "number_of_in_flight_fetch": 0,
+        }
+
+    def _node(self, node: Node) -> dict[str, str]:
+        letters = "".join(sorted(ROLE_LETTERS[role] for role in node.roles)) or "-"
+        return {
+            "name": node.name, "id": node.id, "node.role": letters, "master": "*" if node is self.es.master else "-",
+            "version": str(node.version), "ip": node.ip,
+        }  # fmt: skip
+
+    def _copies(self, shard: Shard) -> list[dict[str, Any]]:
+        names = {i: n.name for i, n in self.es.members.items()}
+        found: list[tuple[str | None, str, str]]
+        found = [(_where(shard, i, names), "RELOCATING" if i in shard.moving else "STARTED", i) for i in shard.started]
+        found += [(names[i], "INITIALIZING", i) for i in shard.building]
+        found += [(None, "UNASSIGNED", "-" if shard.started or n else "") for n in range(shard.missing)]
+        return [
+            {"index": shard.index, "shard": str(shard.number), "state": state, "node": node,
+             "prirep": "p" if i == shard.primary else "r"}
+            for node, state, i in sorted(found, key=lambda row: (row[1], row[2]))
+        ]  # fmt: skip
+
+    def _disk(self, node: Node) -> dict[str, str]:
+        held = sum(node.id in s.started for s in self.es.shards)
+        return {
+            "node": node.name, "shards": str(held), "disk.indices": str(held * GIB), "disk.used": str(held * GIB),
+            "disk.total": str(100 * GIB),
+        }  # fmt: skip
+
+
+def _where(shard: Shard, node: str, names: Mapping[str, str]) -> str:
+    if node not in shard.moving:
+        return names[node]
+    target = shard.moving[node][0]
+    return f"{names[node]} -> 10.0.0.1 {target} {names[target]}"
+
+
+def _created(shard: Shard) -> str:
+    """8.19.3 is 8190399."""
+    version = shard.created
+    return f"{version.major}{version.minor:02}{version.patch:02}99"

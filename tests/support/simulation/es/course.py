@@ -1,0 +1,67 @@
+"""What an Elasticsearch cluster is to be like in the end, and the course on which it gets there."""
+
+from __future__ import annotations
+
+from common.kube.resource import CLAIM, POD, STATEFUL_SET
+from es_operator.layout import DRAINED
+from es_operator.versions import version_of
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.faults import FAULTS, SUDDEN, mend
+from tests.support.simulation.es.user import heed
+from tests.support.simulation.es.world import EsWorld, size_of
+from tests.support.simulation.play import Course
+from tests.support.simulation.volumes import too_small
+
+
+def unwanted(world: EsWorld) -> str:
+    """What differs from what was asked for; empty when all is as wanted."""
+    es = world.es
+    if es.master is None:
+        return "there is no master"
+    sets = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
+    wanted = {f"{name}-{i}": set(s["roles"]) for name, s in sets.items() for i in range(s["count"])}
+    joined = {n.name: set(n.roles) for n in es.members.values() if es.joined(n)}
+    if joined != wanted:
+        return f"the nodes are {sorted(joined)}"
+    if set(world.api.of(STATEFUL_SET)) != set(sets):
+        return f"the StatefulSets are {sorted(world.api.of(STATEFUL_SET))}"
+    pods = world.api.of(POD)
+    if set(pods) != set(wanted) or not all(p.ready for p in pods.values()):
+        return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
+    if any(p.revision != world.kubernetes.revision(name) for name in sets for p in world.kubernetes.pods_of(name)):
+        return "not all pods are of the present template"
+    if es.temporary_settings or es.transient or es.exclusions:
+        return f"left behind are {es.persistent} {es.transient} {es.exclusions}"
+    volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(CLAIM).items()}
+    if left := sorted(n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED) == c.metadata.uid):
+        return f"the PVCs of {left} are marked as drained"
+    if any(claim.metadata.deletion_timestamp for claim in volumes.values()) or world.arrivals:
+        return "a PVC is terminating, or an import is not finished"
+    if not world.formed:
+        return "the cluster's identity is not written down"
+    return _unwanted_copies(world) or _unwanted_version(world) or _unwanted_volumes(world)
+
+
+def _unwanted_copies(world: EsWorld) -> str:
+    holders = sum(n.data for n in world.es.members.values())
+    for shard in world.es.shards:
+        if len(shard.started) != min(shard.replicas + 1, holders) or not shard.settled:
+            return f"{shard.index} has {len(shard.started)} copies of {shard.replicas + 1}"
+    return ""
+
+
+def _unwanted_version(world: EsWorld) -> str:
+    """The one that is asked for, or where that is refused, any one for all."""
+    versions = {n.version for n in world.es.members.values()}
+    held = world.conditions.get("VersionAsAsked")
+    if held is not None and held["reason"] in ("UpgradeRefused", "IndicesTooOld") and len(versions) == 1:
+        return ""
+    return "" if versions == {version_of(world.spec["version"])} else f"the versions are {sorted(map(str, versions))}"
+
+
+def _unwanted_volumes(world: EsWorld) -> str:
+    sizes = {f"{NAME}-es-{s['name']}": size_of(s) for s in world.spec["nodeSets"]}
+    return next((wrong for name, size in sizes.items() if (wrong := too_small(world.api, name, size))), "")
+
+
+ES = Course("es", EsWorld, unwanted, mend, FAULTS, SUDDEN, heed)

@@ -1,0 +1,160 @@
+"""Indices and where their copies are: what the elected master does about them, as far as it matters to an operator.
+
+A copy is known by its node's ID, which stays with the volume. Whatever is started takes part in each write; whatever
+missed one is worth nothing afterwards, and only a copy that has all writes may become the primary again.
+"""
+
+from __future__ import annotations
+
+import math
+import random
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from es_operator.versions import Version
+from tests.support.simulation.es.node import Node
+
+DELAYED = 60.0  # seconds for which Elasticsearch waits for a node that left before it builds its replicas elsewhere
+ALL, PRIMARIES, NONE = "all", "primaries", "none"
+
+Members = Mapping[str, Node]
+"""Nodes in the cluster, by ID."""
+
+
+@dataclass(eq=False)
+class Shard:
+    """One shard of an index."""
+
+    index: str
+    number: int
+    replicas: int
+    created: Version
+    primary: str = ""
+    started: set[str] = field(default_factory=set)
+    building: dict[str, float] = field(default_factory=dict)
+    """Replicas on their way, and when they are there."""
+    moving: dict[str, tuple[str, float]] = field(default_factory=dict)
+    """From which node to which, and when it is there. The first one has a whole copy until then."""
+    in_sync: set[str] = field(default_factory=set)
+    """Whose volumes hold all that was written."""
+    left: dict[str, float] = field(default_factory=dict)
+    """Who had a copy and left, and when."""
+
+    @property
+    def missing(self) -> int:
+        """Copies that are nowhere and on no way."""
+        return max(0, self.replicas + 1 - len(self.started) - len(self.building))
+
+    @property
+    def settled(self) -> bool:
+        """Nothing is on its way."""
+        return not self.building and not self.moving
+
+    @property
+    def nodes(self) -> set[str]:
+        """Who has to do with it."""
+        return self.started | self.building.keys() | {target for target, _ in self.moving.values()}
+
+    def delayed(self, now: float) -> int:
+        """Copies that wait for the return of their node."""
+        return min(self.missing, sum(now - since < DELAYED for since in self.left.values()))
+
+    def write(self, ended: set[str]) -> None:
+        """A client writes. Who is not there now, though the master may not know it yet, has missed it."""
+        if self.primary and self.primary not in ended:
+            self.in_sync = self.started - ended
+
+    def leave(self, node: str, now: float) -> None:
+        """A node is gone from the cluster."""
+        self.building.pop(node, None)
+        self.moving = {a: (b, due) for a, (b, due) in self.moving.items() if node not in (a, b)}
+        if node in self.started:
+            self.started.discard(node)
+            self.left[node] = now
+        if self.primary == node:
+            self.primary = min(self.started, default="")
+        if not self.started:
+            self.building.clear()  # nobody is left to copy from
+
+    def resize(self, replicas: int) -> None:
+        """Another number of replicas; what is too much goes at once."""
+        self.replicas = replicas
+        self.building.clear()
+        for node in sorted(self.started - {self.primary})[replicas:]:
+            self.started.discard(node)
+            self.in_sync.discard(node)
+            self.moving.pop(node, None)
+
+
+@dataclass(eq=False)
+class Allocator:
+    """Decides where copies go. Sources: Elasticsearch, "Cluster-level shard allocation" and its AllocationDeciders."""
+
+    rng: random.Random
+    aware: bool = False
+    """Whether allocation awareness by Kubernetes node is enabled."""
+
+    def tend(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str], now: float) -> None:
+        """What becomes of one shard in one round."""
+        self._finish(shard, now)
+        if not shard.started:
+            self._start_primary(shard, members, enabled, excluded)
+            return
+        room = [i for i in sorted(members) if self._takes(shard, members, i, excluded)]
+        if shard.missing and enabled == ALL:
+            self._build(shard, [i for i in room if self.spreads(shard, members, i)], now)
+        leaving = [i for i in sorted(shard.started) if members[i].name in excluded and i not in shard.moving]
+        if leaving and room and (enabled == ALL or (enabled == PRIMARIES and leaving[0] == shard.primary)):
+            self._move(shard, leaving[0], [i for i in room if self.spreads(shard, members, i, leaving[0])], now)
+
+    def spreads(self, shard: Shard, members: Members, node: str, source: str = "") -> bool:
+        """Whether awareness lets a node take a copy: a new one, or the one that leaves `source`."""
+        if not self.aware:
+            return True
+        machine, machines = members[node].machine, {n.machine for n in members.values() if n.data and n.machine}
+        there = sum(members[i].machine == machine for i in shard.nodes - {source})
+        return bool(machine) and there < math.ceil((shard.replicas + 1) / len(machines))
+
+    def _finish(self, shard: Shard, now: float) -> None:
+        for node in [n for n, due in shard.building.items() if now >= due]:
+            del shard.building[node]
+            shard.started.add(node)
+            shard.in_sync.add(node)
+        for source, (target, due) in list(shard.moving.items()):
+            if now >= due:
+                del shard.moving[source]
+                for copies in (shard.started, shard.in_sync):
+                    copies.discard(source)
+                    copies.add(target)
+                shard.primary = target if shard.primary == source else shard.primary
+
+    def _start_primary(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str]) -> None:
+        """Only from a volume that has all writes; a new index has none yet, and begins on any node not excluded."""
+        has = [i for i in sorted(members) if i in shard.in_sync and members[i].data]
+        if not shard.in_sync and enabled != NONE:
+            has = [i for i, node in sorted(members.items()) if node.data and node.name not in excluded]
+        if has and (enabled != NONE or not shard.in_sync) and self.rng.random() < 0.7:
+            shard.primary = self.rng.choice(has)
+            shard.started.add(shard.primary)
+            shard.in_sync.add(shard.primary)
+            shard.left.pop(shard.primary, None)
+
+    def _build(self, shard: Shard, room: list[str], now: float) -> None:
+        back = [i for i in room if i in shard.left]
+        if back:
+            shard.building[back[0]] = now + self.rng.uniform(1.0, 8.0)  # it has most of it
+            del shard.left[back[0]]
+        elif room and not shard.delayed(now):
+            shard.building[self.rng.choice(room)] = now + self.rng.uniform(4.0, 40.0)
+            shard.left.clear()
+
+    def _move(self, shard: Shard, source: str, room: list[str], now: float) -> None:
+        free = [i for i in room if i not in shard.building]
+        if free:
+            shard.moving[source] = (self.rng.choice(free), now + self.rng.uniform(4.0, 40.0))
+
+    def _takes(self, shard: Shard, members: Members, node: str, excluded: frozenset[str]) -> bool:
+        """Never two copies on a node, none on one that is excluded, and none from a newer node to an older one."""
+        here = members[node]
+        newest = members[shard.primary].version
+        return here.data and here.name not in excluded and node not in shard.nodes and here.version >= newest

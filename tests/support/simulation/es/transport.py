@@ -1,0 +1,92 @@
+"""The network between the operator and the nodes, beneath the official client's transport: that one is real."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
+from typing import Any
+from unittest.mock import patch
+
+import elastic_transport
+import msgspec
+from elastic_transport import ApiResponseMeta, AsyncTransport, BaseAsyncNode, HttpHeaders, NodeConfig
+from elastic_transport._node import NodeApiResponse
+
+from common.kube.errors import ApiError
+from common.kube.resource import POD
+from tests.support.simulation.api import Api as Kube
+from tests.support.simulation.client import Gate
+from tests.support.simulation.cluster import Kubernetes
+from tests.support.simulation.es.answers import Answer, Api
+from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.node import Node
+
+JSON = HttpHeaders({"content-type": "application/json"})
+
+
+class Wires:
+    """Who answers at which address, if anybody does."""
+
+    def __init__(self, kube: Kube, kubernetes: Kubernetes, es: Elasticsearch, gate: Gate) -> None:
+        self._kube = kube
+        self._kubernetes = kubernetes
+        self._es = es
+        self._api = Api(es)
+        self._gate = gate
+        self.requests = 0
+        """How many were answered, or refused, so far."""
+
+    def node(self, address: str) -> Node | None:
+        """The node that is reached at an address."""
+        for pod in self._kube.of(POD).values():
+            if pod.status.pod_ip == address:
+                machine = self._kubernetes.nodes.get(pod.spec.node_name)
+                return self._es.running.get(pod.metadata.uid) if machine and not machine.unseen else None
+        return None
+
+    def ask(self, address: str, method: str, path: str, body: bytes | None) -> Answer:
+        """What is answered at an address. Raises what the transport would."""
+        self.requests += 1
+        node, given = self.node(address), None if body is None else msgspec.json.decode(body)
+        if node is None:
+            raise elastic_transport.ConnectionError("connection refused")
+        if method == "GET":
+            return self._api.answer(node, method, path)
+        what = f"{method} {path.partition('?')[0]}{'' if given is None else f' {given}'}"
+        try:
+            self._gate.before(what)
+            answer = self._api.answer(node, method, path, given)
+            self._gate.after(what)
+        except ApiError:
+            raise elastic_transport.ConnectionTimeout("no answer in time") from None
+        return answer
+
+    @contextmanager
+    def connected(self) -> Iterator[None]:
+        """Whoever makes a transport meanwhile talks to this world."""
+        wires = self
+
+        class Wire(BaseAsyncNode):
+            """A connection to one address."""
+
+            async def perform_request(
+                self,
+                method: str,
+                target: str,
+                body: bytes | None = None,
+                headers: Any = None,
+                request_timeout: Any = None,
+            ) -> NodeApiResponse:
+                status, answer = wires.ask(self.host, method, target, body)
+                meta = ApiResponseMeta(status, "1.1", JSON, 0.0, self.config)
+                return NodeApiResponse(meta, msgspec.json.encode(answer))
+
+            async def close(self) -> None:
+                """Nothing is open."""
+
+        def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:
+            shuffled = wires._es.rng.sample(nodes, len(nodes))  # as it does itself, but by the seed
+            return AsyncTransport(shuffled, **{**more, "node_class": Wire, "randomize_nodes_in_pool": False})
+
+        with patch.object(elastic_transport, "AsyncTransport", transport):
+            yield

@@ -1,0 +1,168 @@
+"""The world of an Elasticsearch cluster."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager
+from typing import Any
+
+import msgspec
+
+from common.kube.errors import ApiError
+from common.kube.objects import Pod
+from common.kube.resource import (
+    CLAIM,
+    CONFIG_MAP,
+    DISRUPTION_BUDGET,
+    POD,
+    SECRET,
+    SERVICE,
+    STATEFUL_SET,
+)  # fmt: skip
+from es_operator.api import v1
+from es_operator.client import Failed
+from es_operator.objects import UUID_KEY
+from es_operator.operator import OPERATOR
+from es_operator.versions import Version, tag_of, version_of
+from tests.support.simulation.cluster import NAME, Kubernetes
+from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.invariants import Judge
+from tests.support.simulation.es.node import settings_in
+from tests.support.simulation.es.shards import Shard
+from tests.support.simulation.es.status import check_status, truth
+from tests.support.simulation.es.transport import Wires
+from tests.support.simulation.machines import CannotRun, Volume
+from tests.support.simulation.operator import Trade
+from tests.support.simulation.world import World
+
+WATCHED = (POD, STATEFUL_SET, CLAIM, CONFIG_MAP, SECRET, SERVICE, DISRUPTION_BUDGET, v1.KIND.resource)
+VERSIONS = ("7.17.29", "8.18.8", "8.19.0", "8.19.4", "8.19.4", "8.19.9", "9.2.4")
+
+
+class EsWorld(World[Judge]):
+    """One Elasticsearch cluster and everything around it, from a seed."""
+
+    invalid_edits = ({"version": "latest"}, {"config": {"cluster.name": "other"}}, {"nodeSets": []})
+
+    def __init__(self, seed: int, told: bool = False) -> None:
+        super().__init__(seed, told)
+        self.es = Elasticsearch(self.rng, self.story, lambda: self.api.now, lambda uuid: self.judge.forms(uuid))
+        self.kubernetes = Kubernetes(
+            self.api, self.rng, self.story, self._start, self.es.stop, lambda uid: uid in self.es.running,
+            lambda: None, local_volumes=self.rng.random() < 0.2,
+        )  # fmt: skip
+        self.judge = Judge(self.api, self.kubernetes, self.es)
+        self.wires = Wires(self.api, self.kubernetes, self.es, self.gate)
+        self.indices = self.sets = 0
+        """How many were ever made; so each has a name of its own."""
+        self.taken_out: dict[str, Any] = {}
+        """Node sets that are not asked for any more, by name."""
+        self._mounts: dict[str, str] = {}
+        """The elasticsearch.yml of each pod (UID)."""
+        sets = self.rng.choice((
+            [node_set("all", self.rng.choice((1, 2, 3)))],
+            [node_set("m", self.rng.choice((1, 3)), "master"), node_set("d", self.rng.choice((2, 3)), "data")],
+        ))  # fmt: skip
+        self.begin({"version": self.rng.choice(VERSIONS), "nodeSets": sets, "tls": {"mode": "Off"}})
+        self.story.say(
+            "a cluster of {}, {}", self.spec["version"], ", ".join(f"{s['count']} {s['name']}" for s in sets)
+        )
+
+    @property
+    def trade(self) -> Trade:
+        return Trade(OPERATOR, v1.KIND, WATCHED, (ApiError, OSError, Failed))
+
+    @property
+    def formed(self) -> bool:
+        found = self.api.get(CONFIG_MAP, f"{NAME}-es-config")
+        return found is not None and bool(msgspec.json.decode(found.data)[UUID_KEY])
+
+    def connected(self) -> AbstractContextManager[None]:
+        return self.wires.connected()
+
+    async def look(self, late: float = 0.0) -> None:
+        """The status is checked after each reconcile that had current caches and was not disturbed."""
+        undisturbed = not (late or self.absent or self.gate.failing) and self.gate.killed_in is None
+        actual, now = truth(self) if undisturbed else None, self.api.now
+        if (
+            not self.absent
+            and self.api.get(v1.KIND.resource, NAME).status
+            and not list(self.operator.world.store(CONFIG_MAP))
+        ):
+            self.operator.catch_up(CONFIG_MAP)  # the real loop reads an object live before it creates it again
+        await super().look(late)
+        if actual is not None and self.api.now == now:
+            check_status(self, actual)
+
+    def work(self) -> None:
+        self.es.round()
+        self.judge.sees()
+        for node in self.es.running.values():
+            if not node.ip:
+                pod = self.api.get(POD, node.name)
+                node.ip = pod.status.pod_ip if pod is not None and pod.metadata.uid == node.uid else ""
+
+    def may_lose(self, volume: str) -> bool:
+        """No shard loses its last copy, and the masters keep the cluster's state."""
+        return self.kubernetes.volumes[volume].data is None or self.judge.intact(without=volume)
+
+    # Clients.
+
+    def write(self) -> None:
+        """To some indices."""
+        for shard in self.es.shards:
+            if self.rng.random() < 0.6:
+                self.es.write(shard)
+
+    def create_index(self, replicas: int) -> None:
+        """With one shard."""
+        if self.es.master is not None:
+            self.indices += 1
+            self.es.shards.append(Shard(f"index-{self.indices}", 0, replicas, min(self._versions())))
+
+    def _versions(self) -> Iterator[Version]:
+        return (n.version for n in self.es.members.values())
+
+    # Nodes.
+
+    def _start(self, pod: Pod, volume: Volume) -> str:
+        uid = pod.metadata.uid
+        text = self._mounts[uid] = self._mounted(self.kubernetes.running[uid].template, self._mounts.get(uid, ""))
+        version = version_of(tag_of(pod.spec.containers[0].image))
+        assert version is not None
+        self.judge.starts(pod.metadata.name, version)
+        outcome = self.es.start(pod.metadata.name, uid, volume.data, version, settings_in(text))
+        if isinstance(outcome, str):
+            self.story.say("{} ends: {}", pod.metadata.name, outcome)
+            return outcome
+        volume.data = outcome
+        if "node.attr.k8s_node" in settings_in(text):
+            self.es.running[uid].machine = pod.spec.node_name
+        return ""
+
+    def _mounted(self, template: Mapping[str, Any], before: str) -> str:
+        """elasticsearch.yml. Raises CannotRun where what is to be mounted is not there; what was mounted once stays."""
+        text = ""
+        for volume in template["spec"]["volumes"]:
+            for kind, field, resource in (("configMap", "name", CONFIG_MAP), ("secret", "secretName", SECRET)):
+                if kind not in volume:
+                    continue
+                found = self.api.get(resource, volume[kind][field])
+                data = {} if found is None else msgspec.json.decode(found.data)
+                (item,) = volume[kind]["items"]
+                if item["key"] not in data:
+                    if before:
+                        return before
+                    raise CannotRun("ContainerCreating", f"MountVolume.SetUp failed: {item['key']} is not there")
+                text = data[item["key"]] if kind == "configMap" else text
+        return text
+
+
+def node_set(name: str, count: int, *roles: str, **more: Any) -> dict[str, Any]:
+    """One of spec.nodeSets."""
+    return {"name": name, "count": count, "roles": list(roles or ("master", "data")), **more}
+
+
+def size_of(asked: Mapping[str, Any]) -> str:
+    """Of the volumes of a node set."""
+    return str(asked.get("storage", {"size": "10Gi"})["size"])

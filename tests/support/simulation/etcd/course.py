@@ -1,0 +1,97 @@
+"""What an etcd cluster is to be like in the end, and the course on which it gets there."""
+
+from __future__ import annotations
+
+from common.kube.resource import CLAIM, POD, STATEFUL_SET
+from etcd_operator.objects import VERSION_NOTE
+from etcd_operator.versions import Version, parse
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.etcd.faults import FAULTS, SUDDEN, mend, rescue_claims
+from tests.support.simulation.etcd.invariants import is_sound
+from tests.support.simulation.etcd.raft import voters
+from tests.support.simulation.etcd.world import EtcdWorld
+from tests.support.simulation.play import Course
+from tests.support.simulation.volumes import too_small
+
+
+def unwanted(world: EtcdWorld) -> str:
+    """What differs from what was asked for."""
+    leader = world.judge.leader()
+    if leader is None:
+        return "" if world.judge.destroyed and _reported_as_lost(world) else "there is no leader"
+    if world.etcd.alarms.raised:
+        return f"raised are {world.etcd.alarms.listed()}"
+    size = world.spec["size"]
+    config = leader.data.config
+    names = {f"{NAME}-{i}" for i in range(size)}
+    if {p.pod for p in config.values()} != names or any(p.learner or not p.started for p in config.values()):
+        return f"the members are {sorted((p.pod, p.learner, p.started) for p in config.values())}"
+    if len(world.judge.alive(leader)) != size:
+        return "not all members run"
+    if any(len(p.data.log) != len(leader.data.log) for p in world.etcd.ensemble):
+        return "not all members have all that was written"
+    pods = world.api.of(POD)
+    if set(pods) != names or not all(p.ready for p in pods.values()):
+        return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
+    if wrong := (not world.ephemeral and _unwanted_volumes(world, names)) or _stale_status(world):
+        return wrong
+    if world.ephemeral and size == 1:
+        return ""  # its only copy is never restarted
+    version = _version(world)
+    if any(p.version != version for p in world.etcd.ensemble):
+        return f"the versions are {sorted(str(p.version) for p in world.etcd.ensemble)} instead of {version}"
+    agreed = leader.data.agreed
+    if agreed.downgrade_to is not None or agreed.line != version.line:
+        return f"the members speak {agreed}"
+    if {p.revision for p in pods.values()} != {world.kubernetes.revision(NAME)}:
+        return "not all pods are of the present template"
+    return ""
+
+
+def _stale_status(world):
+    """How the stored status differs from a cluster whose members are all well."""
+    status, conditions = world.api.get(world.trade.kind.resource, NAME).status, world.conditions
+    reported = {
+        "readyMembers": status.get("readyMembers"),
+        "Available": conditions.get("Available", {}).get("status"),
+        "Accepted": conditions.get("Accepted", {}).get("status"),
+        "down": conditions.get("Degraded", {}).get("reason") == "MembersDown",
+        "lost": bool({"QuorumLost", "DataLost"} & conditions.keys()),
+    }
+    actual = {
+        "readyMembers": world.spec["size"],
+        "Available": "True",
+        "Accepted": str(not world.invalid),
+        "down": False,
+        "lost": False,
+    }
+    return "" if reported == actual else f"the status says {reported}"
+
+
+def _unwanted_volumes(world: EtcdWorld, names: set[str]) -> str:
+    if {c.removeprefix("data-") for c in world.api.of(CLAIM)} != names:
+        return f"the claims are {sorted(world.api.of(CLAIM))}"
+    if any(claim.metadata.deletion_timestamp for claim in world.api.of(CLAIM).values()):
+        return "a claim is being deleted"
+    return too_small(world.api, NAME, world.storage)
+
+
+def _reported_as_lost(world: EtcdWorld) -> bool:
+    """Nothing may be done unasked about a lost majority, and the status says so."""
+    voting = {p.id for p in voters(world.judge.config())}
+    left = [v.data for v in world.kubernetes.volumes.values() if v.data and v.data.member in voting]
+    if world.spec.get("recovery") and any(is_sound(data) for data in left):
+        return False
+    return any(c["type"] in ("QuorumLost", "DataLost") and c["status"] == "True" for c in world.conditions.values())
+
+
+def _version(world: EtcdWorld) -> Version:
+    """The version that is asked for, or where that is refused, the present one."""
+    if not any(c["reason"] == "UpgradeRefused" and c["status"] == "True" for c in world.conditions.values()):
+        return world.version
+    present = parse(world.api.get(STATEFUL_SET, NAME).metadata.annotations[VERSION_NOTE])
+    assert present is not None
+    return present
+
+
+ETCD = Course("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN, rescue_claims)

@@ -1,0 +1,280 @@
+"""etcd: how a member starts, what it asks of the others before, and what its API does and refuses."""
+
+from __future__ import annotations
+
+import itertools
+import random
+import zlib
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field, replace
+
+from etcd_operator.client import Answer, Listed, TooSoon, Unanswered
+from etcd_operator.record import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.versions import Version
+from tests.support.simulation.etcd.alarms import IN_USE, Alarms
+from tests.support.simulation.etcd.protocol import STORAGE_HAS_FORMS, refuses_to_start, see_to
+from tests.support.simulation.etcd.raft import (
+    Agreed,
+    Config,
+    DataDir,
+    Ensemble,
+    Entry,
+    Line,
+    Peer,
+    Process,
+    majority,
+    voters,
+)
+from tests.support.simulation.trace import Story
+
+ENTRIES = 700  # raft entries that one write of this world stands for
+HEALTH_INTERVAL = 5.0  # seconds for which members must have been connected before etcd changes its list
+READY = 0.9  # of the leader's log; etcd promotes no learner that has less
+
+
+@dataclass(eq=False)
+class Etcd:
+    """All members that run, by pod."""
+
+    rng: random.Random
+    story: Story
+    ensemble: Ensemble
+    now: Callable[[], float]
+    joins: Callable[[DataDir, Config], None]
+    """Told of each member that starts without data, with the list that it joins by (empty: it forms a cluster)."""
+    crashed: Callable[[Process], None]
+    writes: int = 0
+    alarms: Alarms = field(default_factory=Alarms)
+    acknowledged: list[int] = field(default_factory=list)
+    _ids: itertools.count[int] = field(default_factory=lambda: itertools.count(0xA1))
+
+    # Starting.
+
+    def start(
+        self, pod: str, uid: str, url: str, data: DataDir | None, env: Mapping[str, str], version: Version
+    ) -> str | Process:
+        """Start a member. Its last words where it ends at once."""
+        listed = dict(p.partition("=")[::2] for p in env.get(INITIAL_CLUSTER, "").split(",") if "=" in p)
+        if data is None and pod not in listed:  # VerifyJoinExisting runs before any peer is asked
+            return "couldn't find local name in the initial cluster configuration"
+        if why_not := refuses_to_start(data, self._agreed() if data is None else None, version):
+            return why_not
+        if data is not None and data.broken:
+            return data.broken
+        if data is not None and self._removed(data):
+            return "the member has been permanently removed from the cluster"
+        kept = self._first_start(listed, url, env) if data is None else data
+        if isinstance(kept, str):
+            return kept
+        process = Process(pod, uid, kept, version, self.now())
+        process.fresh = not kept.log and self.rng.random() < 0.5
+        self.ensemble.by_pod[pod] = process
+        self.story.say("{} runs as member {:x}, {} entries", pod, kept.member, len(kept.log))
+        return process
+
+    def _first_start(self, listed: Mapping[str, str], url: str, env: Mapping[str, str]) -> DataDir | str:
+        remote = self._remote(set(listed.values()), url)
+        if env.get(INITIAL_STATE) != "new":
+            return self._join(listed, url, remote)
+        if remote is not None and any(p.url == url and p.started for p in remote.data.config.values()):
+            return "member has already been bootstrapped"
+        peers = {founding_id(u): Peer(founding_id(u), u) for u in listed.values()}
+        data = DataDir(founding_id(",".join(sorted(listed.values()))), founding_id(url), config=peers)
+        entry = _FOUNDING.setdefault((data.cluster, tuple(listed.values())), Entry(1, config=peers))
+        data.log.append(entry)
+        data.term = data.commit = 1
+        self.joins(data, {})
+        return data
+
+    def _join(self, listed: Mapping[str, str], url: str, remote: Process | None) -> DataDir | str:
+        if remote is None:
+            return "cannot fetch cluster info from peer urls"
+        config = remote.data.config
+        if len(config) != len(listed) or {p.url for p in config.values()} != set(listed.values()):
+            return "error validating peerURLs: member count is unequal"
+        me = next(p for p in config.values() if p.url == url)
+        data = DataDir(remote.data.cluster, me.id)
+        self.joins(data, config)
+        return data
+
+    def _remote(self, urls: set[str], mine: str) -> Process | None:
+        """A member that tells of the others; it need not have a quorum for that."""
+        found = [
+            p for p in self.ensemble
+            if any(q.url in urls and q.url != mine and q.pod == p.pod for q in p.data.config.values())
+        ]  # fmt: skip
+        return max(found, key=lambda p: p.data.commit, default=None)
+
+    def _agreed(self) -> Agreed | None:
+        leader = next((p for p in self.ensemble if p.leads), None)
+        return leader.data.agreed if leader is not None else None
+
+    def _removed(self, data: DataDir) -> bool:
+        return any(
+            p.data.cluster == data.cluster and data.member not in p.data.config and p.data.commit > data.commit
+            and data.config
+            for p in self.ensemble
+        )  # fmt: skip
+
+    def stop(self, uid: str) -> None:
+        """End the member in a pod (UID)."""
+        for pod, process in list(self.ensemble.by_pod.items()):
+            if process.uid == uid:
+                del self.ensemble.by_pod[pod]
+
+    # Running.
+
+    def round(self) -> None:
+        """Elections, copying, and members that make themselves known or end."""
+        self.ensemble.round()
+        see_to(self.ensemble)
+        for process in self.ensemble:
+            me = process.data.config.get(process.member)
+            if me is not None and not me.started:
+                self._publish(process, me)
+            if not process.ended and self._removed(process.data):
+                process.ended = "the member has been permanently removed from the cluster"
+            if process.ended:
+                self.stop(process.uid)
+                self.crashed(process)
+
+    def _publish(self, process: Process, me: Peer) -> None:
+        """A member that has just been taken out may not know it yet; then nothing comes of it.
+
+        Source: etcd, RaftCluster.UpdateAttributes: "skipped attributes update of removed member".
+        """
+        leader = self.ensemble.leader_of(process)
+        if leader is not None and me.id in leader.data.config and not leader.data.changing:
+            config = leader.data.config
+            self.ensemble.propose(leader, Entry(leader.data.term, config={**config, me.id: replace(me, started=True)}))
+
+    def write(self) -> None:
+        """A client writes through any member. What is committed is acknowledged."""
+        leaders = [p for p in self.ensemble if p.leads]
+        if leaders and not self.alarms.stop_writes:
+            leader = self.rng.choice(leaders)
+            self.writes += 1
+            if self.ensemble.propose(leader, Entry(leader.data.term, write=self.writes)):
+                self.acknowledged.append(self.writes)
+
+    def go_on(self, leader: Process, entries: int) -> None:
+        """Entries that change nothing."""
+        for _ in range(-(-entries // ENTRIES)):
+            self.ensemble.propose(leader, Entry(leader.data.term))
+
+    # The API of one member.
+
+    def answer(self, process: Process, address: str) -> Answer:
+        """Maintenance.Status."""
+        me = process.data.config.get(process.member)
+        data, states = process.data, process.version.line >= STORAGE_HAS_FORMS
+        target = data.agreed.downgrade_to
+        return Answer(
+            address=address,
+            member_id=process.member,
+            cluster_id=process.data.cluster,
+            leader_id=process.leader,
+            version=str(process.version),
+            raft_index=len(process.data.log) * ENTRIES,
+            learner=me is not None and me.learner,
+            revision=data.writes,
+            db_size=data.size,
+            db_size_in_use=data.size if data.history else IN_USE,
+            errors=tuple(f"alarm:{a.name}" for a in self.alarms.listed()),
+            storage_version=_written(data.storage) if states else "",
+            downgrade_to=_written(target) if states else "",
+        )
+
+    def members(self, process: Process) -> tuple[Listed, ...]:
+        """Cluster.MemberList, linearizable."""
+        config = self.leader(process).data.config
+        return tuple(Listed(p.id, (p.url,), p.learner, p.started) for p in config.values())
+
+    def own_list(self, process: Process) -> tuple[Listed, ...]:
+        """Cluster.MemberList, as this member has it."""
+        return tuple(Listed(p.id, (p.url,), p.learner, p.started) for p in process.data.config.values())
+
+    def leader(self, process: Process) -> Process:
+        """Who decides for a member. Raises Unanswered where nobody does."""
+        found = self.ensemble.leader_of(process)
+        if found is None:
+            raise Unanswered(f"{process.pod}: etcdserver: no leader")
+        return found
+
+    def add_learner(self, process: Process, url: str) -> int:
+        """Cluster.MemberAdd."""
+        leader = self.leader(process)
+        config = leader.data.config
+        if any(p.url == url for p in config.values()):
+            raise Unanswered("etcdserver: Peer URLs already exists")
+        if any(p.learner for p in config.values()):
+            raise Unanswered("etcdserver: too many learner members in cluster")
+        if any(self._connected(leader, p) is None for p in voters(config)) and len(config) > 1:
+            raise TooSoon("etcdserver: unhealthy cluster")
+        new = next(self._ids)
+        self._change(leader, {**config, new: Peer(new, url, learner=True)})
+        return new
+
+    def promote(self, process: Process, member: int) -> None:
+        """Cluster.MemberPromote."""
+        leader = self.leader(process)
+        config = leader.data.config
+        learner = config.get(member)
+        if learner is None or not learner.learner:
+            raise Unanswered("etcdserver: can only promote a learner member")
+        if leader.match.get(member, 0) < READY * len(leader.data.log):
+            raise Unanswered("etcdserver: can only promote a learner member which is in sync with leader")
+        self._change(leader, {**config, member: replace(learner, learner=False)})
+
+    def remove(self, process: Process, member: int) -> None:
+        """Cluster.MemberRemove, with what etcd itself refuses."""
+        leader = self.leader(process)
+        config = leader.data.config
+        if member not in config:
+            raise Unanswered("etcdserver: member not found")
+        peers = voters(config)
+        if not config[member].learner:
+            started = sum(p.started for p in peers if p.id != member)
+            if len(peers) > 1 and started < majority(len(peers) - 1):
+                raise Unanswered("etcdserver: re-configuration failed due to not enough started members")
+            active = sum(self._connected(leader, p) is not None for p in peers)
+            if self.ensemble.reach(leader, config[member]) is not None and active - 1 < 1 + (len(peers) - 1) // 2:
+                raise TooSoon("etcdserver: unhealthy cluster")
+        self._change(leader, {i: p for i, p in config.items() if i != member})
+
+    def move_leader(self, process: Process, member: int) -> None:
+        """Maintenance.MoveLeader."""
+        if not process.leads:
+            raise Unanswered("etcdserver: not leader")
+        peer = process.data.config.get(member)
+        target = None if peer is None or peer.learner else self.ensemble.reach(process, peer)
+        if target is None:
+            raise Unanswered("etcdserver: bad leader transferee")
+        self.ensemble.replicate(process)
+        if not target.data.as_new_as(process.data):
+            raise Unanswered("etcdserver: request timed out, leader transfer took too long")
+        process.leads, process.match = False, {}
+        self.ensemble.crown(target, process.data.term + 1, [process, target])
+
+    def _change(self, leader: Process, config: Config) -> None:
+        if leader.data.changing:
+            raise Unanswered("etcdserver: request timed out")
+        if not self.ensemble.propose(leader, Entry(leader.data.term, config=config)):
+            raise Unanswered("etcdserver: request timed out")
+
+    def _connected(self, leader: Process, peer: Peer) -> Process | None:
+        found = self.ensemble.reach(leader, peer)
+        return found if found is not None and (found is leader or self.now() - found.since >= HEALTH_INTERVAL) else None
+
+
+_FOUNDING: dict[tuple[int, tuple[str, ...]], Entry] = {}
+"""The first entry is the same in all members of the first start, since each makes it from the same list."""
+
+
+def founding_id(url: str) -> int:
+    """The ID that a member of the first start gives itself: each knows it of all, from the list alone."""
+    return zlib.crc32(url.encode())
+
+
+def _written(line: Line | None) -> str:
+    return "" if line is None else f"{line[0]}.{line[1]}.0"

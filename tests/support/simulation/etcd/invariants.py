@@ -1,0 +1,298 @@
+"""What must never happen, judged by the truth of the world, at the moment at which the operator asks for it."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.plan import Plan
+from common.kube.objects import Claim, Pod
+from common.kube.resource import CLAIM, CONFIG_MAP, POD, STATEFUL_SET, Resource
+from etcd_operator.record import Record, read
+from etcd_operator.rules.membership import PROMOTE_LAG
+from etcd_operator.versions import MOVE_LEADER, Version
+from tests.support.simulation import invariants
+from tests.support.simulation.api import Api
+from tests.support.simulation.cluster import NAME, Kubernetes, number
+from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, founding_id
+from tests.support.simulation.etcd.raft import Config, DataDir, Process, majority, voters
+from tests.support.simulation.invariants import Broken
+from tests.support.simulation.trace import Story
+from tests.support.simulation.volumes import grows
+
+
+class Judge(invariants.Judge):
+    """Knows all of the world, and raises Broken."""
+
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, story: Story) -> None:
+        self._api = api
+        self._kubernetes = kubernetes
+        self._etcd = etcd
+        self._ephemeral = ephemeral
+        self._story = story
+        self.destroyed = False
+        """A fault has destroyed a majority: from then on writes may be missing."""
+        self.ever_destroyed = False
+        self.interrupted = 0
+        """The member that the operator interrupted last and that was not seen to be back."""
+        self.noticed: set[int] = set()
+        """Members that the operator saw alive in a look that it carried out to its end."""
+        self._newest: tuple[tuple[int, int], Config] = ((0, 0), {})
+        self._cluster = 0
+        self._had_data: set[int] = set()
+
+    # The truth.
+
+    def leader(self) -> Process | None:
+        """The leader that can decide."""
+        leaders = [p for p in self._etcd.ensemble if p.leads and self._etcd.ensemble.decides(p)]
+        return max(leaders, key=lambda p: p.data.term, default=None)
+
+    def config(self) -> Config:
+        """The newest member list that was ever committed, also where all that knew it are lost."""
+        for volume in self._kubernetes.volumes.values():
+            if volume.data is not None and volume.data.commit:
+                at = (volume.data.log[volume.data.commit - 1].term, volume.data.commit)
+                self._newest = max(self._newest, (at, volume.data.config), key=lambda pair: pair[0])
+        return self._newest[1]
+
+    def alive(self, leader: Process) -> dict[int, Process]:
+        """The members that the leader reaches."""
+        reach = self._etcd.ensemble.reach
+        return {p.id: q for p in leader.data.config.values() if (q := reach(leader, p)) is not None}
+
+    def record(self) -> Record:
+        """What the operator wrote down."""
+        found = self._api.get(CONFIG_MAP, f"{NAME}-members")
+        return Record(()) if found is None else read(msgspec.json.decode(found.data, type=dict[str, str]))
+
+    def known(self, claims: Iterable[Claim]) -> bool:
+        """The operator has written down that these claims hold members' data."""
+        held = {h.volume for h in self.record().held.values() if h.id}
+        return all(c.metadata.uid in held for c in claims)
+
+    def unnoticed(self, volume: str) -> bool:
+        """A member of the first start is on it that the operator has not seen alive yet, nor written that down."""
+        data = self._kubernetes.volumes[volume].data
+        peer = None if data is None else self.config().get(data.member)
+        return peer is not None and peer.id == founding_id(peer.url) and peer.id not in self.noticed
+
+    def intact(self, without: str = "") -> bool:
+        """A majority of the voters has its data, and will keep it; without one volume."""
+        going = {without} | {
+            o.metadata.uid
+            for kind in (CLAIM, POD)
+            for o in self._api.of(kind).values()
+            if o.metadata.deletion_timestamp
+        }
+        kept = {
+            v.data.member: v.data
+            for uid, v in self._kubernetes.volumes.items()
+            if v.data and uid not in going and is_sound(v.data)
+        }
+        lists = {id(d.latest): d.latest for d in kept.values()} | {0: self.config()}
+        for config in lists.values():
+            peers = voters(config)
+            if sum(p.id in kept for p in peers) < majority(len(peers)):
+                return False
+        return True
+
+    # What etcd does.
+
+    def joins(self, data: DataDir, config: Config) -> None:
+        """A member starts without data."""
+        if not config:
+            if self._cluster and (self._cluster != data.cluster or self._etcd.acknowledged):
+                raise Broken("a second cluster was formed")
+            self._cluster = data.cluster
+        elif data.member in self._had_data and not config[data.member].learner:
+            raise Broken(f"voter {data.member:x} came back under its old ID without its data")
+        self._had_data.add(data.member)
+
+    def starts(self, version: Version) -> None:
+        """A member is started by its pod; only neighbouring minors get on with each other."""
+        for process in self._etcd.ensemble if self.rested else ():
+            if abs(process.version.minor - version.minor) > 1:
+                raise Broken(f"{version} is started beside {process.version} of {process.pod}")
+
+    def forces(self, data: DataDir) -> None:
+        """A cluster of one is made of a member's data."""
+        if not self.destroyed or self.intact():
+            raise Broken(f"a cluster is made of {data.member:x} alone, although a majority has its data")
+        self.destroyed = False
+
+    def elected(self, leader: Process) -> None:
+        """A leader has all that was ever acknowledged."""
+        self._story.say("{} leads in term {}", leader.pod, leader.data.term)
+        self.check_writes(leader)
+
+    def check_writes(self, leader: Process) -> None:
+        """Nothing that was acknowledged is missing."""
+        if self.destroyed:
+            return
+        has = {e.write for e in leader.data.log}
+        lost = [w for w in self._etcd.acknowledged if w not in has]
+        if lost:
+            raise Broken(f"{leader.pod} leads without the acknowledged writes {lost}")
+
+    # What the operator asks for.
+
+    def deletes_pod(self, pod: Pod) -> None:
+        """A pod is deleted by the operator."""
+        leader = self.leader()
+        run = self._kubernetes.running[pod.metadata.uid]
+        volume = self._kubernetes.volumes.get(run.volume)
+        data = volume.data if volume is not None else None
+        if data is not None and run.volume == pod.metadata.uid and self.record().existing:
+            peer = self.config().get(data.member)
+            if peer is not None and not peer.learner:
+                raise Broken(f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}")
+        if data is not None and run.volume == pod.metadata.uid and data.term == 1:
+            self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
+        self._releases_claim(pod, data)
+        if leader is None or data is None or data.member not in leader.data.config:
+            return
+        alive = self.alive(leader)
+        if data.member in alive and not leader.data.config[data.member].learner:
+            self._interrupts(leader, alive, data.member, pod.metadata.name)
+
+    def _releases_claim(self, pod, data):
+        claim = self._api.get(CLAIM, f"data-{pod.metadata.name}")
+        if claim is None or data is None or not claim.metadata.deletion_timestamp:
+            return
+        if data.member in {peer.id for peer in voters(self.config())} and not self._durable():
+            raise Broken(f"{pod.metadata.name} is deleted, and its terminating claim holds a copy that is needed")
+
+    def _durable(self):
+        """A majority of the voters has its data on claims that stay."""
+        staying = [c.metadata.uid for c in self._api.of(CLAIM).values() if not c.metadata.deletion_timestamp]
+        kept = {data.member for uid in staying if (data := self._kubernetes.volumes[uid].data) is not None}
+        peers = voters(self.config())
+        return sum(peer.id in kept for peer in peers) >= majority(len(peers))
+
+    def _interrupts(self, leader: Process, alive: Mapping[int, Process], member: int, pod: str) -> None:
+        peers = voters(leader.data.config)
+        others = sum(p.id in alive for p in peers if p.id != member)
+        if len(peers) > 2 and others < majority(len(peers)):
+            raise Broken(f"the restart of {pod} costs the quorum")
+        self._leads(leader, alive, member, pod)
+        steady = alive[member].since < self._api.now - HEALTH_INTERVAL
+        if steady and self.interrupted not in (0, member) and self.interrupted in leader.data.config:
+            raise Broken(f"{pod} is interrupted while {self.interrupted:x} is not back")
+        self.interrupted = member
+
+    def _leads(self, leader: Process, alive: Mapping[int, Process], member: int, pod: str) -> None:
+        others = [p for p in voters(leader.data.config) if p.id in alive and p.id != member]
+        if leader.member == member and others and leader.version >= MOVE_LEADER:
+            raise Broken(f"{pod} leads, and did not hand over before it went")
+
+    def sees(self) -> None:
+        """Time passes: an interrupted member may be back."""
+        leader = self.leader() if self.interrupted else None
+        if leader is not None and self.interrupted in self.alive(leader):
+            self.interrupted = 0
+
+    def deletes_claim(self, claim: Claim) -> None:
+        """A claim is deleted by the operator."""
+        volume = self._kubernetes.volumes.get(claim.metadata.uid)
+        if volume is not None and volume.data is not None and volume.data.member in self.config():
+            raise Broken(f"{claim.metadata.name} holds the data of member {volume.data.member:x}, and is deleted")
+
+    def grows(self, name: str, size: str) -> None:
+        """A claim asks for more."""
+        growing = [
+            c.metadata.name
+            for c in self._api.of(CLAIM).values()
+            if c.metadata.name != name and grows(c) and c.metadata.deletion_timestamp is None
+        ]
+        if growing:
+            raise Broken(f"{name} is to grow while {growing} has yet to show that it can")
+
+    def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
+        """Another object is deleted by the operator."""
+        if resource == STATEFUL_SET and propagation != "Orphan":
+            raise Broken("the StatefulSet is deleted together with its pods")
+
+    def removes(self, member: int) -> None:
+        """A member is taken out of the list."""
+        leader = self.leader()
+        if leader is None or member not in leader.data.config or leader.data.config[member].learner:
+            return
+        alive = self.alive(leader)
+        rest = [p for p in voters(leader.data.config) if p.id != member]
+        pod = leader.data.config[member].pod
+        if sum(p.id in alive for p in rest) < majority(len(rest)):
+            raise Broken(f"the removal of {pod} costs the quorum")
+        self._leads(leader, alive, member, pod)
+
+    def defragments(self, process: Process) -> None:
+        """A member serves nobody for a while."""
+        leader = self.leader()
+        if leader is None or self._etcd.alarms.stop_writes or process.member not in leader.data.config:
+            return  # nobody is served anyway
+        alive, peers = self.alive(leader), voters(leader.data.config)
+        if len(peers) > 2 and sum(p.id in alive for p in peers if p.id != process.member) < majority(len(peers)):
+            raise Broken(f"defragmenting {process.pod} costs the quorum")
+        self._leads(leader, alive, process.member, process.pod)
+
+    def adds(self, url: str) -> None:
+        """A member is added."""
+        pod = url.partition("://")[2].partition(".")[0]
+        claim = self._api.get(CLAIM, f"data-{pod}")
+        running = self._api.get(POD, pod)
+        holder = claim or running if not self._ephemeral else running
+        volume = self._kubernetes.volumes.get(holder.metadata.uid) if holder is not None else None
+        held = self.record().held.get(pod)
+        if volume is not None and volume.data is not None and held is not None and held.volume == holder.metadata.uid:
+            raise Broken(f"{pod} is added, and its volume holds the data of {volume.data.member:x}")
+
+    def promotes(self, member: int) -> None:
+        """A learner gets its vote."""
+        leader = self.leader()
+        if leader is None or member not in leader.data.config:
+            return
+        has = max((len(p.data.log) for p in self._etcd.ensemble if p.data.member == member), default=0)
+        lag = len(leader.data.log) - has
+        if lag * ENTRIES > PROMOTE_LAG:
+            raise Broken(f"{leader.data.config[member].pod} gets its vote, and lacks {lag * ENTRIES} entries")
+
+    def scales(self, replicas: int) -> None:
+        """The StatefulSet is applied: pods from this number on will end."""
+        if self.destroyed and self.leader() is None:
+            return  # all stop before a cluster is made of what is left
+        for peer in self.config().values():
+            if not peer.started:
+                continue  # it has no data yet; its pod comes back with the next look at the member list
+            if number(peer.pod) >= replicas and self._api.get(POD, peer.pod) is not None:
+                raise Broken(f"{peer.pod} is scaled away, and is still in the member list")
+
+    def applies(self, manifest: Mapping[str, Any]) -> None:
+        """An object is applied by the operator."""
+        if manifest["kind"] == "StatefulSet":
+            self.scales(manifest["spec"]["replicas"])
+
+    def reports(self, plan):
+        """The status claims neither more health nor more loss than there is."""
+        conditions = {c.type: (c.status, c.reason) for c in plan.conditions}
+        running = {process.member for process in self._etcd.ensemble}
+        if plan.status.get("readyMembers", 0) > len(running):
+            raise Broken(f"{plan.status['readyMembers']} members are reported as ready, and {len(running)} run")
+        if conditions.get("Available", ("",))[0] == "True" and self.leader() is None:
+            raise Broken("the cluster is reported as available, and has no leader")
+        down = [peer.pod for peer in voters(self.config()) if peer.id not in running]
+        if conditions.get("Degraded") == ("False", "Healthy") and down:
+            raise Broken(f"the cluster is reported as healthy, and {down} is down")
+        if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
+            raise Broken("data is reported as lost, and a majority has always had it")
+
+    def looked(self, plan: Plan) -> None:
+        """The operator has carried out a whole look, and told which members it saw."""
+        if plan.status.get("phase") != "Paused":
+            self.noticed.update(int(m["id"], 16) for m in plan.status.get("members", ()) if m["role"] != "Unreachable")
+
+
+def is_sound(data: DataDir) -> bool:
+    """It can be read, and is what the others have."""
+    return not data.differs and not data.broken

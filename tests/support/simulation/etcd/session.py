@@ -1,0 +1,156 @@
+"""What the operator calls of etcd: members, each of which may fail in the middle."""
+
+from __future__ import annotations
+
+import sys
+from collections.abc import AsyncIterator, Callable, Iterable, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from typing import Any
+
+from common.kube.errors import ApiError
+from common.kube.resource import POD
+from etcd_operator import client as etcd_client
+from etcd_operator.care.alarm import Alarm
+from etcd_operator.client import Answer, Unanswered
+from tests.support.simulation.api import Api
+from tests.support.simulation.client import Gate
+from tests.support.simulation.cluster import Kubernetes
+from tests.support.simulation.etcd import alarms, protocol
+from tests.support.simulation.etcd.etcd import Etcd
+from tests.support.simulation.etcd.invariants import Judge
+from tests.support.simulation.etcd.raft import Line, Process
+
+
+class FakeSession:
+    """etcd_operator.client.Session with one member of the world."""
+
+    def __init__(self, etcd: Etcd, judge: Judge, gate: Gate, process: Process, address: str) -> None:
+        self._etcd = etcd
+        self._judge = judge
+        self._gate = gate
+        self._process = process
+        self._address = address
+
+    async def status(self) -> Answer:
+        return self._etcd.answer(self._process, self._address)
+
+    async def members(self) -> Any:
+        return self._etcd.members(self._process)
+
+    async def own_list(self) -> Any:
+        return self._etcd.own_list(self._process)
+
+    async def alarms(self) -> tuple[Alarm, ...]:
+        self._etcd.leader(self._process)
+        return self._etcd.alarms.listed()
+
+    async def disarm(self, alarm: Alarm) -> None:
+        self._etcd.leader(self._process)
+        self._change(f"disarm {alarm.name}", lambda: self._etcd.alarms.disarm(alarm, list(self._etcd.ensemble)))
+
+    async def hash_kv(self, revision: int) -> tuple[int, int]:
+        return alarms.hash_of(self._process, self._etcd.ensemble.leader_of(self._process))
+
+    async def turn_log(self, entries: int) -> None:
+        leader = self._etcd.leader(self._process)
+        self._change(f"turn the log by {entries}", lambda: self._etcd.go_on(leader, entries))
+
+    async def compact(self, revision: int) -> None:
+        self._etcd.leader(self._process)
+        self._change(f"compact to {revision}", lambda: alarms.compact(list(self._etcd.ensemble)))
+
+    async def defragment(self) -> None:
+        self._judge.defragments(self._process)
+        self._change(f"defragment {self._process.pod}", lambda: alarms.defragment(self._process))
+
+    async def speaks(self, line: Line) -> tuple[bool, bool]:
+        return protocol.speaks(self._etcd.leader(self._process).data.agreed, line)
+
+    async def authenticates(self) -> bool:
+        return False
+
+    async def enable_downgrade(self, version: str) -> None:
+        ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
+        self._change(f"Downgrade to {version}", lambda: protocol.enable_downgrade(ensemble, leader, version))
+
+    async def cancel_downgrade(self) -> None:
+        ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
+        self._change("no downgrade", lambda: protocol.cancel_downgrade(ensemble, leader))
+
+    async def add_learner(self, url: str) -> int:
+        self._judge.adds(url)
+        added: int = self._change(f"MemberAdd {url}", lambda: self._etcd.add_learner(self._process, url))
+        return added
+
+    async def promote(self, member_id: int) -> None:
+        self._judge.promotes(member_id)
+        self._change(f"MemberPromote {member_id:x}", lambda: self._etcd.promote(self._process, member_id))
+
+    async def remove(self, member_id: int) -> None:
+        self._judge.removes(member_id)
+        self._change(f"MemberRemove {member_id:x}", lambda: self._etcd.remove(self._process, member_id))
+
+    async def move_leader(self, member_id: int) -> None:
+        self._change(f"MoveLeader to {member_id:x}", lambda: self._etcd.move_leader(self._process, member_id))
+
+    def _change(self, what: str, call: Callable[[], Any]) -> Any:
+        try:
+            self._gate.before(what)
+            answer = call()
+            self._gate.after(what)
+        except ApiError as error:
+            raise Unanswered(str(error)) from None
+        return answer
+
+
+class Wires:
+    """The network between the operator and the members."""
+
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, gate: Gate) -> None:
+        self._api = api
+        self._kubernetes = kubernetes
+        self._session = lambda process, address: FakeSession(etcd, judge, gate, process, address)
+        self._etcd = etcd
+
+    def process(self, address: str) -> Process | None:
+        """Who answers at an address."""
+        for pod in self._api.of(POD).values():
+            if pod.status.pod_ip == address:
+                process = self._etcd.ensemble.by_pod.get(pod.metadata.name)
+                node = self._kubernetes.nodes.get(pod.spec.node_name)
+                reached = process is not None and process.uid == pod.metadata.uid and node and not node.unseen
+                return process if reached else None
+        return None
+
+    async def ask(self, addresses: Iterable[str], *_: Any) -> dict[str, Answer]:
+        """etcd_operator.client.ask."""
+        found = {a: self.process(a) for a in addresses}
+        return {a: self._etcd.answer(p, a) for a, p in found.items() if p is not None}
+
+    @asynccontextmanager
+    async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:
+        """etcd_operator.client.session."""
+        process = self.process(address)
+        if process is None:
+            raise Unanswered(f"{address}: UNAVAILABLE")
+        yield self._session(process, address)
+
+    @contextmanager
+    def connected(self) -> Iterator[None]:
+        """Wherever the operator would call a member, it calls one of this world."""
+        new = {"ask": self.ask, "session": self.session}
+        old = {name: getattr(etcd_client, name) for name in new}
+        places = [
+            (module, name)
+            for key, module in list(sys.modules.items())
+            if key.startswith("etcd_operator.")
+            for name in new
+            if getattr(module, name, None) is old[name]
+        ]
+        for module, name in places:
+            setattr(module, name, new[name])
+        try:
+            yield
+        finally:
+            for module, name in places:
+                setattr(module, name, old[name])

@@ -1,0 +1,156 @@
+"""The world of an etcd cluster."""
+
+from __future__ import annotations
+
+from contextlib import AbstractContextManager
+from typing import Any
+
+import msgspec
+
+from common.kube.objects import Pod
+from common.kube.resource import CLAIM, CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, SERVICE, STATEFUL_SET
+from etcd_operator.api import v1
+from etcd_operator.objects import VERSION_NOTE
+from etcd_operator.operator import OPERATOR
+from etcd_operator.versions import Version, parse
+from tests.support.simulation.api import NAMESPACE
+from tests.support.simulation.cluster import NAME, Kubernetes
+from tests.support.simulation.etcd.etcd import Etcd
+from tests.support.simulation.etcd.invariants import Judge, is_sound
+from tests.support.simulation.etcd.jobs import Jobs
+from tests.support.simulation.etcd.raft import Ensemble, Process
+from tests.support.simulation.etcd.session import Wires
+from tests.support.simulation.machines import CannotRun, Node, Volume
+from tests.support.simulation.operator import Trade
+from tests.support.simulation.world import World
+
+WATCHED = (POD, STATEFUL_SET, CLAIM, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, v1.KIND.resource)
+VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
+
+
+class EtcdWorld(World[Judge]):
+    """One etcd cluster and everything around it, from a seed."""
+
+    invalid_edits = (
+        {"podTemplate": {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "x"}]}]}}},
+        {"version": "2.3.7"},
+        {"size": "three"},
+        {"maintenance": {"defragmentation": {"mode": "Schedule"}}},
+    )
+
+    def __init__(self, seed: int, told: bool = False) -> None:
+        super().__init__(seed, told)
+        self.ephemeral = self.rng.random() < 0.25
+        self.etcd = Etcd(
+            self.rng, self.story, Ensemble(self.rng, self._linked, self._elected), lambda: self.api.now,
+            lambda data, config: self.judge.joins(data, config), self._crashed,
+        )  # fmt: skip
+        self.kubernetes = Kubernetes(
+            self.api, self.rng, self.story, self._start, self.etcd.stop, self._ready, lambda: self.jobs.run(),
+            local_volumes=self.rng.random() < 0.2,
+        )  # fmt: skip
+        self.judge = Judge(self.api, self.kubernetes, self.etcd, self.ephemeral, self.story)
+        self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.judge, self.story)
+        self.wires = Wires(self.api, self.kubernetes, self.etcd, self.judge, self.gate)
+        spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}
+        self.doomed = self.rng.random() < 0.15 and not self.ephemeral
+        """A majority will be lost at once."""
+        if self.rng.random() < 0.5:
+            spec["recovery"] = {"quorumLoss": "Rebuild"}
+        if self.ephemeral:
+            spec["storage"] = {"ephemeral": True}
+        self.begin({**spec, "tls": {"mode": "Off"}})
+        self.story.say(
+            "a cluster of {}, {}", self.spec["size"], "in emptyDirs" if self.ephemeral else
+            "on volumes of their nodes" if self.kubernetes.local_volumes else "on volumes of the network",
+        )  # fmt: skip
+
+    @property
+    def trade(self) -> Trade:
+        return Trade(OPERATOR, v1.KIND, WATCHED)
+
+    def connected(self) -> AbstractContextManager[None]:
+        return self.wires.connected()
+
+    def write(self) -> None:
+        self.etcd.write()
+
+    def work(self) -> None:
+        self.etcd.round()
+        self.judge.sees()
+
+    def may_lose(self, volume: str) -> bool:
+        """It leaves a majority with its data; and the operator knows what is on it (docs/limits.md)."""
+        judge = self.judge
+        if self.kubernetes.volumes[volume].data is None:
+            return True
+        sound = not any(v.data is not None and not is_sound(v.data) for v in self.kubernetes.volumes.values())
+        return sound and self.formed and not judge.unnoticed(volume) and judge.intact(without=volume)
+
+    @property
+    def storage(self) -> str:
+        """The size of volumes that is asked for."""
+        return str(self.spec.get("storage", {}).get("size", "8Gi"))
+
+    # Members.
+
+    def _start(self, pod: Pod, volume: Volume) -> str:
+        name = pod.metadata.name
+        found = self.api.get(CONFIG_MAP, f"{NAME}-members")
+        if found is None:
+            raise CannotRun("CreateContainerConfigError", f'configmap "{NAME}-members" not found')
+        env = msgspec.json.decode(found.data, type=dict[str, str])
+        url = f"http://{name}.{NAME}.{NAMESPACE}.svc:2380"
+        image = pod.spec.containers[0].image
+        version = parse(image.rpartition(":")[2])
+        assert version is not None
+        self.judge.starts(version)
+        outcome = self.etcd.start(name, pod.metadata.uid, url, volume.data, env, version)
+        if isinstance(outcome, str):
+            self.story.say("{} ends: {}", name, outcome)
+            return outcome
+        volume.data = outcome.data
+        return ""
+
+    def _ready(self, uid: str) -> bool:
+        process = next((p for p in self.etcd.ensemble if p.uid == uid), None)
+        return process is not None and self.etcd.ensemble.leader_of(process) is not None
+
+    def _crashed(self, process: Process) -> None:
+        self.story.say("{} ends: {}", process.pod, process.ended)
+        pod = self.api.get(POD, process.pod)
+        if pod is not None and pod.metadata.uid == process.uid and pod.metadata.deletion_timestamp is None:
+            self.kubernetes.crashed(pod, process.ended)
+
+    def _elected(self, leader: Process) -> None:
+        self.judge.elected(leader)
+
+    def _linked(self, one: Process, other: Process) -> bool:
+        here, there = self.node_of(one), self.node_of(other)
+        if here is there:
+            return True
+        return here is not None and there is not None and not here.isolated and not there.isolated
+
+    def node_of(self, process: Process) -> Node | None:
+        """The machine a member runs on."""
+        run = self.kubernetes.running.get(process.uid)
+        return None if run is None else self.kubernetes.nodes.get(run.node)
+
+    # What is to be seen.
+
+    @property
+    def formed(self) -> bool:
+        """The operator knows that there is a cluster, and has said so."""
+        return self.judge.record().existing
+
+    @property
+    def version(self) -> Version:
+        """The version that is asked for."""
+        wanted = parse(self.spec["version"])
+        assert wanted is not None
+        return wanted
+
+    def made_as_asked(self) -> bool:
+        """The pods are made with the version that is asked for, and so a lost StatefulSet would be."""
+        found = self.api.get(STATEFUL_SET, NAME)
+        return found is not None and bool(found.metadata.annotations[VERSION_NOTE] == str(self.version))

@@ -1,0 +1,134 @@
+"""What befalls any cluster, and what people do to it. Each takes the world and does one thing, or nothing."""
+
+from __future__ import annotations
+
+from common.kube.objects import Claim
+from common.kube.resource import CLAIM, POD
+from tests.support.simulation.machines import Node
+from tests.support.simulation.world import World
+
+
+def kill_pod(world: World) -> None:
+    """A pod is deleted."""
+    pods = [p for p in world.api.of(POD).values() if p.metadata.deletion_timestamp is None]
+    if not pods:
+        return
+    pod = world.rng.choice(pods)
+    if world.ephemeral and not world.may_lose(pod.metadata.uid):
+        return
+    world.story.say("!! {} is deleted", pod.metadata.name)
+    world.kubernetes.end(pod)
+
+
+def kill_all_pods(world: World) -> None:
+    """All pods at once."""
+    if world.ephemeral:
+        return
+    world.story.say("!! all pods are deleted")
+    for pod in list(world.api.of(POD).values()):
+        world.kubernetes.end(pod)
+
+
+def lose_volume(world: World) -> None:
+    """A claim is deleted for good, whoever uses it; the pod goes along."""
+    claims = list(world.api.of(CLAIM).values())
+    if not claims:
+        return
+    claim = world.rng.choice(claims)
+    if not world.may_lose(claim.metadata.uid):
+        return
+    destroy(world, claim)
+
+
+def destroy(world: World, claim: Claim) -> None:
+    """A volume is lost, with its claim and its pod."""
+    world.story.say("!! the volume of {} is lost", claim.metadata.name)
+    pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
+    if pod is not None and world.kubernetes.running[pod.metadata.uid].volume == claim.metadata.uid:
+        world.kubernetes.vanish(pod)
+    world.api.remove(CLAIM, claim.metadata.name)
+    world.kubernetes.volumes.pop(claim.metadata.uid, None)
+    world.kubernetes.retained.pop(claim.metadata.name, None)
+
+
+def delete_claim_by_hand(world: World) -> None:
+    """A person deletes a claim and its pod, as guides say, without force."""
+    claims = list(world.api.of(CLAIM).values())
+    if not claims:
+        return
+    claim = world.rng.choice(claims)
+    pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
+    if pod is None or not world.may_lose(claim.metadata.uid):
+        return
+    world.story.say("!! a person deletes {} and its pod", claim.metadata.name)
+    world.kubernetes.end_claim(claim)
+    world.kubernetes.end(pod)
+
+
+def node_down(world: World) -> None:
+    """A machine stops."""
+    node = some_node(world)
+    if node is not None and node.ready and not world.ephemeral:
+        world.story.say("!! {} is down", node.name)
+        world.kubernetes.node_down(node)
+
+
+def node_back(world: World) -> None:
+    """A machine is back."""
+    for node in world.kubernetes.nodes.values():
+        if not node.ready:
+            world.story.say("   {} is back", node.name)
+            world.kubernetes.node_up(node)
+            return
+
+
+def node_gone(world: World) -> None:
+    """A machine never comes back, and another takes its place. A volume that was in it is lost: its claim goes too."""
+    node = some_node(world)
+    if node is None or any(volume.node == node.name for volume in world.kubernetes.retained.values()):
+        return
+    here = [p for p in world.api.of(POD).values() if p.spec.node_name == node.name]
+    lost = [u for u, v in world.kubernetes.volumes.items() if v.node == node.name and v.data is not None]
+    lost += [p.metadata.uid for p in here] if world.ephemeral else []
+    if len(lost) > 1 or any(not world.may_lose(uid) for uid in lost):
+        return
+    world.story.say("!! {} is gone for good", node.name)
+    world.kubernetes.node_gone(node)
+    world.new_node()
+    for claim in list(world.api.of(CLAIM).values()):
+        volume = world.kubernetes.volumes[claim.metadata.uid]
+        if volume.node and volume.node not in world.kubernetes.nodes:
+            world.kubernetes.end_claim(claim)
+
+
+def cordon(world: World) -> None:
+    """No new pods on a machine, for a while."""
+    node = some_node(world)
+    if node is not None:
+        world.story.say("!! {} is {}", node.name, "uncordoned" if node.cordoned else "cordoned")
+        node.cordoned = not node.cordoned
+
+
+def pause(world: World) -> None:
+    """A person says hands off, or no longer."""
+    paused = not world.spec.get("paused", False)
+    world.story.say("** spec.paused: {}", paused)
+    world.wish(paused=paused)
+
+
+def kill_operator(world: World) -> None:
+    """The operator is killed after some of its next writes."""
+    world.gate.killed_in = world.rng.randint(0, 6)
+
+
+def failing_api(world: World) -> None:
+    """Writes fail, before or after they took effect; or no longer do."""
+    world.gate.failing = 0.0 if world.gate.failing else world.rng.choice((0.1, 0.3, 0.8))
+    world.story.say("!! {:.0%} of the writes fail", world.gate.failing)
+
+
+def some_node(world: World) -> Node | None:
+    """A machine, rather one with a member."""
+    nodes = list(world.kubernetes.nodes.values())
+    used = [n for n in nodes if any(p.spec.node_name == n.name for p in world.api.of(POD).values())]
+    return world.rng.choice(used or nodes) if nodes else None

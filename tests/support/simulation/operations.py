@@ -1,0 +1,130 @@
+"""What users and their tools do to a cluster: invalid edits, pruning, and re-creating objects. None destroys data.
+
+Each takes the world and does one thing, or nothing. They happen between reconciles, not between the steps of one.
+"""
+
+from __future__ import annotations
+
+from functools import partial
+
+from msgspec.structs import replace
+
+from common.control import accepted_spec, inventory
+from common.kube.resource import CLAIM, JOB, POD, STATEFUL_SET
+from tests.support.simulation.cluster import NAME
+
+IMPORT_SECONDS = 60.0
+BIND_SECONDS = (0.0, 0.0, 60.0, 400.0)
+
+
+def invalid_edit(world):
+    """The user breaks an accepted spec. The edit may stand for ever, and the cluster must heal all the same."""
+    resource = _resource(world)
+    if world.spec.get("paused") or not accepted_spec.stored(resource):
+        return
+    if not world.invalid and accepted_spec.pending(resource) is not None:
+        return
+    edit = world.rng.choice(world.invalid_edits)
+    world.story.say("** an invalid edit: {}", edit)
+    world.submit(edit)
+
+
+def prune_claims(world):
+    """A GitOps tool deletes one or all PVCs, and the pods run on. The user retains the volumes, as the status says."""
+    used = [claim for name, claim in world.api.of(CLAIM).items() if world.api.get(POD, name.removeprefix("data-"))]
+    claims = [claim for claim in used if claim.metadata.deletion_timestamp is None]
+    if not claims or not world.formed:
+        return
+    for claim in world.rng.choice((claims, [world.rng.choice(claims)])):
+        world.story.say("!! {} is pruned; its volume is retained", claim.metadata.name)
+        world.kubernetes.retained[claim.metadata.name] = world.kubernetes.volumes[claim.metadata.uid]
+        world.kubernetes.end_claim(claim)
+
+
+def orphan_and_recreate(world):
+    """`kubectl delete --cascade=orphan`, then the original manifest is applied."""
+    if world.arrivals or not world.formed:
+        return
+    world.story.say("!! the resource is deleted with --cascade=orphan and created again")
+    for kind, found in _objects(world):
+        if found.metadata.owner_references:
+            world.api.put_status(kind, replace(found, metadata=replace(found.metadata, owner_references=())))
+    _recreate_resource(world, {})
+
+
+def recreate_crd(world):
+    """The CRD is deleted, the garbage collector takes what the resource owned, and the manifest is applied again."""
+    if world.ephemeral or world.arrivals or not world.formed:
+        return
+    if world.kubernetes.retained or not all(s.metadata.owner_references for s in world.api.of(STATEFUL_SET).values()):
+        return  # an unbound volume would leave no trace, and an unowned StatefulSet would keep its pods
+    world.story.say("!! the CRD is deleted and created again")
+    for kind, found in _objects(world):
+        if found.metadata.owner_references:
+            world.api.remove(kind, found.metadata.name)
+    for pod in list(world.api.of(POD).values()):
+        world.kubernetes.end(pod)
+    _recreate_resource(world, {})
+
+
+def export_and_import(world):
+    """Every object is deleted and re-created in random order with a new UID, no status and no owner.
+
+    The resource comes back at once, which is the hardest order for the operator. Pods and Jobs are not re-created.
+    """
+    annotations = _resource(world).metadata.annotations
+    deleting = any(claim.metadata.deletion_timestamp for claim in world.api.of(CLAIM).values())
+    if world.ephemeral or world.arrivals or deleting or inventory.ANNOTATION not in annotations:
+        return
+    world.story.say("!! the namespace is exported, deleted and imported")
+    for pod in list(world.api.of(POD).values()):
+        world.kubernetes.vanish(pod)
+    bound_at = world.api.now + world.rng.choice(BIND_SECONDS)
+    for kind, found in _objects(world):
+        name, manifest = found.metadata.name, world.api.manifest(found)
+        world.api.remove(kind, name)
+        if kind == CLAIM:
+            volume = world.kubernetes.retained[name] = world.kubernetes.volumes.pop(found.metadata.uid)
+            volume.bound_at = bound_at
+        if kind != JOB:
+            at = world.api.now + world.rng.uniform(0.0, IMPORT_SECONDS)
+            world.arrivals.append((at, partial(_import, world, kind, found, manifest)))
+    _recreate_resource(world, annotations)
+
+
+def _import(world, kind, exported, manifest):
+    name = exported.metadata.name
+    if world.api.get(kind, name) is not None:
+        world.story.say("   {} {} exists and is not imported", kind.kind, name)
+        return
+    world.story.say("   {} {} is imported", kind.kind, name)
+    metadata = replace(
+        exported.metadata, uid=world.api.uid(kind), owner_references=(), creation_timestamp=world.api.stamp()
+    )
+    imported = replace(exported, metadata=metadata)
+    if kind == CLAIM:
+        world.kubernetes.bind(imported)
+        return
+    if kind == STATEFUL_SET:
+        imported.status = type(exported.status)()
+    stored = world.api.put(kind, imported)
+    if manifest is not None:
+        world.api.manifests[stored.metadata.resource_version] = manifest
+
+
+def _recreate_resource(world, annotations):
+    kind, before = world.trade.kind.resource, _resource(world)
+    metadata = replace(
+        before.metadata, uid=world.api.uid(kind), annotations=annotations, creation_timestamp=world.api.stamp()
+    )
+    world.api.put(kind, replace(before, metadata=metadata, status={}))
+    world.submit({})
+
+
+def _resource(world):
+    return world.api.get(world.trade.kind.resource, NAME)
+
+
+def _objects(world):
+    kinds = [kind for kind in world.api.objects if kind not in (POD, world.trade.kind.resource)]
+    return [(kind, found) for kind in kinds for found in list(world.api.of(kind).values())]

@@ -1,0 +1,157 @@
+"""What every world has: Kubernetes, an operator that may be killed, and the wish of a person."""
+
+from __future__ import annotations
+
+import random
+from abc import ABC, abstractmethod
+from collections.abc import Callable, Mapping, Sequence
+from contextlib import AbstractContextManager
+from typing import Any, Generic, TypeVar
+
+import msgspec
+
+from common.resources.decode import decode
+from tests.support.simulation.api import NAMESPACE, Api
+from tests.support.simulation.client import FakeClient, Gate, Killed
+from tests.support.simulation.cluster import NAME, Kubernetes
+from tests.support.simulation.invariants import Judge
+from tests.support.simulation.machines import Node
+from tests.support.simulation.operator import OperatorProcess, Trade
+from tests.support.simulation.trace import Story
+
+NODES = 7
+J = TypeVar("J", bound=Judge)
+
+
+class World(ABC, Generic[J]):
+    """One cluster and everything around it, from a seed. An application's own world makes `kubernetes` and `judge`."""
+
+    kubernetes: Kubernetes
+    judge: J
+    ephemeral = False
+    """The cluster's data goes with its pods."""
+    invalid_edits: Sequence[Mapping[str, Any]] = ()
+    """Top-level fields of the spec with values that the operator rejects."""
+
+    def __init__(self, seed: int, told: bool = False) -> None:
+        self.rng = random.Random(seed)
+        self.story = Story(told)
+        self.api = Api()
+        self.gate = Gate(self.rng, self.story)
+        self.spec: dict[str, Any] = {}
+        self.invalid: Mapping[str, Any] = {}
+        """The invalid edit that stands on top of `spec`, if any. The next valid edit takes it back."""
+        self.arrivals: list[tuple[float, Callable[[], None]]] = []
+        """Objects of an import that are still to be created, and when."""
+        self.edits = 0
+        self.absent = 0
+        """Looks that nobody takes, since the operator is not running."""
+        self.interlude: Callable[[], None] | None = None
+        """What may happen between two steps of the operator."""
+        self._nodes = 0
+
+    def begin(self, spec: Mapping[str, Any]) -> None:
+        """A person asks for the cluster, and the operator starts."""
+        for i in range(NODES):
+            self.kubernetes.nodes[f"node-{i}"] = Node(f"node-{i}")
+        self._nodes = NODES
+        self.client = FakeClient(self.api, self.kubernetes, self.judge, self.gate)
+        self.wish(**spec)
+        self.operator = self.new_operator()
+
+    # What an application adds.
+
+    @property
+    @abstractmethod
+    def trade(self) -> Trade:
+        """What the operator does."""
+
+    @property
+    @abstractmethod
+    def formed(self) -> bool:
+        """The operator knows that there is a cluster, and has said so."""
+
+    @abstractmethod
+    def connected(self) -> AbstractContextManager[None]:
+        """Wherever the operator would call the application, it calls that of this world."""
+
+    @abstractmethod
+    def write(self) -> None:
+        """A client writes."""
+
+    @abstractmethod
+    def may_lose(self, volume: str) -> bool:
+        """Whether a fault may destroy this volume (UID) and leave all data: what no operator could save is no test."""
+
+    @abstractmethod
+    def work(self) -> None:
+        """The application does what it finds to do."""
+
+    # The person.
+
+    def wish(self, **changes: Any) -> None:
+        """Create or edit the resource."""
+        self.spec = {**self.spec, **changes}
+        self.submit({})
+
+    def submit(self, invalid: Mapping[str, Any]) -> None:
+        """Store `spec`, with an invalid edit on top of it."""
+        self.invalid = invalid
+        self.edits += 1
+        kind = self.trade.kind
+        metadata = {"name": NAME, "namespace": NAMESPACE, "uid": "uid-of-db"}
+        made = decode(kind, {"metadata": metadata, "spec": {**self.spec, **invalid}})
+        assert invalid or made.problem is None, made.problem
+        before = self.api.get(kind.resource, NAME) or made
+        metadata = msgspec.structs.replace(before.metadata, generation=self.edits)
+        self.api.put(kind.resource, msgspec.structs.replace(made, metadata=metadata, status=before.status))
+
+    @property
+    def conditions(self) -> dict[str, dict[str, Any]]:
+        """What the operator tells the person, by type."""
+        status = self.api.get(self.trade.kind.resource, NAME).status
+        return {c["type"]: c for c in status.get("conditions", [])}
+
+    # The operator.
+
+    def new_operator(self) -> OperatorProcess:
+        """A process that just started: it lists everything."""
+        made = OperatorProcess(self.trade, self.api, self.client, self.gate, self.judge, self.rng, self.story)
+        made.interlude = self.interlude
+        for resource in self.trade.watched:
+            made.catch_up(resource)
+        return made
+
+    async def look(self, late: float = 0.0) -> None:
+        """The operator looks; each of its caches is late with this probability."""
+        if self.absent:
+            self.absent -= 1
+            return
+        for resource in self.trade.watched:
+            if self.rng.random() >= late:
+                self.operator.catch_up(resource)
+            elif self.rng.random() < 0.5:
+                self.operator.catch_up(resource, self.rng.randint(1, 6))
+        try:
+            await self.operator.look()
+        except Killed:
+            self.absent = self.rng.choice((0, 0, 3, 6))
+            self.operator = self.new_operator()
+
+    # Time.
+
+    def pass_time(self, seconds: float) -> None:
+        """Everybody but the operator does what they find to do."""
+        self.api.now += seconds
+        self.story.now = self.api.now
+        due = [arrive for at, arrive in self.arrivals if at <= self.api.now]
+        self.arrivals = [(at, arrive) for at, arrive in self.arrivals if at > self.api.now]
+        for arrive in due:
+            arrive()
+        self.kubernetes.tick()
+        self.work()
+
+    def new_node(self) -> None:
+        """A machine is added."""
+        self._nodes += 1
+        self.kubernetes.nodes[f"node-{self._nodes}"] = Node(f"node-{self._nodes}")

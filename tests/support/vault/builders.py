@@ -1,0 +1,35 @@
+"""Resources and worlds of the vault operator."""
+
+from common.control import accepted_spec
+from common.control.condition import epoch
+from common.control.decide import decide
+from common.control.operator import Key, World
+from common.resources.decode import decode
+from tests.support.vault.operator import OPERATOR
+
+CREATED = "2026-01-01T00:00:00Z"
+
+
+def resource(kind, spec=None, status=None, **metadata):
+    metadata = {"name": "db", "namespace": "a", "uid": "new", "generation": 2, "creationTimestamp": CREATED, **metadata}
+    return decode(kind, {"metadata": metadata, "spec": spec or {}, "status": status or {}})
+
+
+def accepted(kind, spec):
+    """The status of a resource whose last accepted spec is this one."""
+    return {accepted_spec.FIELD: accepted_spec.pending(resource(kind, spec))}
+
+
+def key_of(found):
+    return Key(found.kind.key, found.metadata.namespace, found.metadata.name)
+
+
+def world_with(*resources, age=0):
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: epoch(CREATED) + age)
+    for found in resources:
+        world.custom[found.kind.key].put(found)
+    return world
+
+
+async def plan_of(found, world=None):
+    return await decide(OPERATOR, key_of(found), found, world or world_with(found))

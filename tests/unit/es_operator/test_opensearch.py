@@ -1,0 +1,128 @@
+"""OpenSearch is the same operator's, by other names: what it began with is Elasticsearch 7.10.2."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from common.control.plan import Apply, Refused
+from es_operator.analyze import analyze
+from es_operator.api.v1 import NodeSet
+from es_operator.keystore.file import format_of, keystore
+from es_operator.rules.settings import java_options
+from es_operator.upgrade.look import _opens
+from es_operator.versions import Version, objection, version_of
+from tests.support.es.observations import new, node_set, spec_of
+
+
+def wish(version: str = "2.19.1", *node_sets: dict[str, Any], **more: Any) -> dict[str, Any]:
+    return spec_of(*node_sets, version=version, distribution="opensearch", **more)
+
+
+def made(spec: dict[str, Any]) -> dict[str, Any]:
+    """The objects of a new cluster, by kind."""
+    steps = analyze(new(spec)).steps
+    return {s.action.object["kind"]: s.action.object for s in steps if isinstance(s.action, Apply)}
+
+
+def settings(spec: dict[str, Any]) -> str:
+    files: dict[str, str] = made(spec)["ConfigMap"]["data"]
+    return next(text for name, text in files.items() if name.endswith(".yml"))
+
+
+def test_its_pods_have_its_image_and_its_files() -> None:
+    pod = made(wish(nodeSets=[node_set(heap="1g")]))["StatefulSet"]["spec"]["template"]["spec"]
+    (node,) = pod["containers"]
+    assert node["image"] == "docker.io/opensearchproject/opensearch:2.19.1"
+    assert {m["mountPath"] for m in node["volumeMounts"]} == {
+        f"/usr/share/opensearch/{at}" for at in ("config", "config/keystore", "config/opensearch.yml", "data")
+    }
+    environment = {e["name"]: e.get("value") for e in node["env"]}
+    assert environment["OPENSEARCH_JAVA_OPTS"] == "-Xms1g -Xmx1g"
+    assert environment["DISABLE_SECURITY_PLUGIN"] == "true"
+    assert "elasticsearch/" not in str(pod)
+
+
+def test_from_2_on_a_master_has_another_name() -> None:
+    now, before = settings(wish("2.19.1")), settings(wish("1.3.20"))
+    assert 'node.roles: ["cluster_manager","data","ingest"]' in now
+    assert "cluster.initial_cluster_manager_nodes: " in now
+    assert 'node.roles: ["master","data","ingest"]' in before
+    assert "cluster.initial_master_nodes: " in before
+    assert "xpack" not in now + before
+
+
+def test_its_heap_does_not_size_itself() -> None:
+    assert java_options(Version(2, 19, 1), NodeSet(name="a", resources=_limited("2Gi"))) == "-Xms1024m -Xmx1024m"
+
+
+def _limited(memory: str) -> Any:
+    return new(spec_of(node_set(resources={"limits": {"memory": memory}}))).hub.node_sets[0].resources
+
+
+def test_its_keystore_says_another_name() -> None:
+    file = keystore({"keystore.seed": "x"}, format_of(Version(2, 19, 1)), "opensearch")
+    assert file[5:24] == b"opensearch.keystore"
+    assert format_of(Version(2, 19, 1)) == 4
+
+
+def test_it_speaks_plain_text_and_says_so() -> None:
+    encrypted = next(c for c in analyze(new(wish())).conditions if c.type == "Encrypted")
+    assert encrypted.status == "False"
+    assert "security plugin of OpenSearch" in encrypted.message
+
+
+@pytest.mark.parametrize(
+    ("spec", "code"),
+    [
+        (wish("8.19.0"), "VersionUnknown"),
+        (wish("0.9.0"), "VersionUnknown"),
+        (spec_of(version="2.19.1"), "VersionTooOld"),
+        (wish("2.19.1", node_set(roles=["master", "data_hot"])), "RoleUnknown"),
+        (wish("2.19.1", node_set(roles=["master", "data", "transform"])), "RoleUnknown"),
+        (wish(config={"cluster.initial_cluster_manager_nodes": ["x"]}), "SettingReserved"),
+    ],
+)
+def test_what_only_the_other_one_has_is_refused(spec: dict[str, Any], code: str) -> None:
+    with pytest.raises(Refused) as refused:
+        analyze(new(spec))
+    assert refused.value.reason.code == code
+
+
+@pytest.mark.parametrize(
+    ("oldest", "wanted", "allowed"),
+    [
+        ("2.18.0", "2.19.1", True),
+        ("1.3.20", "2.19.1", True),
+        ("2.19.1", "3.2.0", True),
+        ("2.11.0", "3.2.0", False),
+        ("1.3.20", "3.2.0", False),
+        ("2.19.1", "2.18.0", False),
+        ("3.2.0", "4.0.0", False),
+    ],
+)
+def test_its_ladder(oldest: str, wanted: str, allowed: bool) -> None:
+    from_, to = version_of(oldest), version_of(wanted)
+    assert from_ is not None
+    assert to is not None
+    why_not = objection(from_, to)
+    assert (why_not == "") == allowed, why_not
+    assert "Elasticsearch" not in why_not
+
+
+@pytest.mark.parametrize(
+    ("created", "wanted", "opens"),
+    [
+        (136408427, "3.2.0", True),  # by 2.19.6
+        (135248027, "3.2.0", False),  # by 1.3.2
+        (135248027, "2.19.1", True),
+        (7100299, "2.19.1", True),
+        (7100299, "3.2.0", False),
+        (6082399, "2.19.1", False),
+    ],
+)
+def test_which_indices_the_next_major_opens(created: int, wanted: str, opens: bool) -> None:
+    to = version_of(wanted)
+    assert to is not None
+    assert _opens({"index.version.created": str(created)}, to) is opens

@@ -1,0 +1,11 @@
+"""The real rules live through random faults; many more seeds by `make world` and `make chaos`."""
+
+from __future__ import annotations
+
+from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.run import run
+
+
+def test_no_seed_breaks_an_invariant() -> None:
+    broken = run(ETCD, range(60), steps=100)
+    assert not broken, "\n".join(f"python -m tests.world etcd --seed {seed}: {error}" for seed, error in broken.items())

@@ -1,0 +1,73 @@
+"""A snapshot before each minor, where the resource names a place for it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from common.control.plan import Apply
+from etcd_operator.analyze import analyze
+from etcd_operator.observation import Observation
+from etcd_operator.snapshots.seen import RunSeen, SnapshotsSeen
+from tests.support.etcd.observations import cluster, next_actions
+from tests.unit.etcd_operator.test_minor_changes import DOWN, STUCK, UP, image, said
+
+PLACE = [{"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups"}}]
+
+
+def with_runs(*runs: RunSeen, now: float = 0.0, **wish: Any) -> Observation:
+    seen = cluster("abc", snapshots=PLACE, **{**UP, **wish})
+    meta = msgspec.structs.replace(seen.meta, generation=4)
+    return msgspec.structs.replace(seen, meta=meta, now=now, snapshots=SnapshotsSeen(runs=runs, image="triad"))
+
+
+def jobs(seen: Observation) -> list[str]:
+    applied_ = (s.action.object for s in analyze(seen).steps if isinstance(s.action, Apply))
+    return [o["metadata"]["name"] for o in applied_ if o["kind"] == "Job"]
+
+
+FIRST = "db-before-3-6-4-1"
+
+
+def test_where_there_is_a_place_for_it_a_snapshot_comes_before_the_minor() -> None:
+    seen = with_runs()
+    assert (jobs(seen), image(seen)) == ([FIRST], "3.5.35")
+    assert f"{FIRST} takes a snapshot" in said(seen, "UpgradeWaits")
+    under_way = with_runs(RunSeen(name=FIRST, started=1.0))
+    assert (jobs(under_way), image(under_way)) == ([], "3.5.35")
+    taken = with_runs(RunSeen(name=FIRST, started=1.0, ended=2.0, succeeded=True))
+    assert (jobs(taken), image(taken)) == ([], "3.6.16")
+    assert not any("no snapshot" in s.why for s in analyze(taken).steps)
+
+
+def test_an_earlier_snapshot_does_not_count() -> None:
+    before = RunSeen(name="db-before-3-6-3-1", started=1.0, ended=2.0, succeeded=True)
+    scheduled = RunSeen(name="db-snapshot-daily-1", schedule="daily", started=1.0, ended=2.0, succeeded=True)
+    seen = with_runs(before, scheduled)
+    assert (jobs(seen), image(seen)) == ([FIRST], "3.5.35")
+
+
+def test_a_snapshot_that_failed_holds_the_minor_back_and_is_tried_again_after_a_while() -> None:
+    failed = RunSeen(name=FIRST, started=1.0, ended=100.0, reason="BucketMissing", message="there is no backups")
+    soon = with_runs(failed, now=200.0)
+    assert (jobs(soon), image(soon)) == ([], "3.5.35")
+    assert "BucketMissing: there is no backups" in said(soon, "UpgradeWaits")
+    assert jobs(with_runs(failed, now=500.0)) == ["db-before-3-6-4-2"]
+    second = RunSeen(name="db-before-3-6-4-2", started=500.0, ended=510.0, succeeded=True)
+    assert image(with_runs(failed, second, now=600.0)) == "3.6.16"
+
+
+def test_no_snapshot_is_taken_of_a_cluster_that_is_not_well_nor_for_a_patch_nor_to_turn_back() -> None:
+    assert jobs(with_runs(down="b")) == []
+    patch = with_runs(version="3.5.36")
+    assert (jobs(patch), image(patch)) == ([], "3.5.36")
+    back = with_runs(version="3.5.35", **STUCK)
+    assert (jobs(back), image(back)) == ([], "3.5.35")
+
+
+def test_a_snapshot_comes_before_a_downgrade_too() -> None:
+    seen = with_runs(**DOWN)
+    assert (jobs(seen), next_actions(seen)) == (["db-before-3-5-4-1"], [])
+    taken = RunSeen(name="db-before-3-5-4-1", started=1.0, ended=2.0, succeeded=True)
+    assert next_actions(with_runs(taken, **DOWN)) == ["EnableDowngrade 3.5"]

@@ -1,0 +1,42 @@
+"""A connection that was given up at the worst moment is waited for."""
+
+from __future__ import annotations
+
+import asyncio
+import ssl
+import time
+from pathlib import Path
+
+import pytest
+
+from common.pki.certify import certify, new_authority
+from common.pki.pair import Subject
+from tests.support import connections
+
+
+async def test_a_connection_given_up_as_its_handshake_ends_is_closed(tmp_path: Path) -> None:
+    authority = new_authority("db", time.time())
+    pair = certify(authority, Subject(common_name="db", names=("127.0.0.1",), server=True), time.time(), 3600)
+    (tmp_path / "pair").write_bytes(pair.certificate + pair.key)
+    serving = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    serving.load_cert_chain(tmp_path / "pair")
+    asking = ssl.create_default_context(cadata=authority.certificate.decode())
+
+    class GivesUp(asyncio.Protocol):
+        def connection_made(self, transport: asyncio.BaseTransport) -> None:
+            connecting.cancel()
+
+    async def until_left(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        await reader.read()
+        writer.close()
+
+    server = await asyncio.start_server(until_left, "127.0.0.1", 0, ssl=serving)
+    async with server:
+        port = server.sockets[0].getsockname()[1]
+        loop = asyncio.get_running_loop()
+        connecting = asyncio.create_task(loop.create_connection(GivesUp, "127.0.0.1", port, ssl=asking))
+        with pytest.raises(asyncio.CancelledError):
+            await connecting
+        assert connections.still_open()
+        await connections.closed()
+        assert not connections.still_open()

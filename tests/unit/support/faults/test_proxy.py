@@ -1,0 +1,261 @@
+"""The proxy between a client and a small API server that is not at fault itself."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from collections.abc import AsyncIterator, Iterable
+from contextlib import asynccontextmanager
+
+import aiohttp
+import pytest
+
+from common.kube import informer as informer_module
+from common.kube import transport
+from common.kube.client import Client
+from common.kube.codec import Bookmark
+from common.kube.config import Access
+from common.kube.errors import ApiError, Gone, TooManyRequests, Unreachable
+from common.kube.informer import Informer, Watch
+from common.kube.objects import Object
+from common.kube.resource import CONFIG_MAP
+from tests.support.faults.proxy import Proxy
+from tests.support.faults.vocabulary import (
+    Cut,
+    End,
+    Ending,
+    Fault,
+    Hang,
+    Lag,
+    Lose,
+    On,
+    Refuse,
+    Repeat,
+    Rule,
+    Shuffle,
+    Slow,
+    Stale,
+    stop_after,
+)
+from tests.support.kube.api_server import ApiServer, config_map, until
+
+WRITE = On(verbs=frozenset({"apply", "create", "patch", "delete"}))
+LIST = On(verbs=frozenset({"list"}))
+WATCH = On(verbs=frozenset({"watch"}))
+
+
+@pytest.fixture(autouse=True)
+def quick(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(informer_module, "FIRST_PAUSE", 0.01)
+    monkeypatch.setattr(informer_module, "LONGEST_PAUSE", 0.02)
+    monkeypatch.setattr(transport, "LONGEST_WAIT", 0.01)
+
+
+@asynccontextmanager
+async def proxied(api: ApiServer, *rules: Rule, seed: int = 0) -> AsyncIterator[tuple[Proxy, Client]]:
+    async with (
+        api.client() as direct,
+        Proxy(direct.access, rules, seed) as proxy,
+        Client(Access(server=proxy.url)) as client,
+    ):
+        yield proxy, client
+
+
+async def names(client: Client) -> list[str]:
+    items, _ = await client.list_(CONFIG_MAP, "a", Object)
+    return [o.metadata.name for o in items]
+
+
+async def seen(client: Client, most: int = 100) -> list[str]:
+    """The names in the events of one watch from the beginning."""
+    told = []
+    async for event in client.watch(CONFIG_MAP, "a", Object, "100"):
+        assert not isinstance(event, Bookmark)
+        told.append(event.object.metadata.name)
+        if len(told) == most:
+            break
+    return told
+
+
+async def test_without_rules_everything_passes_and_writes_are_counted() -> None:
+    api = ApiServer()
+    async with proxied(api) as (proxy, client):
+        await client.apply(config_map("x"), "test")
+        assert await names(client) == ["x"]
+        assert await seen(client, 1) == ["x"]
+        assert await client.delete(CONFIG_MAP, "a", "x")
+        assert not await client.delete(CONFIG_MAP, "a", "x")
+        assert [(str(w.asked), w.took_effect) for w in proxy.writes] == [
+            ("apply configmaps/x", True), ("delete configmaps/x", True), ("delete configmaps/x", False),
+        ]  # fmt: skip
+
+
+@pytest.mark.parametrize(
+    ("fault", "error", "there"),
+    [
+        (Refuse(500), ApiError, False),
+        (Refuse(500, after=True), ApiError, True),
+        (Refuse(503), ApiError, False),
+        (Cut(half=True), Unreachable, True),
+        (Hang(0.05), Unreachable, False),
+        (Hang(0.05, after=True), Unreachable, True),
+    ],
+)
+async def test_a_write_fails_before_or_after_it_took_effect(fault: Fault, error: type[ApiError], there: bool) -> None:
+    api = ApiServer()
+    async with proxied(api, Rule(WRITE, fault)) as (proxy, client):
+        with pytest.raises(error):
+            await client.create(config_map("x"))
+        assert bool(api.objects["configmaps"]) == bool(proxy.writes) == there
+        await client.apply(config_map("y"), "test")
+
+
+@pytest.mark.parametrize("after", [False, True])
+async def test_a_cut_patch_is_sent_again_by_the_client_and_shows_so_in_the_count(after: bool) -> None:
+    api = ApiServer()
+    async with proxied(api, Rule(WRITE, Cut(after=after))) as (proxy, client):
+        await client.apply(config_map("x"), "test")
+        assert len(proxy.writes) == 1 + after
+
+
+async def test_a_server_that_sheds_load_is_asked_again() -> None:
+    api = ApiServer()
+    shed = Rule(On(times=3), Refuse(429, retry_after=1))
+    async with proxied(api, shed) as (proxy, client):
+        await client.apply(config_map("x"), "test")
+        assert len(proxy.faults.happened) == 3
+        proxy.faults.set([Rule(On(times=None), Refuse(429, retry_after=1))])
+        with pytest.raises(TooManyRequests):
+            await client.apply(config_map("x"), "test")
+
+
+async def test_what_is_slow_arrives_late() -> None:
+    async with proxied(ApiServer(), Rule(WRITE, Slow(0.2))) as (_, client):
+        began = time.monotonic()
+        await client.apply(config_map("x"), "test")
+        assert time.monotonic() - began >= 0.2
+
+
+async def test_a_stopped_client_hears_and_says_nothing_more() -> None:
+    api = ApiServer()
+    async with proxied(api, stop_after(2)) as (proxy, client):
+        ended: list[int] = []
+        proxy.on_stop = lambda: ended.append(len(proxy.writes))
+        watching = asyncio.create_task(seen(client))
+        await until(lambda: api.watching.is_set())
+        await client.apply(config_map("x"), "test")
+        with pytest.raises(Unreachable):
+            await client.apply(config_map("y"), "test")
+        with pytest.raises(Unreachable):
+            await client.apply(config_map("z"), "test")
+        with pytest.raises(Unreachable):
+            await watching
+        assert ended == [2]
+        assert [name for _, name in api.objects["configmaps"]] == ["x", "y"]
+        proxy.resume()
+        await client.apply(config_map("z"), "test")
+        assert len(api.objects["configmaps"]) == 3
+
+
+async def test_calls_of_another_api_count_as_writes_when_they_are_told() -> None:
+    async with proxied(ApiServer(), stop_after(2)) as (proxy, client), aiohttp.ClientSession() as session:
+        await client.apply(config_map("x"), "test")
+        with pytest.raises(aiohttp.ClientConnectionError):
+            await session.put(f"{proxy.url}/told/AddLearner")
+        assert str(proxy.writes[-1].asked) == "call AddLearner"
+        assert proxy.stopped.is_set()
+
+
+async def test_a_stale_list_is_the_first_one_and_its_watch_tells_what_it_missed() -> None:
+    api = ApiServer()
+    async with proxied(api) as (proxy, client):
+        _, version = await client.list_(CONFIG_MAP, "a", Object)
+        await client.apply(config_map("x"), "test")
+        proxy.faults.set([Rule(LIST, Stale())])
+        assert await names(client) == ["x"], "only after a start"
+        proxy.resume()
+        proxy.faults.set([Rule(LIST, Stale())])
+        items, stale_version = await client.list_(CONFIG_MAP, "a", Object)
+        assert (items, stale_version) == ([], version)
+        async for event in client.watch(CONFIG_MAP, "a", Object, stale_version):
+            assert not isinstance(event, Bookmark)
+            assert event.object.metadata.name == "x"
+            break
+        assert await names(client) == ["x"]
+
+
+@pytest.mark.parametrize(
+    ("by", "error"), [("gone", Gone), ("error", ApiError), ("half", Unreachable), ("cut", Unreachable), ("close", None)]
+)
+async def test_a_watch_ends_in_every_way(by: Ending, error: type[ApiError] | None) -> None:
+    api = ApiServer()
+    for number in range(5):
+        await api.put("configmaps", config_map(f"x{number}"))
+    async with proxied(api, Rule(WATCH, End(by, events=3))) as (_, client):
+        told: list[str] = []
+        try:
+            async for event in client.watch(CONFIG_MAP, "a", Object, "100"):
+                assert not isinstance(event, Bookmark)
+                told.append(event.object.metadata.name)
+        except ApiError as raised:
+            assert error is not None
+            assert type(raised) is error
+        else:
+            assert error is None
+        assert told == ["x0", "x1", "x2"]
+
+
+async def test_a_watch_that_is_refused_or_ended_at_once() -> None:
+    api = ApiServer()
+    rules = [Rule(WATCH, Refuse(410)), Rule(On(verbs=WATCH.verbs, times=3), Cut())]  # aiohttp itself asks once more
+    async with proxied(api, *rules) as (_, client):
+        with pytest.raises(Gone):
+            await seen(client)
+        with pytest.raises(Unreachable):
+            await seen(client)
+
+
+async def test_a_long_event_comes_whole() -> None:
+    api = ApiServer()
+    await api.put("configmaps", config_map("x", data="y" * 1_000_000))
+    async with proxied(api) as (_, client):
+        assert await seen(client, 1) == ["x"]
+
+
+@asynccontextmanager
+async def followed(client: Client) -> AsyncIterator[Informer[Object]]:
+    informer = Informer(client, Watch(CONFIG_MAP, Object), ["a"])
+    task = asyncio.create_task(informer.run())
+    try:
+        async with asyncio.timeout(5):
+            await informer.synced.wait()
+        yield informer
+    finally:
+        informer.stop()
+        await task
+
+
+EVERY_WAY: Iterable[tuple[Fault, ...]] = (
+    (Lag(0.2),), (Repeat(0.5, 0.2),), (Shuffle(0.2),), (Lose(0.3, 0.05, "gone"),), (Lose(0.3, 0.05, "error"),),
+    (Shuffle(0.1), End("cut", events=3)), (Repeat(0.5, 0.1), Lag(0.05), End("half", seconds=0.1)),
+    (Lag(0.05), End("gone", events=2)), (End("close", events=1),), (Lose(0.5, 0.1, "gone"), Shuffle(0.1)),
+)  # fmt: skip
+
+
+@pytest.mark.parametrize("faults", EVERY_WAY, ids=lambda faults: "+".join(type(f).__name__ for f in faults))
+async def test_an_informer_knows_the_truth_in_the_end_whatever_befalls_its_watch(faults: tuple[Fault, ...]) -> None:
+    api = ApiServer()
+    rules = [Rule(On(verbs=WATCH.verbs, times=None), fault) for fault in faults]
+    async with proxied(api, *rules) as (proxy, client), followed(client) as informer:
+        for number in range(40):
+            await api.put("configmaps", config_map(f"x{number % 7}", n=str(number)))
+            if number % 5 == 4:
+                await api.remove("configmaps", "a", f"x{number % 7}")
+            await asyncio.sleep(0.005)
+        assert proxy.faults.happened
+
+        def known() -> dict[str, str]:
+            return {o.metadata.name: o.metadata.resource_version for o in informer.store.all()}
+
+        there = {name: o["metadata"]["resourceVersion"] for (_, name), o in api.objects["configmaps"].items()}
+        await until(lambda: known() == there, 10)

@@ -1,6 +1,0 @@
-"""The vault operator as a process."""
-
-from common.control.cli import main
-from tests.vault.operator import OPERATOR
-
-raise SystemExit(main(OPERATOR))

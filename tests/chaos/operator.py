@@ -7,9 +7,9 @@ from typing import Any, Protocol
 from deploy.install.cluster import Cluster
 from deploy.install.operators import Installation
 from deploy.install.waiting import State
-from tests.chaos.line import Line
 from tests.chaos.node import container_process, cut, mend
 from tests.support.operator_process import OutsideOperator
+from tests.support.relay import ApiServerRelay
 
 TO_THE_API = (("OUTPUT", "-p", "tcp", "--dport", "443"), ("OUTPUT", "-p", "tcp", "--dport", "6443"))
 
@@ -79,10 +79,10 @@ class InstalledOperator:
 class OperatorBeside:
     """A process of this tree, whose way to the API server leads over a line that can be cut."""
 
-    def __init__(self, process: OutsideOperator, line: Line) -> None:
+    def __init__(self, process: OutsideOperator, relay: ApiServerRelay) -> None:
         self.name = process.module
         self._process = process
-        self._line = line
+        self._relay = relay
 
     def state(self) -> State:
         """Ready, by its own word. One that ended is started again, as a Deployment does."""
@@ -101,8 +101,8 @@ class OperatorBeside:
 
     def cut_off(self, *, silently: bool) -> None:
         """The line."""
-        self._line.cut(silently=silently)
+        self._relay.disconnect(silently=silently)
 
     def reconnect(self) -> None:
         """The line."""
-        self._line.mend()
+        self._relay.reconnect()

@@ -11,7 +11,6 @@ from deploy.install.cluster import Cluster, manifests_of
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation, operators
 from deploy.install.waiting import State
-from tests.chaos.line import Line
 from tests.chaos.monkey import Pods
 from tests.chaos.node import Node
 from tests.chaos.operator import InstalledOperator, Operator, OperatorBeside
@@ -19,6 +18,7 @@ from tests.chaos.samples import REPLICAS
 from tests.chaos.target import Target
 from tests.support.clients.connection import Dial
 from tests.support.operator_process import OutsideOperator
+from tests.support.relay import ApiServerRelay
 
 EXAMPLES = ROOT / "deploy"
 ETCD_OPERATOR = "etcd-operator"
@@ -55,7 +55,7 @@ class Scene:
             alertmanager = Alertmanager.of(cluster, self._main_of("alertmanager"), namespace)
             self.applications = (self.etcd, self.elasticsearch, self.prometheus, alertmanager)
         self._beside: OutsideOperator | None = None
-        self._line: Line | None = None
+        self._relay: ApiServerRelay | None = None
         self.target = Target(self.etcd, self._operator(outside=outside), self.node)
 
     def _main_of(self, name: str) -> dict[str, object]:
@@ -76,10 +76,10 @@ class Scene:
         if not outside:
             installation = next(i for i in self.installations if i.deployment == ETCD_OPERATOR)
             return InstalledOperator(installation, self.cluster, local=self.node is not None)
-        self._line = Line(self.cluster.kubeconfig)
-        config = self._line.kubeconfig(ROOT / ".out" / "outside" / f"{self.namespace}.kubeconfig")
+        self._relay = ApiServerRelay(self.cluster.kubeconfig)
+        config = self._relay.kubeconfig(ROOT / ".out" / "outside" / f"{self.namespace}.kubeconfig")
         self._beside = OutsideOperator("etcd_operator", config, self.namespace)
-        return OperatorBeside(self._beside, self._line)
+        return OperatorBeside(self._beside, self._relay)
 
     def set(self) -> None:
         """Install and create what is not there yet."""
@@ -98,8 +98,8 @@ class Scene:
         """End what runs beside the cluster."""
         if self._beside is not None:
             self._beside.stop()
-        if self._line is not None:
-            self._line.close()
+        if self._relay is not None:
+            self._relay.close()
 
     def questions(self) -> dict[str, Callable[[], State]]:
         """What has to be well before it begins and after it ended."""

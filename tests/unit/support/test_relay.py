@@ -1,4 +1,4 @@
-"""The line to the API server: it passes on, is cut, falls silent, and is mended."""
+"""The TCP relay forwards, disconnects, discards silently and reconnects."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.chaos.line import Line
+from tests.support.relay import ApiServerRelay
 
 
 @pytest.fixture
@@ -41,16 +41,16 @@ def server() -> Iterator[int]:
 
 
 @pytest.fixture
-def line(server: int, tmp_path: Path) -> Iterator[Line]:
+def relay(server: int, tmp_path: Path) -> Iterator[ApiServerRelay]:
     config = tmp_path / "kubeconfig"
     config.write_text(yaml.safe_dump({"clusters": [{"cluster": {"server": f"https://127.0.0.1:{server}"}}]}))
-    line = Line(str(config))
-    yield line
-    line.close()
+    relay = ApiServerRelay(str(config))
+    yield relay
+    relay.close()
 
 
-def dial(line: Line, tmp_path: Path) -> socket.socket:
-    config = yaml.safe_load(Path(line.kubeconfig(tmp_path / "through")).read_text())
+def dial(relay: ApiServerRelay, tmp_path: Path) -> socket.socket:
+    config = yaml.safe_load(Path(relay.kubeconfig(tmp_path / "through")).read_text())
     cluster = config["clusters"][0]["cluster"]
     assert cluster["tls-server-name"] == "127.0.0.1"
     connection = socket.create_connection(("127.0.0.1", int(cluster["server"].rpartition(":")[2])))
@@ -68,26 +68,26 @@ def answers(connection: socket.socket) -> bool:
         return False
 
 
-def test_it_passes_on_until_it_is_cut_and_again_when_it_is_mended(line: Line, tmp_path: Path) -> None:
-    with dial(line, tmp_path) as first:
+def test_it_forwards_except_while_disconnected(relay: ApiServerRelay, tmp_path: Path) -> None:
+    with dial(relay, tmp_path) as first:
         assert answers(first)
-        line.cut(silently=False)
+        relay.disconnect(silently=False)
         assert not answers(first)
-    with dial(line, tmp_path) as refused:
+    with dial(relay, tmp_path) as refused:
         assert not answers(refused)
-    line.mend()
-    with dial(line, tmp_path) as second:
+    relay.reconnect()
+    with dial(relay, tmp_path) as second:
         assert answers(second)
 
 
-def test_a_silent_line_keeps_its_connections_and_passes_nothing_on(line: Line, tmp_path: Path) -> None:
-    with dial(line, tmp_path) as connection:
+def test_a_silent_disconnect_keeps_connections_open_and_forwards_nothing(relay: ApiServerRelay, tmp_path: Path) -> None:
+    with dial(relay, tmp_path) as connection:
         assert answers(connection)
-        line.cut(silently=True)
+        relay.disconnect(silently=True)
         connection.settimeout(0.3)
         connection.sendall(b"hello")
         with pytest.raises(TimeoutError):
             connection.recv(100)
-        line.mend()
+        relay.reconnect()
         connection.settimeout(2)
         assert not answers(connection), "what was swallowed must not be followed by more, as if nothing were missing"

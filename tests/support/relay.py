@@ -1,0 +1,140 @@
+"""A TCP relay on loopback that can delay or discard traffic, drop its connections and refuse new ones.
+
+TLS passes through untouched, so clients still verify the server's certificate.
+"""
+
+import socket
+import threading
+import time
+from contextlib import asynccontextmanager, contextmanager, suppress
+from pathlib import Path
+from queue import SimpleQueue
+from urllib.parse import urlsplit
+
+import msgspec
+import yaml
+
+
+class Relay:
+    """Forwards a local port to `host` and `port`, in threads. A round trip takes `round_trip` seconds longer."""
+
+    def __init__(self, host, port, round_trip=0.0):
+        self._target, self._delay = (host, port), round_trip / 2
+        self._sockets = set()
+        self._lock = threading.Lock()
+        self._listener = socket.create_server(("127.0.0.1", 0))
+        self.port = self._listener.getsockname()[1]
+        self.cuts = 0
+        self._accepting, self._discarding = True, False
+        threading.Thread(target=self._accept, daemon=True).start()
+
+    def cut(self):
+        """Drop every open connection. `cuts` counts both ends of each."""
+        with self._lock:
+            self.cuts += len(self._sockets)
+            for end in self._sockets:
+                _shut_down(end)
+            self._sockets.clear()
+
+    def disconnect(self, *, silently=False):
+        """Until `reconnect`, drop every connection; or, silently, keep them open and discard their traffic."""
+        self._accepting, self._discarding = silently, silently
+        if not silently:
+            self.cut()
+
+    def reconnect(self):
+        """Forward again. Connections that lost data are dropped, as they are after a lost route."""
+        if self._discarding:
+            self.cut()
+        self._accepting, self._discarding = True, False
+
+    def close(self):
+        self.disconnect()
+        _shut_down(self._listener)
+        self._listener.close()
+
+    def __enter__(self):
+        return self
+
+    def __exit__(self, *_):
+        self.close()
+
+    def _accept(self):
+        with suppress(OSError):
+            while True:
+                client, _ = self._listener.accept()
+                threading.Thread(target=self._serve, args=(client,), daemon=True).start()
+
+    def _serve(self, client):
+        with client, suppress(OSError), socket.create_connection(self._target) as server:
+            for end in (client, server):
+                end.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+            with self._lock:
+                if not self._accepting:
+                    return
+                self._sockets |= {client, server}
+            upstream = threading.Thread(target=self._forward, args=(client, server), daemon=True)
+            upstream.start()
+            self._forward(server, client)
+            upstream.join()
+            with self._lock:
+                self._sockets -= {client, server}
+
+    def _forward(self, source, target):
+        """Reading does not wait for delivery, so the delay does not limit bandwidth."""
+        in_flight = SimpleQueue()
+        delivery = threading.Thread(target=_deliver, args=(in_flight, target), daemon=True)
+        delivery.start()
+        with suppress(OSError):
+            while data := source.recv(1 << 20):
+                if not self._discarding:
+                    in_flight.put((time.monotonic() + self._delay, data))
+        in_flight.put(None)
+        delivery.join()
+
+
+def _deliver(in_flight, target):
+    with suppress(OSError):
+        for due, data in iter(in_flight.get, None):
+            time.sleep(max(0, due - time.monotonic()))
+            target.sendall(data)
+    _shut_down(target, socket.SHUT_WR)
+
+
+def _shut_down(end, how=socket.SHUT_RDWR):
+    with suppress(OSError):
+        end.shutdown(how)
+
+
+@contextmanager
+def relayed_url(port, round_trip):
+    """An HTTP URL that reaches a loopback port with the given latency."""
+    with Relay("127.0.0.1", port, round_trip) as relay:
+        yield f"http://127.0.0.1:{relay.port}"
+
+
+@asynccontextmanager
+async def relayed_access(access):
+    """A relay in front of the API server, and the client configuration that uses it."""
+    real = urlsplit(access.server)
+    with Relay(real.hostname, real.port or 443) as relay:
+        server = f"https://127.0.0.1:{relay.port}"
+        yield relay, msgspec.structs.replace(access, server=server, server_name=real.hostname)
+
+
+class ApiServerRelay(Relay):
+    """A relay in front of the API server of a kubeconfig file."""
+
+    def __init__(self, kubeconfig):
+        self._config = yaml.safe_load(Path(kubeconfig).read_text())
+        cluster = self._config["clusters"][0]["cluster"]
+        real = urlsplit(cluster["server"])
+        super().__init__(real.hostname, real.port or 443)
+        cluster |= {"server": f"https://127.0.0.1:{self.port}", "tls-server-name": real.hostname}
+
+    def kubeconfig(self, path):
+        """Write a kubeconfig that connects through the relay, and return its path."""
+        path.parent.mkdir(parents=True, exist_ok=True)
+        path.touch(mode=0o600)
+        path.write_text(yaml.safe_dump(self._config))
+        return str(path)

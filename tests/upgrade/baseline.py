@@ -1,4 +1,4 @@
-"""Frozen CRDs and workloads of each release, which the unit tests compare the working tree with.
+"""Frozen CRDs, workloads and Python names of each release, which the unit tests compare the working tree with.
 
 To record a release, copy the previous release's tests/golden/pods/<version>/*.yaml, add cases for new features, and
 run `python -m tests.upgrade.baseline VERSION COMMIT`. The files of a released version never change.
@@ -15,7 +15,7 @@ import yaml
 
 from tests.upgrade.release import ROOT, extract
 
-CRDS, PODS = ROOT / "tests/golden/crds", ROOT / "tests/golden/pods"
+CRDS, PODS, PYTHON = (ROOT / "tests/golden" / folder for folder in ("crds", "pods", "python"))
 OPERATORS = ("etcd_operator", "es_operator", "prom_operator")
 RELEASED_IMAGE = "localhost/triad:released"
 # Operators compare these with the live workload to decide on a rollout or a recreation.
@@ -79,6 +79,8 @@ def record(version, tree):
         _write_lines(PODS / version / f"{operator}.jsonl", lines)
         crds = yaml.load_all(run(operator, "crds"), yaml.CSafeLoader)
         _write_lines(CRDS / version / f"{operator}.jsonl", map(_without_descriptions, crds))
+    names = subprocess.check_output([sys.executable, ROOT / "tests/upgrade/surface.py"], cwd=tree, text=True)
+    _write_lines(PYTHON / f"{version}.jsonl", map(json.loads, names.splitlines()))
 
 
 if __name__ == "__main__":

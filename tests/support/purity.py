@@ -1,0 +1,88 @@
+"""Finds I/O, clocks and randomness in the pure modules of an operator and in all first-party code that they import.
+
+A module is pure unless its path marks it as effectful, so a new module or workload is checked without being listed.
+Imports are compared with an allowlist, so a new client library fails the check as well.
+"""
+
+import ast
+
+PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
+EFFECTFUL = {"__main__", "operator", "watches", "jobs", "act", "observe", "client", "controllers"}
+WORKLOADS = {"prometheus", "alertmanager", "thanos_ruler"}
+PURE_LIBRARIES = {
+    *("__future__", "abc", "base64", "binascii", "bisect", "calendar", "collections", "contextlib", "copy"),
+    *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "gzip", "hashlib"),
+    *("hmac", "ipaddress", "itertools", "json", "math", "operator", "posixpath", "re", "shlex", "string", "struct"),
+    *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo"),
+    *("jinja2", "msgspec", "promql_parser", "re2", "yaml"),
+}
+CLOCKS = {"now", "utcnow", "today"}
+IMPURE_BUILTINS = {"open", "print", "input", "__import__", "eval", "exec"}
+
+
+def read_modules(root):
+    """The source text of every first-party module, by dotted name."""
+    paths = (path for package in PACKAGES for path in sorted((root / package).rglob("*.py")))
+    return {".".join(p.relative_to(root).with_suffix("").parts).removesuffix(".__init__"): p.read_text() for p in paths}
+
+
+def must_be_pure(module):
+    package, *parts = module.split(".")
+    if parts[:1] == ["server"]:
+        parts = parts[1:]
+    elif parts[:1] == ["controllers"] and WORKLOADS & set(parts[1:2]):
+        parts = parts[2:]
+    return package != "common" and bool(parts) and parts[0] not in EFFECTFUL
+
+
+def violations(modules, allowed=frozenset()):
+    """One line for each impurity, with the imports that lead to it. `allowed` holds (module, library) pairs."""
+    queue = [(name,) for name in modules if must_be_pure(name)]
+    visited, found = {chain[0] for chain in queue}, []
+    for chain in queue:
+        module = chain[-1]
+        for node in _executed(ast.parse(modules[module])):
+            problems = [_impurity(node)]
+            for name in _imported(node, module, modules):
+                if name in modules:
+                    if name not in visited:
+                        visited.add(name)
+                        queue.append((*chain, name))
+                elif not {name, name.partition(".")[0]} & PURE_LIBRARIES and (module, name) not in allowed:
+                    problems.append(f"imports {name}")
+            found += [f"{' -> '.join(chain)}:{node.lineno} {problem}" for problem in problems if problem]
+    return found
+
+
+def _executed(node):
+    """All nodes except those under `if TYPE_CHECKING:`."""
+    for child in ast.iter_child_nodes(node):
+        if not (isinstance(child, ast.If) and ast.unparse(child.test) == "TYPE_CHECKING"):
+            yield child
+            yield from _executed(child)
+
+
+def _imported(node, module, modules):
+    if isinstance(node, ast.Import):
+        names = [alias.name for alias in node.names]
+    elif isinstance(node, ast.ImportFrom):
+        base = "." * node.level + (node.module or "")
+        names = [base, *(name for alias in node.names if (name := f"{base}.{alias.name}") in modules)]
+    else:
+        return []
+    # Importing a module also runs the __init__.py of each package above it.
+    parents = [name.rsplit(".", n)[0] for name in names if name in modules for n in range(1, name.count(".") + 1)]
+    return [name for name in dict.fromkeys(names + parents) if name != module]
+
+
+def _impurity(node):
+    match node:
+        case ast.Await() | ast.AsyncFor() | ast.AsyncWith():
+            return "awaits"
+        case ast.Call(func=ast.Attribute(attr=name)) if name in CLOCKS:
+            return "reads the clock"
+        case ast.Attribute(value=ast.Name(id="datetime" | "date"), attr=name) if name in CLOCKS:
+            return "reads the clock"
+        case ast.Call(func=ast.Name(id=name)) if name in IMPURE_BUILTINS:
+            return f"calls {name}()"
+    return None

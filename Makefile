@@ -1,4 +1,4 @@
-# `make` alone lists the targets. With KUBECONFIG set, everything uses that cluster; otherwise a local one is made.
+# `make` lists the targets. They use the cluster in KUBECONFIG if it is set, and otherwise start a local cluster.
 PYTHON3 ?= python3
 SHELL := bash
 .SHELLFLAGS := -euo pipefail -c
@@ -11,38 +11,38 @@ LOCK := $(firstword $(shell cksum requirements/dev.lock))
 INSTALLED := $(VENV)/.installed-$(LOCK)
 OUT := .out
 TOOL := $(PYTHON3) -m deploy.local tool
-# The cluster without nodes that integration tests and benchmarks use beside the full one.
+# Names of the control-plane-only clusters for integration tests, benchmarks and parity tests.
 INTEGRATION := triad-it
 BENCH := triad-bench
 PARITY := triad-parity
-# The cluster with a node for tests that install the operators themselves.
+# Name of the cluster for tests that install the operators themselves.
 FRESH := triad-fresh
 ARGS ?=
 DURATION ?= 600
-# End-to-end tests of etcd that run side by side; most of their time is waiting.
+# Number of etcd end-to-end tests that run in parallel. They spend most of their time waiting.
 E2E_WORKERS ?= 3
-# Which of the end-to-end tests: the demo and what all three operators promise, those that share the cluster, and those that
-# need it for themselves.
+# Groups of end-to-end tests to run. `promises` is the demo and the guarantees of all three operators, `together` the
+# tests that share the cluster, and `alone` those that need it exclusively.
 E2E ?= $(if $(TESTS),,promises) together alone
 # End-to-end test files or folders; all by default.
 TESTS ?=
-PROMISES := tests/e2e/test_all_three.py
-# Integration tests that run side by side, for the same reason. Those of the core have the API server for themselves; the
-# loop's come first, as they count all writes: what is left of others keeps Kubernetes' own controllers busy.
+SUITE_TESTS := tests/e2e/test_all_three.py
+# Number of application integration tests that run in parallel. The core's tests need the API server exclusively. The
+# control loop's tests run first: they count all writes, and objects left by other tests keep built-in controllers busy.
 WORKERS ?= 4
 LOOP := tests/integration/control
 APPLICATIONS := $(addprefix tests/integration/,es etcd prom snapshot)
 CORE := $(addprefix tests/integration/,kube resources faults/test_core.py faults/test_kubelet.py)
 INSTALLATION := $(addprefix tests/integration/,chart tenancy)
-# They keep many processes busy, so they are a part of their own.
+# The fault injection tests are CPU-intensive, so they have their own target.
 FAULTS := $(addprefix tests/integration/faults/test_,etcd.py elasticsearch.py jobs.py)
 FAULT_WORKERS ?= 2
 SEED ?=
-# Storms in a row, each with a seed of its own; one where a seed is given.
+# Number of consecutive chaos runs, each with its own seed. With SEED set, there is one run.
 RUNS ?= $(if $(SEED),1,3)
 SEEDS ?= 500
 STEPS ?= 100
-# Anything here leaves the long ones of the end-to-end tests out.
+# Set to any value to skip the long end-to-end tests.
 SHORT ?=
 export DURATION SEED SHORT
 
@@ -53,44 +53,44 @@ help: ## List the targets
 	@awk -F ':.*## ' '/^[a-z][a-z0-9-]*:.*## / {printf "  %-14s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
 
 .PHONY: venv
-venv: $(INSTALLED) ## .venv with the locked dependencies
+venv: $(INSTALLED) ## Create .venv with the locked dependencies
 
-# Named by the lock's content, so that a changed lock is installed and an unchanged one costs nothing.
+# The marker's name contains the lock file's checksum, so pip runs only when the lock file changes.
 $(INSTALLED):
-	@$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or later is needed; PYTHON3=... picks another")'
-	@$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot make virtual environments here: apt-get install python3-venv" >&2; exit 1; }
-	@echo "installing the locked dependencies into $(VENV)" >&2
+	@$(PYTHON3) -c 'import sys; sys.exit(sys.version_info < (3, 11) and "Python 3.11 or later is required. Select an interpreter with PYTHON3=...")'
+	@$(PYTHON3) -c 'import ensurepip' 2>/dev/null || { echo "python3 cannot create virtual environments. Run: apt-get install python3-venv" >&2; exit 1; }
+	@echo "Installing the locked dependencies into $(VENV)" >&2
 	@test -x $(BIN)/python || $(PYTHON3) -m venv $(VENV)
 	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-input --require-hashes -r requirements/dev.lock
 	@rm -f $(VENV)/.installed-*
 	@touch $@
 
 .PHONY: lint
-lint: venv ## ruff, mypy (strict, source only), import-linter, actionlint, shellcheck, file lengths
+lint: venv ## Run ruff, mypy, import-linter, actionlint and shellcheck, and check file lengths
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
 	$(BIN)/mypy
 	$(BIN)/lint-imports --no-cache
 	"$$($(TOOL) actionlint)" -verbose -pyflakes= -shellcheck="$$($(TOOL) shellcheck)" .github/workflows/*.yaml
 	"$$($(TOOL) shellcheck)" .ci/run deploy/push.sh
-	@long=$$(find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -exec awk 'END {if (NR > 400) print FILENAME ": " NR " lines, 400 at most"}' {} \;); \
+	@long=$$(find . \( -path ./$(VENV) -o -path ./.git -o -path ./$(OUT) \) -prune -o \( -name '*.py' -o -name '*.j2' \) -exec awk 'END {if (NR > 400) print FILENAME ": " NR " lines, but the limit is 400"}' {} \;); \
 	if [ -n "$$long" ]; then echo "$$long" >&2; exit 1; fi
 
 .PHONY: format
-format: venv ## Put the formatting right
+format: venv ## Format the code and apply ruff's fixes
 	$(BIN)/ruff check --fix-only --quiet .
 	$(BIN)/ruff format .
 
 .PHONY: unit
-unit: venv ## Unit tests alone: no cluster, no network
+unit: venv ## Run the unit tests, which need no cluster or network
 	$(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)
 
 .PHONY: world
-world: venv ## The rules of etcd and Elasticsearch in simulated worlds: SEEDS random courses of STEPS steps
+world: venv ## Test the etcd and Elasticsearch rules in SEEDS random simulations of STEPS steps
 	@$(BIN)/python -m tests.world --seeds $(SEEDS) --steps $(STEPS) $(ARGS)
 
-# Runs a command with KUBECONFIG set to a cluster without nodes, which is taken down again
-# if it was not there before. $(1): the cluster's name, $(2): the command.
+# Runs a command with KUBECONFIG set to a control-plane-only cluster, and deletes the cluster afterwards unless it
+# already existed. $(1): the cluster's name, $(2): the command.
 define on_control_plane
 if [ -z "$${KUBECONFIG:-}" ]; then \
 	if ! CLUSTER=$(1) $(PYTHON3) -m deploy.local kubeconfig >/dev/null 2>&1; then trap 'CLUSTER=$(1) $(MAKE) -s cluster-down >&2' EXIT; fi; \
@@ -99,9 +99,9 @@ fi; \
 $(2)
 endef
 
-# Runs of pytest, as `run <arguments>; run …`: each whatever became of those before; some may find that nothing of theirs
-# is asked for.
-define in_turn
+# Runs pytest several times, given as `run <arguments>; run ...`, and exits with the worst status. A failure does not
+# stop later runs. Exit code 5 (no tests selected) counts only if every run returns it.
+define pytest_runs
 worst=0; ran=0; \
 run() { \
 	local status=0; \
@@ -114,23 +114,23 @@ exit $$worst
 endef
 
 .PHONY: integration
-integration: venv ## Integration tests: a real API server without nodes
-	@$(call on_control_plane,$(INTEGRATION),$(call in_turn,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION)))
+integration: venv ## Run the integration tests against a real API server without nodes
+	@$(call on_control_plane,$(INTEGRATION),$(call pytest_runs,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION)))
 
 .PHONY: faults
-faults: venv ## Operators cut off from the API server after each write, and by random faults; FAULT_SEEDS= of them, FAULT_SEED= one
+faults: venv ## Inject API server faults after each write and at random (FAULT_SEEDS, FAULT_SEED)
 	@$(call on_control_plane,$(INTEGRATION),$(BIN)/python -m pytest $(FAULTS) -n $(FAULT_WORKERS) $(ARGS))
 
 .PHONY: parity
-parity: venv ## prometheus-operator and ours on one API server: are the configurations equal, can one take the other's place? (8 minutes)
+parity: venv ## Compare generated configuration with prometheus-operator, and test migration (8 minutes)
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity compare && $(BIN)/python -m pytest tests/parity $(ARGS))
 
 .PHONY: parity-record
-parity-record: venv ## Write down anew what prometheus-operator makes of tests/parity/cases
+parity-record: venv ## Record the output of prometheus-operator for tests/parity/cases
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record)
 
 .PHONY: test
-test: unit integration ## Unit and integration tests, with all set-up
+test: unit integration ## Run the unit and integration tests
 
 .PHONY: push
 push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILDER)
@@ -141,11 +141,11 @@ preflight-install preflight-demo: preflight-%:
 	@$(PYTHON3) -m deploy.install.preflight $*
 
 .PHONY: install
-install: preflight-install venv ## Apply the three operators' manifests; your own cluster needs IMAGE
+install: preflight-install venv ## Install the three operators; set IMAGE for your own cluster
 	$(BIN)/python -m deploy.install
 
 .PHONY: demo
-demo: preflight-demo venv ## Create, scale, snapshot and restore each application; ARGS=--full adds upgrades and disasters
+demo: preflight-demo venv ## Create, scale, snapshot and restore each application; ARGS=--full adds upgrades and recovery
 	@$(BIN)/python -m deploy.demo $(ARGS)
 
 # Runs pytest on a new local cluster, whatever KUBECONFIG says, and removes it. $(1): its images, $(2): the tests.
@@ -169,32 +169,32 @@ upgrade-test: venv ## Upgrade the operators from release 0.1.0 to the working tr
 	@$(call on_fresh_cluster,default,tests/upgrade)
 
 .PHONY: release-check
-release-check: venv ## All tests that CI does not run; SLICE="name ..." selects slices (docs/testing.md)
+release-check: venv ## Run all tests that CI skips; SLICE="name ..." selects slices (docs/development/testing.md)
 	@$(BIN)/python -m tests.stages release $(SLICE)
 
 .PHONY: e2e
-e2e: venv ## End-to-end tests with the real applications: the demo, etcd's side by side, then what needs the cluster for itself (SHORT=1)
-	@$(call in_turn,$(if $(filter promises,$(E2E)),run $(PROMISES);) $(if $(filter together,$(E2E)),run $(or $(TESTS),tests/e2e) -m "not alone" -n $(E2E_WORKERS) --dist worksteal;) $(if $(filter alone,$(E2E)),run $(or $(TESTS),tests/e2e) -m alone --ignore=$(PROMISES);) true)
+e2e: venv ## Run the end-to-end tests with the real applications; SHORT=1 skips the long ones
+	@$(call pytest_runs,$(if $(filter promises,$(E2E)),run $(SUITE_TESTS);) $(if $(filter together,$(E2E)),run $(or $(TESTS),tests/e2e) -m "not alone" -n $(E2E_WORKERS) --dist worksteal;) $(if $(filter alone,$(E2E)),run $(or $(TESTS),tests/e2e) -m alone --ignore=$(SUITE_TESTS);) true)
 
 .PHONY: chaos
-chaos: venv ## Ten times the SEEDS of the simulated world, then the storms
+chaos: venv ## Run the simulations with ten times SEEDS, then `make storms`
 	@$(BIN)/python -m tests.world --seeds $$((10 * $(SEEDS))) --steps $(STEPS)
 	@$(MAKE) --no-print-directory storms
 
 .PHONY: storms
-storms: venv ## RUNS times faults of all sorts for DURATION seconds (SEED), with clients on
-	@for run in $$(seq $(RUNS)); do echo "chaos: storm $$run of $(RUNS)" >&2; $(BIN)/python -m tests.chaos $(ARGS); done
+storms: venv ## Inject random faults under client load, RUNS times for DURATION seconds (SEED)
+	@for run in $$(seq $(RUNS)); do echo "chaos: run $$run of $(RUNS)" >&2; $(BIN)/python -m tests.chaos $(ARGS); done
 
 .PHONY: bench
-bench: venv ## Scale benchmarks on a cluster without nodes, as JSON
+bench: venv ## Run the scale benchmarks on a cluster without nodes, and print JSON
 	@$(call on_control_plane,$(BENCH),$(BIN)/python -m tests.bench $(ARGS))
 
 .PHONY: lock
-lock: ## Make the lock files anew from pyproject.toml (needs uv)
+lock: ## Regenerate the lock files from pyproject.toml (needs uv)
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal pyproject.toml -o requirements/runtime.lock
 	uv pip compile --quiet --upgrade --generate-hashes --no-emit-index-url --no-annotate --python-version 3.11 --universal --extra dev -c requirements/runtime.lock pyproject.toml -o requirements/dev.lock
 
 .PHONY: clean
-clean: ## Remove what was made in the tree (not the cache, not a running cluster)
+clean: ## Delete .venv and generated files; the build cache and running clusters are kept
 	rm -rf $(VENV) $(OUT) .mypy_cache .ruff_cache .pytest_cache .hypothesis
 	find . -name __pycache__ -not -path './.git/*' -prune -exec rm -rf {} +

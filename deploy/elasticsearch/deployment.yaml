@@ -1,5 +1,5 @@
-# The Elasticsearch operator, for the whole cluster: kubectl create -f deployment.yaml
-# It registers its resource types (CRDs) itself when it starts.
+# Installs the Elasticsearch operator for all namespaces: kubectl create -f deployment.yaml
+# The operator creates its CRDs when it starts.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,7 +15,7 @@ metadata:
   labels:
     app.kubernetes.io/name: es-operator
 rules:
-  # Its resource types. A CRD can not be named in a rule for create.
+  # Install the operator's CRDs. RBAC cannot restrict create to resourceNames.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     verbs: [create, list, watch]
@@ -27,7 +27,7 @@ rules:
       - elasticsearchsnapshots.data.triad.dev
       - elasticsearchrestores.data.triad.dev
     verbs: [get, patch]
-  # Its custom resources. patch is for the annotations that survive export and import.
+  # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters]
     verbs: [get, list, watch, patch]
@@ -40,29 +40,29 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchsnapshots/status, elasticsearchrestores/status]
     verbs: [patch]
-  # A restore into a cluster that is not there makes it; a cluster with spec.restoreFrom begins with a restore.
+  # A restore creates its target cluster if it does not exist, and a cluster with spec.restoreFrom creates a restore.
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchclusters, elasticsearchrestores]
     verbs: [create]
-  # Where the admission plugin OwnerReferencesPermissionEnforcement is on, owning an object needs this.
+  # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   - apiGroups: [data.triad.dev, enterprises.upmc.com]
     resources: [elasticsearchclusters/finalizers]
     verbs: [update]
   - apiGroups: [data.triad.dev]
     resources: [elasticsearchsnapshots/finalizers, elasticsearchrestores/finalizers]
     verbs: [update]
-  # What it makes of that. A StatefulSet of nodes that are no longer wanted goes when it is empty.
+  # Manage owned objects. The StatefulSet of a removed node set is deleted once it is empty.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [apps]
     resources: [deployments]
     verbs: [get, list, watch, create, patch, delete]
-  # Of these it deletes what stands beside a cluster (Kibana, Cerebro) and is not asked for any more.
+  # delete removes the objects of Kibana and Cerebro when they are removed from the spec.
   - apiGroups: [""]
     resources: [services, configmaps]
     verbs: [get, list, watch, create, patch, delete]
-  # Snapshots and restores: on schedule, and by hand.
+  # Run scheduled and on-demand snapshots, and restores.
   - apiGroups: [batch]
     resources: [jobs, cronjobs]
     verbs: [get, list, watch, create, patch, delete]
@@ -72,27 +72,27 @@ rules:
   - apiGroups: [policy]
     resources: [poddisruptionbudgets]
     verbs: [get, list, watch, create, patch]
-  # One named as each zone, where a resource of 2017 names a provisioner.
+  # Create a StorageClass for each zone when an enterprises.upmc.com resource names a provisioner.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get, list, watch, create, patch]
-  # Only it decides when a node's pod goes. Claims go with the StatefulSet's own policy; it asks them to grow. An
-  # annotation has the kubelet fetch changed certificates, users and keystores at once.
+  # The operator restarts pods itself and expands PVCs, whose retention follows the StatefulSet's policy. It annotates
+  # pods so that the kubelet refreshes certificates, users and keystores immediately.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch, delete]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, patch, delete]
-  # What this Kubernetes has: zones of its machines, and drivers for volumes.
+  # Discover the zones of the nodes and the installed CSI drivers.
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list, watch]
   - apiGroups: [storage.k8s.io]
     resources: [csidrivers]
     verbs: [list, watch]
-  # Certificates, users and keystores that it makes, and what resources name for them. Of all other Secrets only the metadata is
-  # asked for.
+  # Manage certificates, users and keystores, and read the Secrets that resources refer to. For all other Secrets, the
+  # operator requests only metadata.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
@@ -123,7 +123,7 @@ metadata:
   labels:
     app.kubernetes.io/name: es-operator
 rules:
-  # Decides which of several replicas acts.
+  # Leader election.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, patch]
@@ -162,7 +162,7 @@ spec:
         app.kubernetes.io/name: es-operator
     spec:
       serviceAccountName: es-operator
-      # Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+      # Leave a failed node before the default 300 s: clusters are not repaired while the operator is down.
       tolerations:
         - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
         - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
@@ -181,13 +181,13 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # What the Jobs that take snapshots and restore run: this very image.
+            # The image of snapshot and restore Jobs. Keep it equal to the operator's image.
             - name: TRIAD_IMAGE
               value: ghcr.io/triad-dev/triad:0.1.0
           ports:
             - name: metrics
               containerPort: 8080
-          # A busy machine takes its time to start it: not to be killed for that.
+          # Allow for a slow start on a busy node.
           startupProbe:
             httpGet:
               path: /healthz

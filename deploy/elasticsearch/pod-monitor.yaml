@@ -1,4 +1,4 @@
-# The operator's own metrics and, with them, the health of the clusters: Elasticsearch has no endpoint for Prometheus.
+# Scrapes the operator, which also exports cluster health because Elasticsearch has no Prometheus endpoint.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -13,5 +13,5 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       interval: 15s
-      # Its series name the namespaces of what it runs.
+      # Keep the namespace label of each series, which is that of the application and not of the operator.
       honorLabels: true

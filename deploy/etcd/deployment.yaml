@@ -1,5 +1,5 @@
-# The etcd operator, for the whole cluster: kubectl create -f deployment.yaml
-# It registers its resource types (CRDs) itself when it starts.
+# Installs the etcd operator for all namespaces: kubectl create -f deployment.yaml
+# The operator creates its CRDs when it starts.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,7 +15,7 @@ metadata:
   labels:
     app.kubernetes.io/name: etcd-operator
 rules:
-  # Its resource types, and whether PodMonitors are served. A CRD can not be named in a rule for create.
+  # Install the operator's CRDs and detect the PodMonitor CRD. RBAC cannot restrict create to resourceNames.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     verbs: [create, list, watch]
@@ -30,7 +30,7 @@ rules:
       - etcdrestores.data.triad.dev
       - etcdrestores.etcd.database.coreos.com
     verbs: [get, patch]
-  # Its custom resources. patch is for the annotations that survive export and import.
+  # Watch the custom resources. patch writes the annotations that survive an export and import.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters, etcdsnapshots, etcdbackups, etcdrestores]
     verbs: [get, list, watch, patch]
@@ -43,28 +43,28 @@ rules:
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/status]
     verbs: [patch]
-  # A restore into a cluster that is not there makes it.
+  # A restore creates its target cluster if it does not exist.
   - apiGroups: [data.triad.dev]
     resources: [etcdclusters]
     verbs: [create]
-  # Where the admission plugin OwnerReferencesPermissionEnforcement is on, owning an object needs this.
+  # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   - apiGroups: [data.triad.dev, etcd.database.coreos.com]
     resources: [etcdclusters/finalizers, etcdsnapshots/finalizers, etcdbackups/finalizers, etcdrestores/finalizers]
     verbs: [update]
   - apiGroups: [etcd.coreos.com]
     resources: [clusters/finalizers]
     verbs: [update]
-  # What it makes of that.
+  # Manage owned objects.
   - apiGroups: [apps]
     resources: [statefulsets]
-    verbs: [get, list, watch, create, patch, delete]  # deleted without its pods, where a field can never be changed
+    verbs: [get, list, watch, create, patch, delete]  # delete: recreate it to change immutable fields
   - apiGroups: [""]
     resources: [services, configmaps]
     verbs: [get, list, watch, create, patch]
-  # Snapshots: on schedule, and by hand.
+  # Run scheduled and on-demand snapshots.
   - apiGroups: [batch]
     resources: [jobs]
-    verbs: [get, list, watch, create, patch, delete]  # deleted: one whose pod cannot start, to be made otherwise
+    verbs: [get, list, watch, create, patch, delete]  # delete: replace a Job whose pod cannot start
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, list, watch, create, patch, delete]
@@ -74,14 +74,15 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [podmonitors]
     verbs: [get, create, patch]
-  # Only it decides when a member's pod goes, and the claim of a member that was taken out goes with it.
+  # The operator restarts pods itself, and deletes the PVC of a member that it has removed.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, delete]
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
-    verbs: [get, list, watch, delete, patch]  # patched: volumes that are to grow
-  # Whether volumes can grow, and whether a volume's node is gone. Read by name, seldom; it does without where it may not.
+    verbs: [get, list, watch, delete, patch]  # patch: volume expansion
+  # Check whether a volume can be expanded and whether its node still exists. These permissions are optional and rarely
+  # used.
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
@@ -91,8 +92,8 @@ rules:
   - apiGroups: [""]
     resources: [nodes]
     verbs: [list]
-  # Certificates of clusters that it makes them for, and those with which it connects. Of all other Secrets only the
-  # metadata is asked for.
+  # Manage the certificates that the operator issues, and read those that it connects with. For all other Secrets, the
+  # operator requests only metadata.
   - apiGroups: [""]
     resources: [secrets]
     verbs: [get, list, watch, create, patch]
@@ -126,7 +127,7 @@ metadata:
   labels:
     app.kubernetes.io/name: etcd-operator
 rules:
-  # Decides which of several replicas acts.
+  # Leader election.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, patch]
@@ -165,7 +166,7 @@ spec:
         app.kubernetes.io/name: etcd-operator
     spec:
       serviceAccountName: etcd-operator
-      # Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+      # Leave a failed node before the default 300 s: clusters are not repaired while the operator is down.
       tolerations:
         - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
         - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
@@ -184,13 +185,13 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # What the Jobs that take snapshots run: this very image.
+            # The image of snapshot and restore Jobs. Keep it equal to the operator's image.
             - name: TRIAD_IMAGE
               value: ghcr.io/triad-dev/triad:0.1.0
           ports:
             - name: metrics
               containerPort: 8080
-          # A busy machine takes its time to start it: not to be killed for that.
+          # Allow for a slow start on a busy node.
           startupProbe:
             httpGet:
               path: /healthz

@@ -1,4 +1,4 @@
-# The operator's own metrics, for a Prometheus that selects PodMonitors. Those of the etcd clusters it makes itself.
+# Scrapes the operator. The operator itself creates a PodMonitor for each etcd cluster.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -13,5 +13,5 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       interval: 15s
-      # Its series name the namespaces of what it runs.
+      # Keep the namespace label of each series, which is that of the application and not of the operator.
       honorLabels: true

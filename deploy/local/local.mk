@@ -1,23 +1,22 @@
-# The local cluster. CLUSTER names one of several (default: triad), PARTS=control-plane leaves the node out,
-# NODES=3 starts three workers beside a control plane node,
-# KUBECONFIG set means: use that cluster, build none.
+# Targets for the local cluster. CLUSTER selects a cluster by name (default: triad). PARTS=control-plane omits the node,
+# and NODES=3 starts three workers and a control plane node. If KUBECONFIG is set, no cluster is started.
 PYTHON3 ?= python3
 
 .PHONY: cluster cluster-down cluster-status image programs
 
-cluster: ## A Kubernetes on this machine; prints its kubeconfig (CLUSTER, NODES, PARTS, IMAGES)
+cluster: ## Start a local cluster and print its kubeconfig path (CLUSTER, NODES, PARTS, IMAGES)
 	@$(PYTHON3) -m deploy.local up
 
-cluster-down: ## End it and leave nothing behind
+cluster-down: ## Stop the local cluster and delete its state
 	@$(PYTHON3) -m deploy.local down
 
-programs: ## Build what clusters and tests run, where the cache has it not; anything else does so when it comes to it
+programs: ## Build the binaries for clusters and tests in advance; other targets build them on demand
 	@$(PYTHON3) -m deploy.local build
 
-image: ## The operators' image from this checkout, into the cluster if it runs
+image: ## Build the operator image from this checkout and load it into the local cluster
 	@$(PYTHON3) -m deploy.local images operators
 
-cluster-status: ## What of it runs
+cluster-status: ## List the components of the local clusters and their logs
 	@$(PYTHON3) -m deploy.local status
 
 .PHONY: nodes-test

@@ -1,5 +1,5 @@
-# What to be told of Elasticsearch clusters, as their operator sees them.
-# Each alert has a paragraph in docs/monitoring.md.
+# Alerts for Elasticsearch clusters, based on the health metrics that the operator exports.
+# docs/monitoring.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -17,21 +17,21 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.cluster }} has no elected master that answers"
-            description: Nothing can be searched or written. The conditions of the resource say which nodes are missing.
+            summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is unreachable or has no elected master"
+            description: Indexing and searches may fail. Check the conditions of the resource for missing nodes.
         - alert: ElasticsearchRed
           expr: elasticsearch_cluster_health_status{color="red"} == 1
           for: 2m
           labels:
             severity: critical
           annotations:
-            summary: "Some data of {{ $labels.namespace }}/{{ $labels.cluster }} is not there"
-            description: All copies of a shard are missing. Bring their nodes back before anything else.
+            summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} is red"
+            description: At least one primary shard is unassigned. Recover the nodes that held it before making other changes.
         - alert: ElasticsearchYellow
           expr: elasticsearch_cluster_health_status{color="yellow"} == 1
           for: 1h
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.cluster }} has had too few copies of its data for an hour"
-            description: One more node lost may lose data. An index may ask for more copies than there are data nodes.
+            summary: "Elasticsearch cluster {{ $labels.namespace }}/{{ $labels.cluster }} has been yellow for an hour"
+            description: Replica shards are unassigned, so losing a node may lose data. Check disk usage and replica counts.

@@ -1,5 +1,5 @@
-# What to be told of etcd clusters. Their metrics come by the PodMonitors that the operator makes.
-# Each alert has a paragraph in docs/monitoring.md.
+# Alerts for etcd clusters. Members are scraped through the PodMonitors that the operator creates.
+# docs/monitoring.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -19,24 +19,24 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "Only {{ $value }} members of {{ $labels.namespace }}/{{ $labels.etcd_cluster }} answer: no majority"
-            description: Nothing can be written. Bring nodes or volumes back; where they are lost, see spec.recovery.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} has too few members up for a quorum ({{ $value }})"
+            description: Writes fail without a quorum. Recover the nodes or volumes. If they are lost, see spec.recovery.
         - alert: etcdMembersDown
           expr: count by (namespace, etcd_cluster) (up{etcd_cluster!=""} == 0) > 0
           for: 20m
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} members of {{ $labels.namespace }}/{{ $labels.etcd_cluster }} are down"
-            description: The operator replaces what it can. The conditions of the resource say what keeps it.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} has {{ $value }} member(s) down"
+            description: The operator has not recovered them. Check the conditions of the resource for what blocks it.
         - alert: etcdNoLeader
           expr: etcd_server_has_leader{etcd_cluster!=""} == 0
           for: 1m
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} sees no leader"
-            description: It cannot write, and its clients neither.
+            summary: "etcd member {{ $labels.namespace }}/{{ $labels.pod }} has no leader"
+            description: The member cannot serve writes. Check its connection to its peers and that a quorum is running.
         - alert: etcdHighNumberOfLeaderChanges
           expr: |
             max by (namespace, etcd_cluster) (increase(etcd_server_leader_changes_seen_total{etcd_cluster!=""}[15m])) >= 4
@@ -44,8 +44,8 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.etcd_cluster }} had {{ $value | humanize }} leaders in 15 minutes"
-            description: Writes stop at each election. Slow disks, a slow network or too little CPU are the causes.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} had {{ $value | humanize }} leader changes in 15 minutes"
+            description: Writes pause during each election. Check disk latency, network latency and CPU limits.
         - alert: etcdDatabaseQuotaLowSpace
           expr: |
             max by (namespace, etcd_cluster) (
@@ -55,23 +55,23 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "The database of {{ $labels.namespace }}/{{ $labels.etcd_cluster }} fills {{ $value | humanizePercentage }} of its quota"
-            description: At all of it, nothing can be written any more. Delete keys, or raise the quota.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} uses {{ $value | humanizePercentage }} of its storage quota"
+            description: etcd rejects writes when the quota is reached. Delete keys or raise spec.quotaBackend.
         - alert: etcdNoSpace
           expr: triad_etcd_alarms_nospace > 0
           for: 5m
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.name }} takes no writes: its database is full"
-            description: The operator compacts and defragments; what is left must be deleted, or the quota raised.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a NOSPACE alarm and rejects writes"
+            description: If compaction and defragmentation free too little space, delete keys or raise spec.quotaBackend.
         - alert: etcdCorrupt
           expr: triad_etcd_alarms_corrupt > 0
           labels:
             severity: critical
           annotations:
-            summary: "Members of {{ $labels.namespace }}/{{ $labels.name }} hold different data"
-            description: The operator replaces one that a majority outvotes. Otherwise, restore a snapshot.
+            summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a CORRUPT alarm"
+            description: The operator replaces members whose data differs from the majority. Otherwise, restore a snapshot.
         - alert: etcdHighFsyncDurations
           expr: |
             histogram_quantile(0.99, sum by (namespace, pod, le) (
@@ -81,5 +81,5 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "The disk of {{ $labels.namespace }}/{{ $labels.pod }} takes {{ $value | humanizeDuration }} to write"
-            description: Each write of a client waits for that. etcd wants less than 10 ms.
+            summary: "etcd member {{ $labels.namespace }}/{{ $labels.pod }} has a p99 WAL fsync latency of {{ $value | humanizeDuration }}"
+            description: Every write waits for this fsync, which should take less than 10 ms. Use faster storage.

@@ -1,5 +1,5 @@
-# What to be told of the operators, and of what they themselves say of their clusters.
-# Each alert has a paragraph in docs/monitoring.md.
+# Alerts for the operators and for the cluster state that they report.
+# docs/monitoring.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -11,7 +11,7 @@ spec:
   groups:
     - name: triad-operators
       rules:
-        # Nobody is served worse without its operator; but nothing is healed, resized or upgraded meanwhile.
+        # Only a warning, because the applications keep serving without their operator.
         - alert: OperatorGone
           expr: |
             group by (controller, namespace) (last_over_time(controller_runtime_reconcile_total[1h]))
@@ -21,57 +21,57 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.controller }} in {{ $labels.namespace }} is gone or does not answer"
-            description: Its clusters run on, and nothing heals them.
+            summary: "Operator {{ $labels.controller }} in namespace {{ $labels.namespace }} is down or cannot be scraped"
+            description: Its clusters keep running, but are not repaired, scaled or upgraded. Check its Deployment and logs.
         - alert: OperatorWithoutLeader
           expr: max by (name, namespace) (leader_election_master_status) == 0
           for: 5m
           labels:
             severity: warning
           annotations:
-            summary: "No replica of {{ $labels.name }} acts"
-            description: None holds the Lease. The log says why; often it may not write to it.
-        # A resource that fails is looked at again after 17 minutes at the latest.
+            summary: "Operator {{ $labels.name }} has no leader"
+            description: No replica holds the Lease, so nothing is reconciled. Check the logs and the RBAC rule for Leases.
+        # The window exceeds the longest backoff: a failing resource is requeued within 17 minutes.
         - alert: OperatorKeepsFailing
           expr: increase(controller_runtime_reconcile_errors_total[40m]) > 0
           for: 2h
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.controller }} cannot finish its look at something"
-            description: Its log names the resource and the error.
+            summary: "Reconciliation keeps failing in {{ $labels.controller }}"
+            description: The operator's log names the resource and the error. Check RBAC and API server connectivity.
         - alert: OperatorLagsBehind
           expr: min_over_time(workqueue_depth[10m]) > 20
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: "{{ $value }} resources wait for {{ $labels.name }}"
-            description: It has too little CPU, or the API server answers slowly.
+            summary: "The work queue of {{ $labels.name }} holds {{ $value }} resources"
+            description: Reconciliation is delayed. Check the operator's CPU usage and the latency of the API server.
     - name: triad-clusters
       rules:
-        # Every rule that holds a cluster says so, whatever it is about.
+        # One alert covers every reason for which a cluster can be blocked.
         - alert: ClusterHeld
           expr: triad_cluster_held{reason!="Paused"} == 1
           for: 1h
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.name }} has been held for an hour: {{ $labels.reason }}"
-            description: The conditions and events of the resource say what is waited for, and what a person can do.
+            summary: "{{ $labels.namespace }}/{{ $labels.name }} has been blocked for an hour: {{ $labels.reason }}"
+            description: Manual action may be required. The conditions and events of the resource give the cause and the fix.
         - alert: ClusterPaused
           expr: triad_cluster_held{reason="Paused"} == 1
           for: 1d
           labels:
             severity: info
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.name }} has been paused for a day"
-            description: Nothing heals it until spec.paused is false again.
+            summary: "Reconciliation of {{ $labels.namespace }}/{{ $labels.name }} has been paused for a day"
+            description: The operator does not repair a paused cluster. Set spec.paused to false to resume.
         - alert: SnapshotOld
           expr: triad_snapshot_age_seconds > 2 * 86400
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: "The last good snapshot of {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} old"
-            description: Snapshots fail, or none is scheduled. The conditions of the resource say which.
+            summary: "The last successful snapshot of {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} old"
+            description: Snapshots are failing or are not scheduled. Check the conditions of the resource.

@@ -1,5 +1,5 @@
-# What to be told of Prometheus and Alertmanager themselves, under the names that their users know.
-# Each alert has a paragraph in docs/monitoring.md.
+# Alerts for Prometheus and Alertmanager, under their customary names.
+# docs/monitoring.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -11,46 +11,46 @@ spec:
   groups:
     - name: triad-prometheus
       rules:
-        # Always fires. Let it ring at a service that calls you when it falls silent.
+        # Route this alert to a dead man's switch, which pages you when it stops arriving.
         - alert: Watchdog
           expr: vector(1)
           labels:
             severity: none
           annotations:
-            summary: Alerts find their way
-            description: While this one arrives, Prometheus, Alertmanager and the way between them work.
+            summary: This alert always fires, to test the alerting pipeline
+            description: If it stops arriving, check Prometheus, Alertmanager and the connection between them.
         - alert: PrometheusBadConfig
           expr: max_over_time(prometheus_config_last_reload_successful[5m]) == 0
           for: 10m
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} does not take its configuration"
-            description: It runs on with the one before, and would not start with this one. Its log names the line.
+            summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} failed to reload its configuration"
+            description: It still uses the previous configuration and would fail to restart. Check its log for the error.
         - alert: ConfigReloaderSidecarErrors
           expr: max_over_time(reloader_last_reload_successful[5m]) == 0
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: "The reloader of {{ $labels.namespace }}/{{ $labels.pod }} cannot hand over a new configuration"
-            description: Its log says whether the file or the server is the reason.
+            summary: "The config-reloader of {{ $labels.namespace }}/{{ $labels.pod }} failed to trigger a reload"
+            description: Configuration changes are not applied. Check the log of the config-reloader container.
         - alert: PrometheusRuleFailures
           expr: sum by (namespace, pod, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
           for: 15m
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} cannot evaluate rules of {{ $labels.rule_group }}"
-            description: Alerts among them do not ring. /rules shows the error; often two series match where one must.
+            summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} fails to evaluate rule group {{ $labels.rule_group }}"
+            description: Alerts whose rules fail cannot fire. Check the /rules page of Prometheus for the error.
         - alert: PrometheusNotConnectedToAlertmanagers
           expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < 1
           for: 10m
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} finds no Alertmanager"
-            description: Its alerts reach nobody. See spec.alerting.
+            summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} has not discovered any Alertmanager"
+            description: Its alerts are not delivered. Check spec.alerting and its permission to list endpoints.
         - alert: PrometheusErrorSendingAlertsToAnyAlertmanager
           expr: |
             min by (namespace, pod) (
@@ -60,16 +60,16 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} loses {{ $value | humanizePercentage }} of its alerts on the way"
-            description: No Alertmanager takes all that it is sent.
+            summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} fails to send {{ $value | humanizePercentage }} of its alerts"
+            description: Sending fails for every Alertmanager. Check the Prometheus log and the Alertmanager pods.
         - alert: PrometheusTSDBCompactionsFailing
           expr: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
           for: 4h
           labels:
             severity: warning
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} cannot compact its time series"
-            description: The volume is full or broken. What is not compacted is not deleted either.
+            summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} fails to compact its TSDB"
+            description: Disk usage keeps growing while compaction fails. Check whether the volume is full or faulty.
         - alert: PrometheusRemoteWriteBehind
           expr: |
             max_over_time(prometheus_remote_storage_highest_timestamp_in_seconds[5m])
@@ -80,8 +80,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | humanizeDuration }} behind with {{ $labels.remote_name }}"
-            description: After two hours, samples are lost. The remote end is slow, or needs more shards.
+            summary: "Remote write from {{ $labels.namespace }}/{{ $labels.pod }} to {{ $labels.remote_name }} is {{ $value | humanizeDuration }} behind"
+            description: Samples that are not sent within two hours are lost. Check the endpoint, or allow more queue shards.
     - name: triad-alertmanager
       rules:
         - alert: AlertmanagerFailedReload
@@ -90,8 +90,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} does not take its configuration"
-            description: It runs on with the one before, and would not start with this one. Its log names the reason.
+            summary: "Alertmanager {{ $labels.namespace }}/{{ $labels.pod }} failed to reload its configuration"
+            description: It still uses the previous configuration and would fail to restart. Check its log for the error.
         - alert: AlertmanagerMembersInconsistent
           expr: |
             max_over_time(alertmanager_cluster_members[5m])
@@ -101,8 +101,8 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $labels.namespace }}/{{ $labels.pod }} knows {{ $value }} members only"
-            description: People are told twice, and silences do not reach all. Port 9094 may be closed, UDP or TCP.
+            summary: "Alertmanager {{ $labels.namespace }}/{{ $labels.pod }} sees only {{ $value }} member(s) of its cluster"
+            description: Notifications may be duplicated and silences not replicated. Check that TCP and UDP port 9094 is open.
         - alert: AlertmanagerFailedToSendAlerts
           expr: |
             sum by (namespace, pod, integration) (rate(alertmanager_notifications_failed_total[5m]))
@@ -112,5 +112,5 @@ spec:
           labels:
             severity: critical
           annotations:
-            summary: "{{ $value | humanizePercentage }} of what {{ $labels.namespace }}/{{ $labels.pod }} tells by {{ $labels.integration }} fails"
-            description: Its log says why. Somebody may not hear of an alert.
+            summary: "Alertmanager {{ $labels.namespace }}/{{ $labels.pod }} fails to send {{ $value | humanizePercentage }} of its {{ $labels.integration }} notifications"
+            description: Notifications may be lost. Check the Alertmanager log for the response of the receiver.

@@ -1,5 +1,5 @@
-# The Prometheus operator, for the whole cluster: kubectl create -f deployment.yaml
-# It registers its resource types (CRDs) itself when it starts.
+# Installs the Prometheus operator for all namespaces: kubectl create -f deployment.yaml
+# The operator creates its CRDs when it starts.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -15,7 +15,7 @@ metadata:
   labels:
     app.kubernetes.io/name: prom-operator
 rules:
-  # Its resource types. A CRD can not be named in a rule for create.
+  # Install the operator's CRDs. RBAC cannot restrict create to resourceNames.
   - apiGroups: [apiextensions.k8s.io]
     resources: [customresourcedefinitions]
     verbs: [create, list, watch]
@@ -35,7 +35,7 @@ rules:
       - prometheussnapshots.data.triad.dev
       - prometheusrestores.data.triad.dev
     verbs: [get, patch]
-  # What it is asked for, and what Prometheuses and Alertmanagers select.
+  # Watch the workload resources and the configuration resources that they select.
   - apiGroups: [monitoring.coreos.com]
     resources:
       - prometheuses
@@ -49,7 +49,7 @@ rules:
       - prometheusrules
       - alertmanagerconfigs
     verbs: [get, list, watch]
-  # Monitors and rules are told in their own status why they are left out.
+  # Write status, including the reason why a monitor or rule was skipped.
   - apiGroups: [monitoring.coreos.com]
     resources:
       - prometheuses/status
@@ -71,11 +71,11 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots/status, prometheusrestores/status]
     verbs: [patch]
-  # A restore fills the volumes of a Prometheus, and then makes it.
+  # A restore populates the volumes and then creates the Prometheus resource.
   - apiGroups: [monitoring.coreos.com]
     resources: [prometheuses]
     verbs: [create]
-  # Where the admission plugin OwnerReferencesPermissionEnforcement is on, owning an object needs this.
+  # Required to set owner references when the OwnerReferencesPermissionEnforcement admission plugin is enabled.
   - apiGroups: [monitoring.coreos.com]
     resources:
       - prometheuses/finalizers
@@ -86,7 +86,7 @@ rules:
   - apiGroups: [data.triad.dev]
     resources: [prometheussnapshots/finalizers, prometheusrestores/finalizers]
     verbs: [update]
-  # What it makes of that. Secrets and ConfigMaps that monitors refer to may be anywhere and have any name.
+  # Manage owned objects. Monitors can refer to Secrets and ConfigMaps of any name in any namespace.
   - apiGroups: [apps]
     resources: [statefulsets]
     verbs: [get, list, watch, create, patch, delete]
@@ -95,26 +95,26 @@ rules:
     verbs: [get, list, watch, create, patch, delete]
   - apiGroups: [""]
     resources: [services]
-    verbs: [get, list, watch, create, patch, delete]  # deleted: never, but that plugin asks for it where owners change
-  # Snapshots and restores: on schedule, and once.
+    verbs: [get, list, watch, create, patch, delete]  # delete: only for that plugin, to change owners
+  # Run scheduled and on-demand snapshots, and restores.
   - apiGroups: [batch]
     resources: [jobs]
     verbs: [get, list, watch, create, patch]
   - apiGroups: [batch]
     resources: [cronjobs]
     verbs: [get, list, watch, create, patch, delete]
-  # An annotation makes a pod's kubelet fetch a new configuration at once.
+  # Annotate pods so that the kubelet refreshes their configuration immediately.
   - apiGroups: [""]
     resources: [pods]
     verbs: [get, list, watch, patch]
-  # Volumes grow by their claims, where their StorageClass lets them. A restore creates them.
+  # Expand PVCs if their StorageClass allows it, and create PVCs for a restore.
   - apiGroups: [""]
     resources: [persistentvolumeclaims]
     verbs: [get, list, watch, create, patch]
   - apiGroups: [storage.k8s.io]
     resources: [storageclasses]
     verbs: [get]
-  # Selectors may name namespaces by their labels.
+  # Namespace selectors match the labels of namespaces.
   - apiGroups: [""]
     resources: [namespaces]
     verbs: [get, list, watch]
@@ -145,7 +145,7 @@ metadata:
   labels:
     app.kubernetes.io/name: prom-operator
 rules:
-  # Decides which of several replicas acts.
+  # Leader election.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
     verbs: [get, create, patch]
@@ -184,7 +184,7 @@ spec:
         app.kubernetes.io/name: prom-operator
     spec:
       serviceAccountName: prom-operator
-      # Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+      # Leave a failed node before the default 300 s: clusters are not repaired while the operator is down.
       tolerations:
         - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
         - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
@@ -203,13 +203,13 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
-            # What the Jobs that take snapshots and restore run: this very image.
+            # The image of snapshot and restore Jobs. Keep it equal to the operator's image.
             - name: TRIAD_IMAGE
               value: ghcr.io/triad-dev/triad:0.1.0
           ports:
             - name: metrics
               containerPort: 8080
-          # A busy machine takes its time to start it: not to be killed for that.
+          # Allow for a slow start on a busy node.
           startupProbe:
             httpGet:
               path: /healthz

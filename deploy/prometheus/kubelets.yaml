@@ -1,6 +1,7 @@
-# Kubelets and their containers, found by themselves. prometheus-operator lists the nodes in a Service (`--kubelet-service`) for
-# the ServiceMonitor `kubelet`, and this operator does not: create this in its place, and delete that. The labels are the
-# same, so graphs and alerts go on. Names are kube-prometheus'; its `metricRelabelings` are worth to be copied here.
+# Scrapes kubelet and container metrics through node discovery. Apply this file and delete the ServiceMonitor `kubelet`:
+# it depends on the Service that prometheus-operator maintains with `--kubelet-service`, which this operator does not.
+# The target labels are the same, so dashboards and alerts keep working. Object names follow kube-prometheus. Consider
+# copying its `metricRelabelings` here.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,4 +1,4 @@
-# Prometheus, Alertmanager and their operator, for a Prometheus that selects PodMonitors.
+# Scrapes Prometheus, Alertmanager and their operator.
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
 metadata:
@@ -25,7 +25,7 @@ spec:
       app.kubernetes.io/name: alertmanager
   namespaceSelector:
     any: true
-  # Which cluster a member belongs to.
+  # Label each replica with the Alertmanager cluster that it belongs to.
   podTargetLabels:
     - alertmanager
   podMetricsEndpoints:
@@ -46,5 +46,5 @@ spec:
   podMetricsEndpoints:
     - port: metrics
       interval: 15s
-      # Its series name the namespaces of what it runs.
+      # Keep the namespace label of each series, which is that of the application and not of the operator.
       honorLabels: true

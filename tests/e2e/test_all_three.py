@@ -77,7 +77,7 @@ def test_the_demo_ends_with_a_summary(kubeconfig: str, operators: tuple[Installa
 
 def test_dashboards_have_something_to_show(story: Story) -> None:
     """The demo left everything scraped; what only shows in trouble may be empty."""
-    empty = {"Held", "Age of the last good snapshot", "Calls of clients", "Blocks on disk", "People told"}
+    empty = {"Blocked clusters", "Age of the last successful snapshot", "gRPC request rate", "TSDB block size", "Notification rate"}
 
     def shown() -> State:
         wanted = [panel for panel in panels() if panel.title not in empty]

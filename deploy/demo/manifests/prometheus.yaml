@@ -1,4 +1,4 @@
-# A Prometheus that scrapes itself and the etcd clusters of its own namespace. It needs no cluster-wide rights.
+# A Prometheus that scrapes itself and the etcd clusters of its own namespace. It needs no ClusterRole.
 apiVersion: v1
 kind: ServiceAccount
 metadata:

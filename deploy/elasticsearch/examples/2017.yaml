@@ -1,5 +1,5 @@
-# The example that the operator of 2017 was shipped with. Sizes and java-options are scaled to a small machine and the
-# image is one of today; everything else is as it was written.
+# An example of the legacy enterprises.upmc.com API, from the operator that defined it. Only the image, the sizes and
+# java-options are changed, to run on a small machine.
 apiVersion: enterprises.upmc.com/v1
 kind: ElasticsearchCluster
 metadata:

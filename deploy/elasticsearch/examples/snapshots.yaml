@@ -1,5 +1,5 @@
-# An Elasticsearch cluster that is snapshotted to S3 every ten minutes and keeps a day of it. The S3 server here is the
-# local cluster's; put yours in its place. Its bucket has to be there.
+# An Elasticsearch cluster that takes a snapshot to S3 every ten minutes and retains snapshots for a day. Replace the
+# local cluster's S3 endpoint with your own. The bucket must exist.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,5 +1,5 @@
-# An etcd cluster that is snapshotted to S3 every ten minutes, keeps a day of it, and proves each night that the last
-# one restores. The S3 server here is the local cluster's; put yours in its place.
+# An etcd cluster that takes a snapshot to S3 every ten minutes, retains snapshots for a day, and tests a restore of the
+# latest one every night. Replace the local cluster's S3 endpoint with your own.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -14,7 +14,7 @@ metadata:
   name: orders
 spec:
   size: 3
-  # So that the demo can be followed with any client. Leave this out for a cluster of your own.
+  # TLS is off so that any client can connect during the demo. Remove this setting for your own cluster.
   tls:
     mode: "Off"
   version: 3.5.35

@@ -56,7 +56,7 @@ prometheus:
 
 # Placement of the operators' pods. The same keys under etcd, elasticsearch or prometheus replace these.
 nodeSelector: {}
-# Leave a failed node sooner than after the default 300 s: without the operator, nothing heals or reports.
+# Leave a failed node before the default 300 s: clusters are not repaired while the operator is down.
 tolerations:
   - {key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}
   - {key: node.kubernetes.io/not-ready, operator: Exists, effect: NoExecute, tolerationSeconds: 15}

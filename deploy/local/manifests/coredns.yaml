@@ -24,7 +24,7 @@ apiVersion: v1
 kind: ConfigMap
 metadata: {name: coredns, namespace: kube-system}
 data:
-  # The cache is short, since tests replace pods and look their names up at once.
+  # The TTL is short, because tests replace pods and resolve their names immediately.
   Corefile: |
     .:53 {
         errors
@@ -75,7 +75,7 @@ spec:
           httpGet: {path: /health, port: 8080}
           timeoutSeconds: 5
           failureThreshold: 5
-        # Without a request it gets no time while JVMs start, is killed for that, and nobody finds a peer for minutes.
+        # Without a CPU request, starting JVMs starve CoreDNS until it is restarted, and DNS fails for minutes.
         resources:
           requests: {cpu: 10m}
         volumeMounts:

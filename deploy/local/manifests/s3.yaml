@@ -1,5 +1,5 @@
 # An S3 server for snapshots: http://s3.kube-system.svc:7070, path-style, region us-east-1.
-# Its keys are in the Secret; what it keeps is gone with the cluster.
+# The credentials are in the Secret. The data is deleted with the cluster.
 apiVersion: v1
 kind: Secret
 metadata: {name: s3, namespace: kube-system}

@@ -1,4 +1,4 @@
-# Any other StorageClass with this provisioner works as well (one named as a zone, say).
+# Other StorageClasses can use this provisioner too, for example one for each zone.
 apiVersion: storage.k8s.io/v1
 kind: StorageClass
 metadata:

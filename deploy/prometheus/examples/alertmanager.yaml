@@ -1,4 +1,4 @@
-# Two Alertmanagers that tell people about alerts, and a team that wants to hear of its own.
+# An Alertmanager with two replicas, and an AlertmanagerConfig that routes one team's alerts.
 apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
 metadata:
@@ -7,11 +7,11 @@ metadata:
 spec:
   version: v0.28.1
   replicas: 2
-  # What teams want to hear, in any namespace; each gets the alerts of its own.
+  # Select AlertmanagerConfigs in all namespaces. Each one receives only the alerts of its own namespace.
   alertmanagerConfigSelector: {}
   alertmanagerConfigNamespaceSelector: {}
 ---
-# For alerts that no team takes. Without this Secret nobody is told of them.
+# The base configuration, for alerts that match no AlertmanagerConfig. Without this Secret, they are dropped.
 apiVersion: v1
 kind: Secret
 metadata:

@@ -1,5 +1,5 @@
-# A Prometheus that takes every ServiceMonitor, PodMonitor and PrometheusRule of the cluster, and what it needs to
-# find their targets.
+# A Prometheus that selects every ServiceMonitor, PodMonitor and PrometheusRule in the cluster, with the RBAC
+# permissions for service discovery.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
@@ -48,7 +48,7 @@ spec:
   podMonitorNamespaceSelector: {}
   ruleSelector: {}
   ruleNamespaceSelector: {}
-  # alertmanager.yaml beside this file makes them.
+  # alertmanager.yaml in this directory creates this Alertmanager.
   alerting:
     alertmanagers:
       - name: alertmanager-operated
@@ -56,7 +56,7 @@ spec:
   scrapeInterval: 5s
   evaluationInterval: 5s
   retention: 6h
-  # PrometheusSnapshots need it. Whoever reaches port 9090 can then delete series, too.
+  # Snapshots need the admin API. It also lets anyone who reaches port 9090 delete series.
   enableAdminAPI: true
   storage:
     volumeClaimTemplate:

@@ -1,7 +1,7 @@
 rule_files: [elasticsearch.yaml]
 evaluation_interval: 1m
 tests:
-  - name: down, red, yellow
+  - name: a cluster that is down, red or yellow
     interval: 1m
     input_series:
       - {series: 'elasticsearch_cluster_up{kind="k", namespace="a", cluster="e"}', values: 1x10 0x120}
@@ -17,19 +17,19 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, kind: k, namespace: a, cluster: e}
             exp_annotations:
-              summary: a/e has no elected master that answers
-              description: Nothing can be searched or written. The conditions of the resource say which nodes are missing.
+              summary: Elasticsearch cluster a/e is unreachable or has no elected master
+              description: Indexing and searches may fail. Check the conditions of the resource for missing nodes.
       - eval_time: 20m
         alertname: ElasticsearchRed
         exp_alerts:
           - exp_labels: {severity: critical, kind: k, namespace: a, cluster: e, color: red}
             exp_annotations:
-              summary: Some data of a/e is not there
-              description: All copies of a shard are missing. Bring their nodes back before anything else.
+              summary: Elasticsearch cluster a/e is red
+              description: At least one primary shard is unassigned. Recover the nodes that held it before making other changes.
       - eval_time: 70m
         alertname: ElasticsearchYellow
         exp_alerts:
           - exp_labels: {severity: warning, kind: k, namespace: a, cluster: f, color: yellow}
             exp_annotations:
-              summary: a/f has had too few copies of its data for an hour
-              description: One more node lost may lose data. An index may ask for more copies than there are data nodes.
+              summary: Elasticsearch cluster a/f has been yellow for an hour
+              description: Replica shards are unassigned, so losing a node may lose data. Check disk usage and replica counts.

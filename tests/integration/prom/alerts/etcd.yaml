@@ -1,7 +1,7 @@
 rule_files: [etcd.yaml]
 evaluation_interval: 1m
 tests:
-  - name: one of three down is a warning later, two of three are a catastrophe now
+  - name: one member down is a warning, and quorum loss is critical
     interval: 1m
     input_series:
       - {series: 'up{etcd_cluster="e", namespace="a", pod="e-0"}', values: 1x60}
@@ -15,16 +15,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, etcd_cluster: e}
             exp_annotations:
-              summary: 1 members of a/e are down
-              description: The operator replaces what it can. The conditions of the resource say what keeps it.
+              summary: etcd cluster a/e has 1 member(s) down
+              description: The operator has not recovered them. Check the conditions of the resource for what blocks it.
       - eval_time: 40m
         alertname: etcdInsufficientMembers
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, etcd_cluster: e}
             exp_annotations:
-              summary: "Only 1 members of a/e answer: no majority"
-              description: Nothing can be written. Bring nodes or volumes back; where they are lost, see spec.recovery.
-  - name: a member without a leader, and one that had many
+              summary: etcd cluster a/e has too few members up for a quorum (1)
+              description: Writes fail without a quorum. Recover the nodes or volumes. If they are lost, see spec.recovery.
+  - name: no leader, and frequent leader changes
     interval: 1m
     input_series:
       - {series: 'etcd_server_has_leader{etcd_cluster="e", namespace="a", pod="e-0"}', values: 1x10 0x20}
@@ -37,16 +37,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: e-0, etcd_cluster: e}
             exp_annotations:
-              summary: a/e-0 sees no leader
-              description: It cannot write, and its clients neither.
+              summary: etcd member a/e-0 has no leader
+              description: The member cannot serve writes. Check its connection to its peers and that a quorum is running.
       - eval_time: 30m
         alertname: etcdHighNumberOfLeaderChanges
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, etcd_cluster: e}
             exp_annotations:
-              summary: a/e had 15 leaders in 15 minutes
-              description: Writes stop at each election. Slow disks, a slow network or too little CPU are the causes.
-  - name: a database that fills up, and one that is full
+              summary: etcd cluster a/e had 15 leader changes in 15 minutes
+              description: Writes pause during each election. Check disk latency, network latency and CPU limits.
+  - name: high quota usage, and the NOSPACE and CORRUPT alarms
     interval: 1m
     input_series:
       - {series: 'etcd_mvcc_db_total_size_in_bytes{etcd_cluster="e", namespace="a", pod="e-0"}', values: 50x5 95x25}
@@ -62,23 +62,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, etcd_cluster: e}
             exp_annotations:
-              summary: The database of a/e fills 95% of its quota
-              description: At all of it, nothing can be written any more. Delete keys, or raise the quota.
+              summary: etcd cluster a/e uses 95% of its storage quota
+              description: etcd rejects writes when the quota is reached. Delete keys or raise spec.quotaBackend.
       - eval_time: 20m
         alertname: etcdNoSpace
         exp_alerts:
           - exp_labels: {severity: critical, kind: k, namespace: a, name: e}
             exp_annotations:
-              summary: "a/e takes no writes: its database is full"
-              description: The operator compacts and defragments; what is left must be deleted, or the quota raised.
+              summary: etcd cluster a/e has a NOSPACE alarm and rejects writes
+              description: If compaction and defragmentation free too little space, delete keys or raise spec.quotaBackend.
       - eval_time: 20m
         alertname: etcdCorrupt
         exp_alerts:
           - exp_labels: {severity: critical, kind: k, namespace: a, name: e}
             exp_annotations:
-              summary: Members of a/e hold different data
-              description: The operator replaces one that a majority outvotes. Otherwise, restore a snapshot.
-  - name: a slow disk beside a fast one
+              summary: etcd cluster a/e has a CORRUPT alarm
+              description: The operator replaces members whose data differs from the majority. Otherwise, restore a snapshot.
+  - name: only the member with the slow disk fires
     interval: 1m
     input_series:
       - {series: 'etcd_disk_wal_fsync_duration_seconds_bucket{etcd_cluster="e", namespace="a", pod="e-0", le="0.5"}', values: 0x30}
@@ -92,5 +92,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, pod: e-0}
             exp_annotations:
-              summary: The disk of a/e-0 takes 995ms to write
-              description: Each write of a client waits for that. etcd wants less than 10 ms.
+              summary: etcd member a/e-0 has a p99 WAL fsync latency of 995ms
+              description: Every write waits for this fsync, which should take less than 10 ms. Use faster storage.

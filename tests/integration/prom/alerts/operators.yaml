@@ -1,7 +1,7 @@
 rule_files: [operators.yaml]
 evaluation_interval: 1m
 tests:
-  - name: an operator that vanishes is missed, one that never was is not
+  - name: only an operator whose metrics disappear fires
     interval: 1m
     input_series:
       - series: controller_runtime_reconcile_total{controller="etcd-operator", namespace="default", pod="a", result="success"}
@@ -15,8 +15,8 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, controller: etcd-operator, namespace: default}
             exp_annotations:
-              summary: etcd-operator in default is gone or does not answer
-              description: Its clusters run on, and nothing heals them.
+              summary: Operator etcd-operator in namespace default is down or cannot be scraped
+              description: Its clusters keep running, but are not repaired, scaled or upgraded. Check its Deployment and logs.
   - name: one leader of two replicas is enough
     interval: 1m
     input_series:
@@ -31,9 +31,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, name: etcd-operator, namespace: default}
             exp_annotations:
-              summary: No replica of etcd-operator acts
-              description: None holds the Lease. The log says why; often it may not write to it.
-  - name: a failure now and then is no matter, one that stays is
+              summary: Operator etcd-operator has no leader
+              description: No replica holds the Lease, so nothing is reconciled. Check the logs and the RBAC rule for Leases.
+  - name: only persistent reconcile errors fire
     interval: 5m
     input_series:
       - series: controller_runtime_reconcile_errors_total{controller="etcd-operator"}
@@ -46,9 +46,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, controller: es-operator}
             exp_annotations:
-              summary: es-operator cannot finish its look at something
-              description: Its log names the resource and the error.
-  - name: a burst is no matter
+              summary: Reconciliation keeps failing in es-operator
+              description: The operator's log names the resource and the error. Check RBAC and API server connectivity.
+  - name: a short burst in the work queue does not fire
     interval: 1m
     input_series:
       - series: workqueue_depth{name="etcd-operator"}
@@ -61,9 +61,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, name: es-operator}
             exp_annotations:
-              summary: 30 resources wait for es-operator
-              description: It has too little CPU, or the API server answers slowly.
-  - name: what holds a cluster is told after an hour, a pause after a day
+              summary: The work queue of es-operator holds 30 resources
+              description: Reconciliation is delayed. Check the operator's CPU usage and the latency of the API server.
+  - name: a blocked cluster fires after an hour, a paused one after a day
     interval: 5m
     input_series:
       - series: triad_cluster_held{kind="EtcdCluster.data.triad.dev", namespace="a", name="b", reason="VolumesCannotGrow"}
@@ -78,16 +78,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kind: EtcdCluster.data.triad.dev, namespace: a, name: b, reason: VolumesCannotGrow}
             exp_annotations:
-              summary: "a/b has been held for an hour: VolumesCannotGrow"
-              description: The conditions and events of the resource say what is waited for, and what a person can do.
+              summary: "a/b has been blocked for an hour: VolumesCannotGrow"
+              description: Manual action may be required. The conditions and events of the resource give the cause and the fix.
       - eval_time: 25h
         alertname: ClusterPaused
         exp_alerts:
           - exp_labels: {severity: info, kind: EtcdCluster.data.triad.dev, namespace: a, name: c, reason: Paused}
             exp_annotations:
-              summary: a/c has been paused for a day
-              description: Nothing heals it until spec.paused is false again.
-  - name: a snapshot of three days
+              summary: Reconciliation of a/c has been paused for a day
+              description: The operator does not repair a paused cluster. Set spec.paused to false to resume.
+  - name: a snapshot that is three days old fires
     interval: 5m
     input_series:
       - series: triad_snapshot_age_seconds{kind="EtcdCluster.data.triad.dev", namespace="a", name="b"}
@@ -100,5 +100,5 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, kind: EtcdCluster.data.triad.dev, namespace: a, name: b}
             exp_annotations:
-              summary: The last good snapshot of a/b is 3d 0h 0m 0s old
-              description: Snapshots fail, or none is scheduled. The conditions of the resource say which.
+              summary: The last successful snapshot of a/b is 3d 0h 0m 0s old
+              description: Snapshots are failing or are not scheduled. Check the conditions of the resource.

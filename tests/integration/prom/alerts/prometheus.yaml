@@ -1,7 +1,7 @@
 rule_files: [prometheus.yaml]
 evaluation_interval: 1m
 tests:
-  - name: the watchdog always barks
+  - name: Watchdog always fires
     interval: 1m
     input_series: []
     alert_rule_test:
@@ -10,9 +10,9 @@ tests:
         exp_alerts:
           - exp_labels: {severity: none}
             exp_annotations:
-              summary: Alerts find their way
-              description: While this one arrives, Prometheus, Alertmanager and the way between them work.
-  - name: configurations that are not taken
+              summary: This alert always fires, to test the alerting pipeline
+              description: If it stops arriving, check Prometheus, Alertmanager and the connection between them.
+  - name: failed configuration reloads
     interval: 1m
     input_series:
       - {series: 'prometheus_config_last_reload_successful{namespace="a", pod="p-0"}', values: 1x10 0x30}
@@ -27,23 +27,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: p-0}
             exp_annotations:
-              summary: a/p-0 does not take its configuration
-              description: It runs on with the one before, and would not start with this one. Its log names the line.
+              summary: Prometheus a/p-0 failed to reload its configuration
+              description: It still uses the previous configuration and would fail to restart. Check its log for the error.
       - eval_time: 35m
         alertname: ConfigReloaderSidecarErrors
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, pod: p-0}
             exp_annotations:
-              summary: The reloader of a/p-0 cannot hand over a new configuration
-              description: Its log says whether the file or the server is the reason.
+              summary: The config-reloader of a/p-0 failed to trigger a reload
+              description: Configuration changes are not applied. Check the log of the config-reloader container.
       - eval_time: 35m
         alertname: AlertmanagerFailedReload
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: a-0}
             exp_annotations:
-              summary: a/a-0 does not take its configuration
-              description: It runs on with the one before, and would not start with this one. Its log names the reason.
-  - name: alerts that do not ring
+              summary: Alertmanager a/a-0 failed to reload its configuration
+              description: It still uses the previous configuration and would fail to restart. Check its log for the error.
+  - name: failed rule evaluation and alert delivery
     interval: 1m
     input_series:
       - {series: 'prometheus_rule_evaluation_failures_total{namespace="a", pod="p-0", rule_group="g"}', values: 0x5 0+1x30}
@@ -61,23 +61,23 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: p-0, rule_group: g}
             exp_annotations:
-              summary: a/p-0 cannot evaluate rules of g
-              description: Alerts among them do not ring. /rules shows the error; often two series match where one must.
+              summary: Prometheus a/p-0 fails to evaluate rule group g
+              description: Alerts whose rules fail cannot fire. Check the /rules page of Prometheus for the error.
       - eval_time: 30m
         alertname: PrometheusNotConnectedToAlertmanagers
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, pod: p-0}
             exp_annotations:
-              summary: a/p-0 finds no Alertmanager
-              description: Its alerts reach nobody. See spec.alerting.
+              summary: Prometheus a/p-0 has not discovered any Alertmanager
+              description: Its alerts are not delivered. Check spec.alerting and its permission to list endpoints.
       - eval_time: 30m
         alertname: PrometheusErrorSendingAlertsToAnyAlertmanager
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: p-0}
             exp_annotations:
-              summary: a/p-0 loses 10% of its alerts on the way
-              description: No Alertmanager takes all that it is sent.
-  - name: a full volume, and a slow remote end
+              summary: Prometheus a/p-0 fails to send 10% of its alerts
+              description: Sending fails for every Alertmanager. Check the Prometheus log and the Alertmanager pods.
+  - name: failed compactions, and remote write lag
     interval: 5m
     input_series:
       - {series: 'prometheus_tsdb_compactions_failed_total{namespace="a", pod="p-0"}', values: 0+1x100}
@@ -90,16 +90,16 @@ tests:
         exp_alerts:
           - exp_labels: {severity: warning, namespace: a, pod: p-0}
             exp_annotations:
-              summary: a/p-0 cannot compact its time series
-              description: The volume is full or broken. What is not compacted is not deleted either.
+              summary: Prometheus a/p-0 fails to compact its TSDB
+              description: Disk usage keeps growing while compaction fails. Check whether the volume is full or faulty.
       - eval_time: 6h
         alertname: PrometheusRemoteWriteBehind
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: p-0, remote_name: r, url: u}
             exp_annotations:
-              summary: a/p-0 is 10m 0s behind with r
-              description: After two hours, samples are lost. The remote end is slow, or needs more shards.
-  - name: members that do not know each other, and a hook that does not answer
+              summary: Remote write from a/p-0 to r is 10m 0s behind
+              description: Samples that are not sent within two hours are lost. Check the endpoint, or allow more queue shards.
+  - name: a split Alertmanager cluster, and failed notifications
     interval: 1m
     input_series:
       - {series: 'alertmanager_cluster_members{namespace="a", pod="a-0", alertmanager="a"}', values: 2x40}
@@ -115,12 +115,12 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: a-1, alertmanager: a}
             exp_annotations:
-              summary: a/a-1 knows 1 members only
-              description: People are told twice, and silences do not reach all. Port 9094 may be closed, UDP or TCP.
+              summary: Alertmanager a/a-1 sees only 1 member(s) of its cluster
+              description: Notifications may be duplicated and silences not replicated. Check that TCP and UDP port 9094 is open.
       - eval_time: 30m
         alertname: AlertmanagerFailedToSendAlerts
         exp_alerts:
           - exp_labels: {severity: critical, namespace: a, pod: a-0, integration: slack}
             exp_annotations:
-              summary: 50% of what a/a-0 tells by slack fails
-              description: Its log says why. Somebody may not hear of an alert.
+              summary: Alertmanager a/a-0 fails to send 50% of its slack notifications
+              description: Notifications may be lost. Check the Alertmanager log for the response of the receiver.

@@ -1,1 +1,1 @@
-"""`make demo`: a cluster, three operators, three applications; created, scraped and resized while you watch."""
+"""`make demo`: install the three operators, then create, scale, snapshot and restore each application."""

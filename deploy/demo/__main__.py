@@ -1,4 +1,4 @@
-"""A tour of the three operators. Exits with 1 and says where to look if a step fails."""
+"""Demonstrate the three operators. If a step fails, print diagnostics and exit with status 1."""
 
 from __future__ import annotations
 
@@ -13,9 +13,9 @@ from rich.console import Console
 from rich.table import Table
 
 from common.kube.kubeconfig import ConfigError
-from deploy.demo.script import Part, Script
+from deploy.demo.full import FullDemo
+from deploy.demo.script import Demo, Step
 from deploy.demo.short import ShortDemo
-from deploy.demo.story import Story
 from deploy.demo.tour import TIMEOUT_SECONDS
 from deploy.install.cluster import Cluster
 from deploy.install.kubeconfig import kubeconfig
@@ -23,85 +23,86 @@ from deploy.local import settings
 
 
 def main() -> int:
-    """Run the parts in order, then print a summary."""
+    """Run the steps in order, then print a summary."""
     options = _parser().parse_args()
     console = Console()
-    _heading(console, "1. A Kubernetes cluster" + (" (from KUBECONFIG)" if settings.given_kubeconfig() else ""))
-    began = time.monotonic()
+    title = "Use the cluster in KUBECONFIG" if settings.given_kubeconfig() else "Start a local cluster"
+    _print_heading(console, f"1. {title}")
+    started = time.monotonic()
     cluster = Cluster(kubeconfig(images=False))
-    rows = [("cluster", "up", time.monotonic() - began)]
-    script: Script
+    rows = [("cluster", "up", time.monotonic() - started)]
+    demo: Demo
     if options.full or options.brief:
-        script = Story(cluster, console, options.timeout, options.brief)
+        demo = FullDemo(cluster, console, options.timeout, options.brief)
     else:
-        script = ShortDemo(cluster, console, options.timeout)
-    install = Part("Three operators, one manifest each", "available", script.install)
-    for number, part in enumerate(chain([install], script.parts()), start=2):
-        _heading(console, f"{number}. {part.title}")
+        demo = ShortDemo(cluster, console, options.timeout)
+    install = Step("Install the three operators", "available", demo.install)
+    for number, step in enumerate(chain([install], demo.steps()), start=2):
+        _print_heading(console, f"{number}. {step.title}")
         try:
-            took = part.run()
+            took = step.run()
         except AssertionError as problem:
-            return _explain(script, str(problem))
-        rows += [(name, part.result, seconds) for name, seconds in took.items() if part.result]
-    _summary(console, rows, time.monotonic() - began)
-    _afterwards(script)
+            return _report_failure(demo, str(problem))
+        rows += [(name, step.result, seconds) for name, seconds in took.items() if step.result]
+    _print_summary(console, rows, time.monotonic() - started)
+    _print_hints(demo)
     return 0
 
 
 def _parser() -> argparse.ArgumentParser:
     parser = argparse.ArgumentParser("python -m deploy.demo", description=__doc__)
-    parser.add_argument("--timeout", "--patience", type=float, default=TIMEOUT_SECONDS, help="seconds for each step")
+    parser.add_argument("--timeout", "--patience", type=float, default=TIMEOUT_SECONDS, help="seconds to wait per step")
     parser.add_argument("--full", action="store_true", help="show legacy kinds, alerts, upgrades and disaster recovery")
-    parser.add_argument("--brief", action="store_true", help="--full without the slow Elasticsearch steps")
+    parser.add_argument("--brief", action="store_true", help="like --full, but skip the slow Elasticsearch steps")
     return parser
 
 
-def _heading(console: Console, text: str) -> None:
+def _print_heading(console: Console, text: str) -> None:
     console.print(f"\n[bold]{text}[/]", highlight=False)
 
 
-def _summary(console: Console, rows: list[tuple[str, str, float]], total: float) -> None:
+def _print_summary(console: Console, rows: list[tuple[str, str, float]], total: float) -> None:
     table = Table(title="Summary", title_justify="left", box=None, padding=(0, 2))
-    table.add_column("what")
-    table.add_column("")
+    table.add_column("component")
+    table.add_column("result")
     table.add_column("seconds", justify="right")
     for name, done, seconds in rows:
         table.add_row(name, done, f"{seconds:.1f}")
-    table.add_row("all of it", "", f"{total:.1f}")
+    table.add_row("total", "", f"{total:.1f}")
     console.print()
     console.print(table)
 
 
-def _exports(script: Script) -> str:
+def _exports(demo: Demo) -> str:
     """The command that makes kubectl work with the demo's cluster."""
-    instance = settings.instance_of(script.cluster.kubeconfig)
+    instance = settings.instance_of(demo.cluster.kubeconfig)
     path = f' PATH={shlex.quote(str(instance.kubectl.parent))}:"$PATH"' if instance else ""
-    return f"export KUBECONFIG={shlex.quote(script.cluster.kubeconfig)}{path}"
+    return f"export KUBECONFIG={shlex.quote(demo.cluster.kubeconfig)}{path}"
 
 
-def _afterwards(script: Script) -> None:
-    script.say("\nEverything keeps running. Look around:")
-    for line in (_exports(script), *script.hints()):
-        script.say(f"  {line}")
-    if instance := settings.instance_of(script.cluster.kubeconfig):
-        script.say(f"Take it down: make cluster-down CLUSTER={instance.name}")
+def _print_hints(demo: Demo) -> None:
+    demo.say("\nEverything keeps running. Try these commands:")
+    for line in (_exports(demo), *demo.hints()):
+        demo.say(f"  {line}")
+    if instance := settings.instance_of(demo.cluster.kubeconfig):
+        demo.say(f"To delete the cluster: make cluster-down CLUSTER={instance.name}")
 
 
-def _explain(script: Script, problem: str) -> int:
-    script.say(f"\nFAILED: {problem}")
-    for application in script.applications:
+def _report_failure(demo: Demo, problem: str) -> int:
+    demo.say(f"\nFAILED: {problem}")
+    for application in demo.applications:
         try:
-            trouble = application.trouble()
-        except Exception as error:  # the explanation must not hide what it explains
-            trouble = [f"cannot be looked at: {error}"]
-        for line in trouble:
-            script.say(f"  {application.title}: {line}")
-    script.say("\nWhat to look at:")
-    script.say(f"  {_exports(script)}")
-    for application in script.applications:
-        script.say(f"  kubectl -n {application.namespace} describe {application.typed_name}")
+            problems = application.trouble()
+        except Exception as error:  # a failure here must not hide the original one
+            problems = [f"cannot read its status: {error}"]
+        for line in problems:
+            demo.say(f"  {application.title}: {line}")
+    demo.say("\nTo investigate, run:")
+    demo.say(f"  {_exports(demo)}")
+    for application in demo.applications:
+        demo.say(f"  kubectl -n {application.namespace} describe {application.typed_name}")
     for operator in ("etcd-operator", "es-operator", "prom-operator"):
-        script.say(f"  kubectl logs deployment/{operator}")
+        demo.say(f"  kubectl logs deployment/{operator}")
     return 1
 
 

@@ -1,7 +1,7 @@
-"""The three applications as their users see them: ready when the application itself says so.
+"""Clients and readiness checks for the applications.
 
-Nothing here believes a resource's status: the pods are counted and the application is asked, so that an operator that
-only claims to be done is found out.
+The checks count pods and query the application instead of trusting the resource's status, so they catch an operator
+that reports readiness too early.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ ALERTMANAGER_PORT = 9093
 
 @dataclass(frozen=True)
 class Application(ABC):
-    """One custom resource and the cluster that stands behind it."""
+    """A custom resource and the application that it describes."""
 
     cluster: Cluster
     api_version: str
@@ -38,7 +38,7 @@ class Application(ABC):
 
     @classmethod
     def of(cls, cluster: Cluster, manifest: Mapping[str, Any], namespace: str = "default") -> Self:
-        """The application that a manifest describes."""
+        """Return the application that a manifest describes."""
         metadata = manifest["metadata"]
         return cls(
             cluster, manifest["apiVersion"], manifest["kind"], metadata.get("namespace", namespace), metadata["name"]
@@ -46,63 +46,63 @@ class Application(ABC):
 
     @property
     def typed_name(self) -> str:
-        """As kubectl takes it, with the group: several groups have a kind of this name."""
+        """The `kind.group/name` for kubectl. The group is needed because several groups have the same kind."""
         return f"{self.kind.lower()}.{self.api_version.partition('/')[0]}/{self.name}"
 
     @property
     def selector(self) -> str:
-        """What picks its pods."""
+        """The label selector of its pods."""
         return f"app.kubernetes.io/instance={self.name},app.kubernetes.io/name={self.label}"
 
     @abstractmethod
     def wanted(self, spec: Mapping[str, Any]) -> int:
-        """The number of pods that the resource asks for."""
+        """Return the desired number of pods."""
 
     @abstractmethod
-    def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """The edit that the demo makes, and how to say it."""
+    def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Return a spec patch that scales the application up, and a description of it."""
 
     @abstractmethod
     def itself(self, pods: list[str], wanted: int) -> State:
-        """What the application says, asked at one of the pods."""
+        """Check the application's own view of its health, given the ready pods and the desired pod count."""
 
     def resource(self) -> dict[str, Any]:
-        """The custom resource as it is now."""
+        """Fetch the custom resource. A missing one has an empty spec."""
         found = self.cluster.get(self.api_version, self.kind, self.namespace, self.name)
         return found or {"spec": {}}
 
     def pods(self) -> list[dict[str, Any]]:
-        """Its pods."""
+        """List the application's pods."""
         return self.cluster.pods(self.namespace, self.selector)
 
-    def some_pod(self) -> str:
-        """The name of one that is ready. Raises StopIteration where none is."""
+    def ready_pod(self) -> str:
+        """Return the name of a ready pod. Raises StopIteration if there is none."""
         return next(str(p["metadata"]["name"]) for p in self.pods() if pod_is_ready(p))
 
     def state(self) -> State:
-        """Ready when exactly the wanted pods are there and ready, and the application itself agrees."""
+        """Check that exactly the desired number of pods exist and are ready, and that the application is healthy."""
         wanted, pods = self.wanted(self.resource()["spec"]), self.pods()
         ready = [p["metadata"]["name"] for p in pods if pod_is_ready(p)]
         counted = f"{len(ready)}/{wanted} pods ready"
         if not ready:
             return State(False, counted)
-        said = self.itself(ready, wanted)
-        return State(said.ready and len(ready) == len(pods) == wanted, f"{counted}, {said.text}")
+        health = self.itself(ready, wanted)
+        return State(health.ready and len(ready) == len(pods) == wanted, f"{counted}, {health.text}")
 
     def edit(self, spec: Mapping[str, Any]) -> None:
-        """Change fields of the spec, as `kubectl edit` would."""
+        """Merge-patch the spec."""
         self.cluster.patch(self.api_version, self.kind, self.namespace, self.name, {"spec": dict(spec)})
 
     def ask(self, pod: str, port: int, path: str, **options: Any) -> Any:
-        """An HTTP request to one of its pods."""
+        """Send an HTTP request to a pod and return the decoded response."""
         return self.cluster.ask_pod(self.namespace, pod, port, path, **options)
 
-    def kept(self, made: Gateway) -> Gateway:
-        """The one that was made first for this cluster, with its connections."""
-        return _GATEWAYS.setdefault((id(self.cluster), self.typed_name, self.namespace), made)
+    def cached_gateway(self, created: Gateway) -> Gateway:
+        """Return the first gateway that was created for this application, so that its connections are reused."""
+        return _GATEWAYS.setdefault((id(self.cluster), self.typed_name, self.namespace), created)
 
     def trouble(self) -> list[str]:
-        """What a person would look at: conditions that are not as they should be, and pods that wait."""
+        """Describe the resource's conditions and the pods that are not ready."""
         status = self.resource().get("status", {})
         lines = [
             f"{c['type']}={c.get('status', '')} {c.get('reason', '')}: {c.get('message', '')}"
@@ -114,66 +114,68 @@ class Application(ABC):
 
 
 class Etcd(Application):
-    """An etcd cluster, asked through its gRPC gateway."""
+    """An etcd cluster, accessed through its gRPC gateway."""
 
     title = "etcd"
     label = "etcd"
 
     def wanted(self, spec: Mapping[str, Any]) -> int:
-        """`spec.size`."""
+        """Return `spec.size`."""
         return int(spec.get("size", 0))
 
-    def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """Two more members, so that their number stays odd."""
+    def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Add two members, so that the size stays odd."""
         size = self.wanted(spec)
         return {"size": size + 2}, f"{size} to {size + 2} members"
 
     def itself(self, pods: list[str], wanted: int) -> State:
-        """A leader, and as many voters as wanted."""
+        """Check that there is a leader, no learner, and the desired number of voters."""
         members = self.call(pods[0], "/v3/cluster/member/list")["members"]
         voters = [m for m in members if not m.get("isLearner")]
-        learners = f", {len(members) - len(voters)} learning" if len(members) > len(voters) else ""
+        learners = f", {len(members) - len(voters)} learners" if len(members) > len(voters) else ""
         status = self.call(pods[0], "/v3/maintenance/status")
-        leads = status.get("leader", "0") != "0"
-        text = f"{len(voters)} voters{learners}" + ("" if leads else ", no leader")
-        return State(leads and len(voters) == len(members) == wanted, text)
+        has_leader = status.get("leader", "0") != "0"
+        text = f"{len(voters)} voters{learners}" + ("" if has_leader else ", no leader")
+        return State(has_leader and len(voters) == len(members) == wanted, text)
 
     def put(self, key: str, value: str) -> None:
         """Write one key."""
-        self.call(self.some_pod(), "/v3/kv/put", {"key": _coded(key), "value": _coded(value)})
+        self.call(self.ready_pod(), "/v3/kv/put", {"key": _base64(key), "value": _base64(value)})
 
     def read(self, key: str) -> str | None:
-        """A linearizable read, so answered by a quorum."""
-        found = self.call(self.some_pod(), "/v3/kv/range", {"key": _coded(key)}).get("kvs", [])
+        """Read one key. The read is linearizable, so it needs a quorum."""
+        found = self.call(self.ready_pod(), "/v3/kv/range", {"key": _base64(key)}).get("kvs", [])
         return base64.b64decode(found[0]["value"]).decode() if found else None
 
     def keys(self, prefix: str) -> set[str]:
-        """All keys that begin so."""
+        """Return all keys with this prefix."""
         end = prefix[:-1] + chr(ord(prefix[-1]) + 1)
-        asked = {"key": _coded(prefix), "range_end": _coded(end), "keys_only": True}
-        found = self.call(self.some_pod(), "/v3/kv/range", asked).get("kvs", [])
+        request = {"key": _base64(prefix), "range_end": _base64(end), "keys_only": True}
+        found = self.call(self.ready_pod(), "/v3/kv/range", request).get("kvs", [])
         return {base64.b64decode(kv["key"]).decode() for kv in found}
 
     def call(self, pod: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
-        """One call of etcd's API."""
-        return self.kept(gateway.etcd(self.cluster, self.namespace, self.name)).ask("POST", pod, path, body or {})
+        """Call the etcd API on one member."""
+        return self.cached_gateway(gateway.etcd(self.cluster, self.namespace, self.name)).ask(
+            "POST", pod, path, body or {}
+        )
 
 
 class Elasticsearch(Application):
-    """An Elasticsearch cluster, asked through its HTTP API."""
+    """An Elasticsearch cluster, accessed through its HTTP API."""
 
     title = "Elasticsearch"
     label = "elasticsearch"
     roles = ("client-node-replicas", "master-node-replicas", "data-node-replicas")
 
     def wanted(self, spec: Mapping[str, Any]) -> int:
-        """The sum over the roles, or over the node sets."""
+        """Sum the counts of the node sets, or of the roles in a legacy spec."""
         if "nodeSets" in spec:
             return sum(int(node_set["count"]) for node_set in spec["nodeSets"])
         return sum(int(spec.get(role, 0)) for role in self.roles)
 
-    def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """One more data node, or one more node in the last node set."""
+    def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Add a node to the last node set, or a data node in a legacy spec."""
         if "nodeSets" in spec:
             *others, last = spec["nodeSets"]
             count = last["count"]
@@ -181,18 +183,18 @@ class Elasticsearch(Application):
         nodes = int(spec["data-node-replicas"])
         return {"data-node-replicas": nodes + 1}, f"{nodes} to {nodes + 1} data nodes"
 
-    def smaller(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """Two data nodes and one client, where more are."""
+    def scale_down_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Return a patch that scales a legacy spec to two data nodes and one client node, and its description."""
         nodes, clients = int(spec["data-node-replicas"]), int(spec["client-node-replicas"])
-        words = f"{nodes} to 2 data nodes, {clients} clients to 1"
-        return {"data-node-replicas": 2, "client-node-replicas": 1}, words
+        description = f"{nodes} to 2 data nodes, {clients} to 1 client nodes"
+        return {"data-node-replicas": 2, "client-node-replicas": 1}, description
 
     def login(self) -> Login | None:
-        """How elastic gets in; None where there are no passwords."""
+        """Return the credentials of the elastic user, or None if security is disabled."""
         return login(self.cluster, self.api_version, self.namespace, self.name)
 
     def itself(self, pods: list[str], wanted: int) -> State:
-        """Green, with as many nodes as wanted."""
+        """Check that the cluster is green and has the desired number of nodes."""
         health = self.call("GET", "/_cluster/health?timeout=1s", pod=pods[0])
         nodes, color = health["number_of_nodes"], health["status"]
         moving = health["relocating_shards"] + health["initializing_shards"]
@@ -200,22 +202,22 @@ class Elasticsearch(Application):
         return State(color == "green" and nodes == wanted, text)
 
     def call(self, method: str, path: str, body: Mapping[str, Any] | None = None, pod: str | None = None) -> Any:
-        """One call of Elasticsearch's API, at any node that is ready."""
-        http = self.kept(gateway.elasticsearch(self.cluster, self.api_version, self.namespace, self.name))
-        return http.ask(method, pod or self.some_pod(), path, body)
+        """Call the Elasticsearch API, by default on any ready node."""
+        http = self.cached_gateway(gateway.elasticsearch(self.cluster, self.api_version, self.namespace, self.name))
+        return http.ask(method, pod or self.ready_pod(), path, body)
 
     def versions(self) -> list[str]:
-        """What each node that has joined says that it runs."""
+        """Return the version of each node that has joined the cluster."""
         return sorted(row["version"] for row in self.call("GET", "/_cat/nodes?format=json&h=version"))
 
     def count(self, index: str) -> int:
-        """The documents that a search finds now."""
+        """Refresh an index and count its documents."""
         self.call("POST", f"/{index}/_refresh")
         return int(self.call("GET", f"/{index}/_count")["count"])
 
 
 class Prometheus(Application):
-    """A Prometheus, asked through its HTTP API."""
+    """A Prometheus, accessed through its HTTP API."""
 
     title = "Prometheus"
     label = "prometheus"
@@ -226,59 +228,59 @@ class Prometheus(Application):
         return f"prometheus-{self.name}-0"
 
     def wanted(self, spec: Mapping[str, Any]) -> int:
-        """Replicas of each shard."""
+        """Multiply replicas by shards."""
         return int(spec.get("replicas", 1)) * int(spec.get("shards", 1))
 
-    def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """One more replica."""
+    def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Add one replica."""
         replicas = int(spec.get("replicas", 1))
         return {"replicas": replicas + 1}, f"{replicas} to {replicas + 1} replicas"
 
     def itself(self, pods: list[str], wanted: int) -> State:
-        """Every replica answers queries."""
+        """Check that every replica answers queries."""
         answers = [self.query("vector(1)", pod) for pod in pods]
         return State(all(answers), f"{len(answers)} answering queries")
 
     def query(self, expression: str, pod: str | None = None) -> list[dict[str, Any]]:
-        """The samples of an instant query."""
-        answer = self.ask(pod or self.some_pod(), PROMETHEUS_PORT, "/api/v1/query", query={"query": expression})
+        """Run an instant query and return its samples."""
+        answer = self.ask(pod or self.ready_pod(), PROMETHEUS_PORT, "/api/v1/query", query={"query": expression})
         return list(answer["data"]["result"])
 
 
 class Alertmanager(Application):
-    """An Alertmanager cluster, asked through its HTTP API."""
+    """An Alertmanager cluster, accessed through its HTTP API."""
 
     title = "Alertmanager"
     label = "alertmanager"
 
     def wanted(self, spec: Mapping[str, Any]) -> int:
-        """`spec.replicas`."""
+        """Return `spec.replicas`."""
         return int(spec.get("replicas", 1))
 
-    def larger(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
-        """One more member."""
+    def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
+        """Add one replica."""
         replicas = self.wanted(spec)
         return {"replicas": replicas + 1}, f"{replicas} to {replicas + 1} members"
 
     def itself(self, pods: list[str], wanted: int) -> State:
-        """Every member knows all members."""
+        """Check that every member sees all of its peers."""
         known = [len(self.ask(pod, ALERTMANAGER_PORT, "/api/v2/status")["cluster"].get("peers", [])) for pod in pods]
-        return State(known == [wanted] * len(pods), f"{min(known)} members known")
+        return State(known == [wanted] * len(pods), f"{min(known)} members joined")
 
     def alerts(self) -> State:
-        """The alert that always fires has reached every member."""
+        """Check that the Watchdog alert has reached every member."""
         pods = [str(p["metadata"]["name"]) for p in self.pods() if pod_is_ready(p)]
-        told = [pod for pod in pods if self._knows(pod, "Watchdog")]
-        return State(bool(pods) and told == pods, f"{len(told)}/{len(pods)} members know that it fires")
+        received = [pod for pod in pods if self._has_alert(pod, "Watchdog")]
+        return State(bool(pods) and received == pods, f"{len(received)}/{len(pods)} members received Watchdog")
 
-    def _knows(self, pod: str, alert: str) -> bool:
+    def _has_alert(self, pod: str, alert: str) -> bool:
         found = self.ask(pod, ALERTMANAGER_PORT, "/api/v2/alerts")
         return any(one["labels"]["alertname"] == alert for one in found)
 
 
 _GATEWAYS: dict[tuple[int, str, str], Gateway] = {}
-"""Their connections are kept: each costs a forwarded port and a handshake."""
+"""Cached because each new connection needs a port forward and a TLS handshake."""
 
 
-def _coded(text: str) -> str:
+def _base64(text: str) -> str:
     return base64.b64encode(text.encode()).decode()

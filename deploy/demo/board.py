@@ -1,4 +1,4 @@
-"""Progress for people: a live table on a terminal, one line for each change everywhere else."""
+"""Progress output: a live table on a terminal, and otherwise one line for each change."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from deploy.install.waiting import State
 
 
 class Board:
-    """Rows by name, each with its state and how long it has been under way."""
+    """Shows the state and elapsed time of each named check."""
 
     def __init__(self, console: Console) -> None:
         self.console = console
@@ -39,7 +39,7 @@ class Board:
             self._live = None
 
     def show(self, states: Mapping[str, State]) -> None:
-        """Take in what was seen now."""
+        """Update the rows with the latest states."""
         elapsed = time.monotonic() - self.began
         for name, state in states.items():
             changed = self._rows.get(name) != state

@@ -1,4 +1,4 @@
-"""A client that writes all the time and remembers what was acknowledged."""
+"""A background client that writes continuously and records which writes were acknowledged."""
 
 from __future__ import annotations
 
@@ -12,22 +12,22 @@ from typing import Self
 from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import HTTPError
 
-PAUSE_SECONDS = 0.02
-"""Between two writes, so that the demo's machine has time for the rest."""
+INTERVAL_SECONDS = 0.02
+"""The delay between writes, which leaves CPU time for the rest of the demo."""
 RETRY_SECONDS = 0.2
 
 
 class Client(threading.Thread):
-    """Writes numbers, each until it is acknowledged. Used as a context: it ends with it."""
+    """Writes consecutive numbers and retries each until it is acknowledged. As a context manager, it stops on exit."""
 
     def __init__(self, write: Callable[[int], None]) -> None:
         super().__init__(daemon=True, name="client")
         self._write_once = write
-        self._ended = threading.Event()
+        self._stopped = threading.Event()
         self.acknowledged = 0
-        """All up to this number were."""
+        """Every write up to this number was acknowledged."""
         self.longest_gap = 0.0
-        """Seconds without an acknowledged write."""
+        """The longest time between two acknowledged writes, in seconds."""
 
     def __enter__(self) -> Self:
         self.start()
@@ -36,23 +36,23 @@ class Client(threading.Thread):
     def __exit__(
         self, kind: type[BaseException] | None, error: BaseException | None, trace: TracebackType | None
     ) -> None:
-        self._ended.set()
+        self._stopped.set()
         self.join(30)
 
     def run(self) -> None:
-        """Write until the context ends."""
+        """Write until stopped."""
         last = time.monotonic()
-        while not self._ended.wait(PAUSE_SECONDS):
+        while not self._stopped.wait(INTERVAL_SECONDS):
             if self._write(self.acknowledged + 1):
                 now = time.monotonic()
                 self.acknowledged += 1
                 self.longest_gap = max(self.longest_gap, now - last)
                 last = now
             else:
-                self._ended.wait(RETRY_SECONDS)
+                self._stopped.wait(RETRY_SECONDS)
 
-    def forget_gap(self) -> None:
-        """Count the longest gap anew."""
+    def reset_longest_gap(self) -> None:
+        """Start a new measurement of the longest gap."""
         self.longest_gap = 0.0
 
     def _write(self, number: int) -> bool:

@@ -1,4 +1,4 @@
-"""Resources that ask for something that is done once: a snapshot, a restore."""
+"""Snapshot and restore resources, which run once."""
 
 from __future__ import annotations
 
@@ -12,15 +12,16 @@ API = "data.triad.dev/v1"
 
 
 def ask(application: Application, kind: str, name: str, spec: dict[str, Any]) -> None:
-    """Afresh: one of an earlier demo has done its work."""
+    """Create the resource. One from an earlier run is deleted first, because it would not run again."""
     application.cluster.delete(API, kind, application.namespace, name)
-    metadata = {"name": name, "annotations": {"triad.dev/run": uuid.uuid4().hex}}  # or a repeated restore is blocked
+    # Without a unique annotation, the operator blocks a repeated restore.
+    metadata = {"name": name, "annotations": {"triad.dev/run": uuid.uuid4().hex}}
     manifest = {"apiVersion": API, "kind": kind, "metadata": metadata, "spec": spec}
     application.cluster.apply(manifest, application.namespace)
 
 
 def done(application: Application, kind: str, name: str) -> State:
-    """Whether it has succeeded, and what its status says."""
+    """Check whether the resource has succeeded, and summarize its status."""
     status = (application.cluster.get(API, kind, application.namespace, name) or {}).get("status", {})
-    text = " ".join(str(status[word]) for word in ("phase", "key", "progress", "message") if status.get(word))
-    return State(status.get("phase") == "Succeeded", text or "not seen yet")
+    text = " ".join(str(status[field]) for field in ("phase", "key", "progress", "message") if status.get(field))
+    return State(status.get("phase") == "Succeeded", text or "no status yet")

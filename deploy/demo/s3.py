@@ -24,12 +24,12 @@ class S3Server:
 
     @property
     def destination(self) -> dict[str, Any]:
-        """For snapshots in the server's own namespace."""
+        """The snapshot destination for resources in the server's namespace."""
         endpoint = f"http://s3.{self.namespace}.svc:7070"
         return {"bucket": "triad", "endpoint": endpoint, "region": "us-east-1", "pathStyle": True, "secretName": "s3"}
 
     def start(self) -> None:
-        """Create what is missing."""
+        """Create the server and the Job that creates its buckets, unless they exist."""
         if self.cluster.get("apps/v1", "Deployment", self.namespace, "s3") is None:
             make_images(self.cluster.kubeconfig, "versitygw")
             for manifest in manifests_of(SERVER):

@@ -1,4 +1,4 @@
-"""What the short and the full demo share."""
+"""The base class of the short and the full demo."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ from deploy.install.operators import operators
 from deploy.install.waiting import State
 
 
-class Part(NamedTuple):
+class Step(NamedTuple):
     """One numbered step of a demo."""
 
     title: str
     result: str
-    """Its word in the summary; a part without one is not listed."""
+    """The result shown in the summary. A step with an empty result is not listed."""
     run: Callable[[], dict[str, float]]
-    """Returns the seconds that each of its subjects took."""
+    """Runs the step and returns the seconds that each component took."""
 
 
 @dataclass
-class Script(ABC):
+class Demo(ABC):
     """One run of a demo against one cluster."""
 
     cluster: Cluster
@@ -40,7 +40,7 @@ class Script(ABC):
     applications: tuple[Application, ...] = field(init=False, default=())
 
     @abstractmethod
-    def parts(self) -> Iterator[Part]:
+    def steps(self) -> Iterator[Step]:
         """The steps that follow the installation."""
 
     def install(self) -> dict[str, float]:

@@ -1,4 +1,4 @@
-"""Watching several things become ready side by side, and how long each took."""
+"""Wait for several checks at once while showing their progress."""
 
 from __future__ import annotations
 
@@ -8,25 +8,27 @@ from collections.abc import Callable, Mapping
 from deploy.demo.board import Board
 from deploy.install.waiting import MARGIN, POLL_SECONDS, NotInTime, State, look
 
+Settle = Callable[[dict[str, Callable[[], State]]], dict[str, float]]
 
-def settle(board: Board, questions: Mapping[str, Callable[[], State]], seconds: float) -> dict[str, float]:
-    """Show the board until all are ready; returns the seconds each took. Raises NotInTime with those that are not."""
+
+def settle(board: Board, checks: Mapping[str, Callable[[], State]], seconds: float) -> dict[str, float]:
+    """Poll until all checks are ready, and return the seconds that each took. Raises NotInTime on timeout."""
     seconds *= MARGIN
-    began = time.monotonic()
+    started = time.monotonic()
     took: dict[str, float] = {}
     with board:
         while True:
-            states = {name: look(question) for name, question in questions.items()}
+            states = {name: look(check) for name, check in checks.items()}
             board.show(states)
-            elapsed = time.monotonic() - began
+            elapsed = time.monotonic() - started
             for name, state in states.items():
                 if state.ready:
                     took.setdefault(name, elapsed)
                 else:
                     took.pop(name, None)
-            if len(took) == len(questions):
+            if len(took) == len(checks):
                 return took
             if elapsed > seconds:
-                late = "; ".join(f"{name}: {state.text}" for name, state in states.items() if not state.ready)
-                raise NotInTime(f"not ready after {seconds:g} s: {late}")
+                pending = "; ".join(f"{name}: {state.text}" for name, state in states.items() if not state.ready)
+                raise NotInTime(f"Not ready after {seconds:g} s: {pending}")
             time.sleep(POLL_SECONDS)

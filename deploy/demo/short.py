@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from deploy.demo.s3 import S3Server
-from deploy.demo.script import Part, Script
+from deploy.demo.script import Demo, Step
 from deploy.demo.tour import Tour, tours
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
@@ -18,12 +18,12 @@ NAMESPACE = "triad-demo"
 LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
 
 
-class ShortDemo(Script):
+class ShortDemo(Demo):
     """On the local cluster, each image is built when its application is reached."""
 
-    def parts(self) -> Iterator[Part]:
-        """Create, scale, snapshot and restore, three times."""
-        yield Part(f"Namespace {NAMESPACE}, which each run of the demo deletes and recreates", "", self._namespace)
+    def steps(self) -> Iterator[Step]:
+        """Create, scale, snapshot and restore each application."""
+        yield Step(f"Create namespace {NAMESPACE}, replacing that of any earlier run", "", self._namespace)
         for tour in tours(self.cluster, NAMESPACE, self._settle):
             name = tour.application.title
             self.applications += (tour.application,)
@@ -33,7 +33,7 @@ class ShortDemo(Script):
                 ("take a snapshot to S3", "snapshotted", partial(self._snapshot, tour)),
                 ("restore the snapshot into a copy", "restored", tour.restore),
             ):
-                yield Part(f"{name}: {title}", result, partial(_timed, name, step))
+                yield Step(f"{name}: {title}", result, partial(_timed, name, step))
 
     def _namespace(self) -> dict[str, float]:
         find = partial(self.cluster.get, "v1", "Namespace", None, NAMESPACE)
@@ -59,6 +59,6 @@ class ShortDemo(Script):
 
 
 def _timed(name: str, step: Callable[[], None]) -> dict[str, float]:
-    began = time.monotonic()
+    started = time.monotonic()
     step()
-    return {name: time.monotonic() - began}
+    return {name: time.monotonic() - started}

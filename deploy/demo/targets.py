@@ -1,4 +1,4 @@
-"""Whether Prometheus really scrapes the others: asked of Prometheus, not of the configuration it was given."""
+"""Checks that Prometheus scrapes the demo's targets. They query Prometheus instead of reading its configuration."""
 
 from __future__ import annotations
 
@@ -9,8 +9,8 @@ from deploy.install.waiting import State
 
 
 @dataclass(frozen=True)
-class Scraped:
-    """What the demo expects Prometheus to see."""
+class TargetChecks:
+    """The targets that Prometheus is expected to scrape."""
 
     prometheus: Prometheus
     etcd: Etcd
@@ -24,12 +24,12 @@ class Scraped:
         return State(bool(pods) and pods <= up, f"{len(pods & up)}/{len(pods)} members up")
 
     def elasticsearch_health(self) -> State:
-        """Elasticsearch has no metrics of its own; its operator measures it and is scraped."""
+        """The health metric that the operator exports for the Elasticsearch cluster is green."""
         found = self.prometheus.query(
             f'elasticsearch_cluster_health_status{{namespace="{self.elasticsearch.namespace}",'
             f'cluster="{self.elasticsearch.name}",color="green"}} == 1'
         )
-        return State(bool(found), "seen green" if found else "not seen green")
+        return State(bool(found), "green" if found else "no green sample yet")
 
     def operators(self) -> State:
         """All three operators are targets and up."""
@@ -41,7 +41,7 @@ class Scraped:
         return State(len(up) == 3, f"{len(up)}/3 up ({', '.join(sorted(up)) or 'none'})")
 
     def nothing_down(self) -> State:
-        """No target fails."""
+        """No target is down."""
         down = self.prometheus.query("up == 0")
         names = sorted({s["metric"].get("pod") or s["metric"]["instance"] for s in down})
         return State(not down, "none" if not down else f"{len(down)} down: {', '.join(names[:4])}")

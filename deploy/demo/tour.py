@@ -38,12 +38,12 @@ class Tour(ABC, Generic[A]):
 
     application_type: type[A]
     images: tuple[str, ...]
-    """What the local cluster has to build for it."""
+    """The images that the local cluster has to build for it."""
     kind_prefix: str
-    """Its snapshot and restore kinds begin with this."""
+    """The prefix of its snapshot and restore kinds."""
     name_field = "clusterName"
     template_fields: tuple[str, ...]
-    """The fields of the spec that the copy takes over."""
+    """The spec fields that the copy shares with the original."""
 
     def __init__(self, cluster: Cluster, namespace: str, wait: Wait = wait_quietly) -> None:
         self.file = MANIFESTS / f"{self.application_type.label}.yaml"
@@ -73,7 +73,7 @@ class Tour(ABC, Generic[A]):
 
     def scale(self) -> None:
         """Add members."""
-        edit, _ = self.application.larger(self.application.resource()["spec"])
+        edit, _ = self.application.scale_up_patch(self.application.resource()["spec"])
         self.application.edit(edit)
         self.verify(self.application)
 
@@ -165,13 +165,13 @@ class PrometheusTour(Tour[Prometheus]):
 
 
 def _successful_scrapes(prometheus: Prometheus) -> frozenset[tuple[str, float]]:
-    """Target and time of each, from the replica that snapshots are taken of."""
+    """Return the target and time of each successful scrape by the replica that snapshots are taken of."""
     series = prometheus.query("up[6h]", prometheus.first_pod)
     return frozenset((one["metric"]["instance"], at) for one in series for at, up in one["values"] if up == "1")
 
 
 def tours(cluster: Cluster, namespace: str, wait: Wait = wait_quietly) -> tuple[Tour[Any], ...]:
-    """All three applications."""
+    """Return a tour of each application."""
     return (
         EtcdTour(cluster, namespace, wait),
         ElasticsearchTour(cluster, namespace, wait),

@@ -1,5 +1,5 @@
-"""Putting the operators onto a cluster and watching what becomes of it, as a person with kubectl would.
+"""Install the operators and observe a cluster from outside, as a user with kubectl would.
 
-The demo, the end-to-end tests and the chaos run stand on it. It uses the official client and none of the operators'
-logic, so that what it sees is a second opinion.
+The demo, the end-to-end tests and the chaos tests build on this package. It uses the official Kubernetes client and
+none of the operators' logic, so it checks them independently.
 """

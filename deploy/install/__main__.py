@@ -1,4 +1,4 @@
-"""`python -m deploy.install`: the three operators onto the cluster of KUBECONFIG, or a local one."""
+"""`python -m deploy.install`: install the operators into the cluster in KUBECONFIG, or into a local one."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def main() -> int:
             installation.wait(cluster)
         except NotInTime as problem:
             print(problem, file=sys.stderr)
-            print(f"look at: kubectl -n {installation.namespace} describe deployment,pods", file=sys.stderr)
+            print(f"To investigate, run: kubectl -n {installation.namespace} describe deployment,pods", file=sys.stderr)
             return 1
         print(f"{installation.deployment} is available")
     return 0

@@ -1,4 +1,4 @@
-"""The API server through the official client, for any kind and without types."""
+"""Untyped access to objects of any kind, through the official Kubernetes client."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from common.kube.tls import verify_like_kubectl
 
 Manifest = Mapping[str, Any]
 FIELD_MANAGER = "triad-install"
-REQUEST_SECONDS = 30
+REQUEST_TIMEOUT_SECONDS = 30
 
 
 def api_client(kubeconfig: str) -> Any:
@@ -41,7 +41,7 @@ def api_client(kubeconfig: str) -> Any:
 
 
 class Cluster:
-    """One cluster. Raises ApiException for whatever the API server refuses."""
+    """A client for one cluster. Its methods raise ApiException if the API server rejects a request."""
 
     def __init__(self, kubeconfig: str) -> None:
         self.kubeconfig = kubeconfig
@@ -49,7 +49,7 @@ class Cluster:
         self._served: dict[tuple[str, str], tuple[str, bool]] = {}
 
     def close(self) -> None:
-        """Close the connections that are kept."""
+        """Close the pooled connections."""
         self._client.rest_client.close()
 
     def request(
@@ -60,19 +60,19 @@ class Cluster:
         *,
         content_type: str = "application/json",
         query: Mapping[str, str] | None = None,
-        timeout: float = REQUEST_SECONDS,
+        timeout: float = REQUEST_TIMEOUT_SECONDS,
     ) -> bytes:
-        """Any request at all; returns what was answered."""
+        """Send a request and return the response body."""
         method, url, headers, body, _ = self._client.param_serialize(
             method, f"{path}?{urlencode(query)}" if query else path,
             header_params={"Accept": "application/json", "Content-Type": content_type},
             body=body, auth_settings=["BearerToken"],
         )  # fmt: skip
-        answer = self._client.rest_client.request(method, url, headers=headers, body=body, _request_timeout=timeout)
-        answer.read()
-        if not 200 <= answer.status < 300:
-            raise ApiException(http_resp=answer)
-        return bytes(answer.data)
+        response = self._client.rest_client.request(method, url, headers=headers, body=body, _request_timeout=timeout)
+        response.read()
+        if not 200 <= response.status < 300:
+            raise ApiException(http_resp=response)
+        return bytes(response.data)
 
     def _json(self, method: str, path: str, body: Any = None, **options: Any) -> dict[str, Any]:
         decoded = json.loads(self.request(method, path, body, **options))
@@ -80,7 +80,7 @@ class Cluster:
         return decoded
 
     def _discover(self, api_version: str, kind: str) -> tuple[str, bool]:
-        """Plural, and whether namespaced. Asked again while it is missing: operators register kinds as they start."""
+        """Return a kind's plural and whether it is namespaced. Misses are not cached, as CRDs can appear later."""
         if (api_version, kind) not in self._served:
             root = f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"
             for served in self._json("GET", root)["resources"]:
@@ -92,7 +92,7 @@ class Cluster:
             raise ApiException(status=404, reason=f"{kind} of {api_version} is not served") from None
 
     def path(self, api_version: str, kind: str, namespace: str | None = None, name: str | None = None) -> str:
-        """The REST path of a collection or an object."""
+        """Return the REST path of a collection or an object."""
         plural, namespaced = self._discover(api_version, kind)
         parts = [f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"]
         if namespaced and namespace is not None:
@@ -100,7 +100,7 @@ class Cluster:
         return "/".join([*parts, plural, *([quote(name)] if name else [])])
 
     def get(self, api_version: str, kind: str, namespace: str | None, name: str) -> dict[str, Any] | None:
-        """The object, or None where there is none."""
+        """Return the object, or None if it does not exist."""
         try:
             return self._json("GET", self.path(api_version, kind, namespace, name))
         except ApiException as error:
@@ -111,13 +111,13 @@ class Cluster:
     def list_(
         self, api_version: str, kind: str, namespace: str | None = None, selector: str = ""
     ) -> list[dict[str, Any]]:
-        """All objects of a kind, in one namespace or everywhere."""
+        """List the objects of a kind in one namespace or in all."""
         query = {"labelSelector": selector} if selector else None
         items = self._json("GET", self.path(api_version, kind, namespace), query=query)["items"]
         return list(items)
 
     def apply(self, manifest: Manifest, namespace: str = "default") -> dict[str, Any]:
-        """Server-side apply, as `kubectl apply --server-side --force-conflicts`."""
+        """Apply an object like `kubectl apply --server-side --force-conflicts`."""
         path = self._path_of(manifest, namespace)
         query = {"fieldManager": FIELD_MANAGER, "force": "true"}
         return self._json("PATCH", path, dict(manifest), content_type="application/apply-patch+yaml", query=query)
@@ -127,12 +127,12 @@ class Cluster:
         return [self.apply(manifest, namespace) for manifest in manifests_of(file)]
 
     def patch(self, api_version: str, kind: str, namespace: str | None, name: str, patch: Manifest) -> dict[str, Any]:
-        """A merge patch: what a person's `kubectl edit` amounts to."""
+        """Send a JSON merge patch."""
         path = self.path(api_version, kind, namespace, name)
         return self._json("PATCH", path, dict(patch), content_type="application/merge-patch+json")
 
     def delete(self, api_version: str, kind: str, namespace: str | None, name: str) -> bool:
-        """Delete in the background; False where it was not there."""
+        """Delete an object without waiting. Returns False if it did not exist."""
         try:
             self.request("DELETE", self.path(api_version, kind, namespace, name))
         except ApiException as error:
@@ -149,19 +149,19 @@ class Cluster:
         )
 
     def pods(self, namespace: str, selector: str) -> list[dict[str, Any]]:
-        """The pods that a selector picks, sorted by name."""
+        """List the pods that match a label selector, sorted by name."""
         return sorted(self.list_("v1", "Pod", namespace, selector), key=lambda pod: str(pod["metadata"]["name"]))
 
     def ask_pod(
         self, namespace: str, pod: str, port: int, path: str, *, method: str = "GET", body: Any = None,
         query: Mapping[str, str] | None = None, timeout: float = 5,
     ) -> Any:  # fmt: skip
-        """An HTTP request to a pod by way of the API server, so that it works from outside of any cluster."""
+        """Send an HTTP request to a pod through the API server's proxy, and return the decoded response."""
         proxied = f"/api/v1/namespaces/{namespace}/pods/{pod}:{port}/proxy{path}"
         return json.loads(self.request(method, proxied, body, query=query, timeout=timeout))
 
     def logs(self, namespace: str, pod: str, lines: int = 200) -> str:
-        """The end of a pod's log: that of its first container."""
+        """Return the last lines of the log of a pod's first container."""
         path = f"/api/v1/namespaces/{namespace}/pods/{pod}"
         first = json.loads(self.request("GET", path))["spec"]["containers"][0]["name"]
         query = {"tailLines": str(lines), "container": first}
@@ -175,21 +175,21 @@ class Cluster:
 
 
 def manifests_of(file: Path) -> Iterator[dict[str, Any]]:
-    """The documents of a YAML file."""
+    """Yield the non-empty documents of a YAML file."""
     for document in yaml.safe_load_all(file.read_text()):
         if document:
             yield document
 
 
 def pod_is_ready(pod: Manifest) -> bool:
-    """Running, probed, and not on its way out."""
+    """Return whether a pod is Ready and not terminating."""
     conditions = pod.get("status", {}).get("conditions", [])
     ready = any(c["type"] == "Ready" and c["status"] == "True" for c in conditions)
     return ready and "deletionTimestamp" not in pod["metadata"]
 
 
 def why_not_ready(pod: Manifest) -> str:
-    """What a pod waits for, in the kubelet's or the scheduler's words."""
+    """Return the kubelet's or the scheduler's explanation of why a pod is not ready."""
     status = pod.get("status", {})
     for container in [*status.get("initContainerStatuses", []), *status.get("containerStatuses", [])]:
         waiting = container.get("state", {}).get("waiting")
@@ -198,4 +198,4 @@ def why_not_ready(pod: Manifest) -> str:
     for condition in status.get("conditions", []):
         if condition["status"] == "False" and condition.get("message"):
             return " ".join(str(condition["message"]).split())
-    return str(status.get("phase", "not seen yet"))
+    return str(status.get("phase", "no status yet"))

@@ -1,4 +1,4 @@
-"""How a person gets into an Elasticsearch cluster with TLS: the user elastic and the authority, from their Secrets."""
+"""Credentials for an Elasticsearch cluster with TLS: the elastic user's password and the CA, read from Secrets."""
 
 from __future__ import annotations
 
@@ -17,59 +17,59 @@ PORT = 9200
 
 @dataclass(frozen=True)
 class Login:
-    """Whom to trust, and the password of elastic. Its representation shows neither."""
+    """The CA bundle and the password of the elastic user. `repr` shows neither."""
 
-    authorities: str
+    ca_bundle: str
     password: str
     server_name: str
-    """A name that every node's certificate is good for."""
+    """A DNS name that every node's certificate is valid for."""
 
     def __repr__(self) -> str:
         return f"Login({self.server_name})"
 
     @property
     def headers(self) -> dict[str, str]:
-        """For requests by hand."""
+        """The Authorization header for plain HTTP clients."""
         return {"Authorization": f"Basic {base64.b64encode(f'elastic:{self.password}'.encode()).decode()}"}
 
     def context(self) -> ssl.SSLContext:
-        """For connections by a name that the certificate is good for."""
-        return verify_like_kubectl(ssl.create_default_context(cadata=self.authorities))
+        """Return a TLS context that trusts the CA and verifies the host name."""
+        return verify_like_kubectl(ssl.create_default_context(cadata=self.ca_bundle))
 
     def options(self, user: str = "elastic", password: str = "") -> dict[str, Any]:
-        """For the official client, which is given an address."""
+        """Return options for the official Elasticsearch client when it connects to an IP address."""
         return {
             "basic_auth": (user, password or self.password),
-            "ca_certs": self._file.name,
+            "ca_certs": self._ca_file.name,
             "ssl_assert_hostname": self.server_name,
         }
 
     def async_options(self) -> dict[str, Any]:
-        """For its asynchronous sister, which knows the name of the address only: the authority has to be enough."""
+        """Return options for the asynchronous client. It cannot override the host name, so only the CA is checked."""
         context = self.context()
         context.check_hostname = False
         return {"basic_auth": ("elastic", self.password), "ssl_context": context}
 
     @cached_property
-    def _file(self) -> Any:
-        file = tempfile.NamedTemporaryFile("w", suffix=".crt")  # noqa: SIM115 - as long as this is used
-        file.write(self.authorities)
+    def _ca_file(self) -> Any:
+        file = tempfile.NamedTemporaryFile("w", suffix=".crt")  # noqa: SIM115 - lives as long as self
+        file.write(self.ca_bundle)
         file.flush()
         return file
 
 
 def login(cluster: Cluster, api_version: str, namespace: str, name: str) -> Login | None:
-    """None for a cluster that speaks plain text."""
+    """Read the credentials from the cluster's Secrets. Returns None for a cluster without TLS."""
     if api_version.startswith("enterprises"):
-        service, user, shown = f"elasticsearch-{name}", f"es-elastic-user-{name}", f"es-certs-{name}"
+        service, user, tls = f"elasticsearch-{name}", f"es-elastic-user-{name}", f"es-certs-{name}"
     else:
-        service, user, shown = f"{name}-es", f"{name}-es-elastic-user", f"{name}-es-http-tls"
-    held = [cluster.get("v1", "Secret", namespace, secret) for secret in (user, shown)]
-    if held[0] is None or held[1] is None:
+        service, user, tls = f"{name}-es", f"{name}-es-elastic-user", f"{name}-es-http-tls"
+    secrets = [cluster.get("v1", "Secret", namespace, secret) for secret in (user, tls)]
+    if secrets[0] is None or secrets[1] is None:
         return None
-    password, authorities = (
+    password, ca_bundle = (
         base64.b64decode(secret["data"][key]).decode()
-        for secret, key in zip(held, ("password", "ca.crt"), strict=True)
+        for secret, key in zip(secrets, ("password", "ca.crt"), strict=True)
         if secret is not None
     )
-    return Login(authorities, password, f"{service}.{namespace}.svc")
+    return Login(ca_bundle, password, f"{service}.{namespace}.svc")

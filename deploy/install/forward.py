@@ -1,6 +1,6 @@
-"""HTTP over TLS to a pod, by way of the API server: a port is forwarded, and TLS is spoken with the pod itself.
+"""HTTPS to a pod through a port forward, so that TLS terminates at the pod.
 
-The API server's own proxy has no certificate to show, so it cannot be used where a pod asks for one.
+The API server's proxy cannot present a client certificate, so it does not work for pods that require one.
 """
 
 from __future__ import annotations
@@ -22,7 +22,7 @@ from deploy.install.cluster import api_client
 
 
 class Forwarded(HTTPConnection):
-    """A connection to one port of one pod, kept until `close`."""
+    """An HTTPS connection to one port of a pod, which stays open until `close`."""
 
     def __init__(
         self, kubeconfig: str, namespace: str, pod: str, port: int, context: ssl.SSLContext, name: str, seconds: float,
@@ -35,31 +35,31 @@ class Forwarded(HTTPConnection):
         self._headers = {"Content-Type": "application/json", **(headers or {})}
 
     def connect(self) -> None:
-        """Forward the port, and shake hands."""
-        # A client of its own: the official one swaps its `request` while it opens a stream.
+        """Forward the port and perform the TLS handshake."""
+        # Use a separate client, because the official one replaces its `request` method while it opens a stream.
         core = CoreV1Api(api_client(self._kubeconfig))
         forward = portforward(core.connect_get_namespaced_pod_portforward, *self._pod, ports=str(self.port))
-        # The official client leaves the socket open where the server ends the stream, as it does when the pod goes.
+        # The official client leaks the socket if the server ends the stream, for example when the pod is deleted.
         weakref.finalize(forward.websocket, forward.websocket.sock.close)
         plain = forward.socket(self.port)
         plain.settimeout(self.timeout)
         self.sock = self._context.wrap_socket(plain, server_hostname=self.host)
 
     def ask(self, method: str, path: str, body: Any) -> Any:
-        """One request; its answer decoded. Raises OSError or HTTPException where there is none."""
+        """Send a request and return the decoded response. Raises OSError or HTTPException on failure."""
         self.request(method, path, None if body is None else json.dumps(body), self._headers)
-        answer = self.getresponse()
-        text = answer.read()
-        if answer.status >= 300:
-            raise OSError(f"{path}: {answer.status} {text.decode(errors='replace')[:200]}")
+        response = self.getresponse()
+        text = response.read()
+        if response.status >= 300:
+            raise OSError(f"{path}: {response.status} {text.decode(errors='replace')[:200]}")
         return json.loads(text)
 
 
 def context_of(secret: Mapping[str, Any]) -> ssl.SSLContext:
-    """Trust and identity from a Secret with ca.crt, tls.crt and tls.key."""
+    """Build a mutual TLS context from a Secret with ca.crt, tls.crt and tls.key."""
     data = {name: base64.b64decode(value) for name, value in secret["data"].items()}
     context = verify_like_kubectl(ssl.create_default_context(cadata=data["ca.crt"].decode()))
-    with tempfile.NamedTemporaryFile() as pair:  # the standard library reads keys from files alone
+    with tempfile.NamedTemporaryFile() as pair:  # the ssl module loads keys only from files
         pair.write(data["tls.crt"] + b"\n" + data["tls.key"])
         pair.flush()
         context.load_cert_chain(pair.name)

@@ -1,4 +1,4 @@
-"""Images for a cluster: the local one has them built on demand, and any other pulls them."""
+"""Image handling: images are built on demand for the local cluster, and pulled by any other cluster."""
 
 from __future__ import annotations
 

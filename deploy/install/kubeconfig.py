@@ -1,4 +1,4 @@
-"""Which cluster: the user's, or a local one that is made when there is none."""
+"""Select the cluster: the one in KUBECONFIG, or a local one that is started on demand."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ ROOT = Path(__file__).resolve().parents[2]
 
 
 def kubeconfig(*, images: bool = True) -> str:
-    """The path of the kubeconfig to use; a new local cluster gets the default application images unless told not to."""
+    """Return the kubeconfig path. A new local cluster gets the default application images unless `images` is false."""
     if given := given_kubeconfig():
         return given
-    made = subprocess.run(  # a fixed command of this project
+    result = subprocess.run(  # a fixed command of this project
         ["make", "-s", "--no-print-directory", "cluster", *([] if images else ["IMAGES=none"])],
         cwd=ROOT, check=True, stdout=subprocess.PIPE, text=True,
     )  # fmt: skip
-    return made.stdout.strip().splitlines()[-1]
+    return result.stdout.strip().splitlines()[-1]

@@ -1,4 +1,4 @@
-"""The three operators: one manifest each, nothing else to do."""
+"""Install each operator from its deployment.yaml."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from deploy.install.images import with_image
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 
-AVAILABLE_WITHIN = 180  # seconds; the image may have to be pulled first
+TIMEOUT_SECONDS = 180  # includes the image pull
 
 
 @dataclass(frozen=True)
 class Installation:
-    """What one deployment.yaml brings."""
+    """One operator's manifest and Deployment."""
 
     manifest: Path
     namespace: str
@@ -24,12 +24,12 @@ class Installation:
     selector: str
 
     def apply(self, cluster: Cluster) -> None:
-        """As `kubectl apply -f`, with $IMAGE as the image if it is set."""
+        """Apply the manifest, with $IMAGE as the image if it is set."""
         for manifest in manifests_of(self.manifest):
             cluster.apply(with_image(manifest))
 
     def state(self, cluster: Cluster) -> State:
-        """Available in the Deployment controller's sense, for the generation that was applied."""
+        """Check that the latest generation of the Deployment is rolled out and Available."""
         found = cluster.get("apps/v1", "Deployment", self.namespace, self.deployment)
         if found is None:
             return State(False, "no Deployment")
@@ -42,19 +42,19 @@ class Installation:
         return State(False, "; ".join(waiting) or "starting")
 
     def pods(self, cluster: Cluster) -> list[dict[str, Any]]:
-        """The operator's pods."""
+        """List the operator's pods."""
         return cluster.pods(self.namespace, self.selector)
 
     def wait(self, cluster: Cluster) -> None:
-        """Until it is available. Raises NotInTime."""
-        eventually(lambda: self.state(cluster), AVAILABLE_WITHIN, f"{self.deployment} being available")
+        """Wait until the operator is available. Raises NotInTime on timeout."""
+        eventually(lambda: self.state(cluster), TIMEOUT_SECONDS, f"Deployment {self.deployment}")
 
     def delete_deployment(self, cluster: Cluster) -> bool:
-        """Take away the operator, and only it."""
+        """Delete the Deployment, and leave the operator's other objects in place."""
         return cluster.delete("apps/v1", "Deployment", self.namespace, self.deployment)
 
 
-def _of(application: str) -> Installation:
+def _installation(application: str) -> Installation:
     manifest = ROOT / "deploy" / application / "deployment.yaml"
     deployment = next(m for m in manifests_of(manifest) if m["kind"] == "Deployment")
     labels = deployment["spec"]["selector"]["matchLabels"]
@@ -67,5 +67,5 @@ def _of(application: str) -> Installation:
 
 
 def operators() -> tuple[Installation, ...]:
-    """etcd's, Elasticsearch's and Prometheus's, as their manifests say."""
-    return tuple(_of(application) for application in ("etcd", "elasticsearch", "prometheus"))
+    """Return the installations of the etcd, Elasticsearch and Prometheus operators."""
+    return tuple(_installation(application) for application in ("etcd", "elasticsearch", "prometheus"))

@@ -1,4 +1,4 @@
-"""Refuse `make install` and `make demo` at once where they cannot work.
+"""Fail `make install` and `make demo` early if they cannot work.
 
 This runs before the virtual environment exists, so it imports only the standard library.
 """

@@ -1,4 +1,4 @@
-"""Waiting for something to become so, with the last thing seen in the message when it does not."""
+"""Poll until a check is ready, and report its last state on timeout."""
 
 from __future__ import annotations
 
@@ -12,35 +12,35 @@ from urllib3.exceptions import HTTPError
 
 POLL_SECONDS = 0.5
 MARGIN = float(os.environ.get("PATIENCE") or 1)
-"""How many times as long as on a usual machine it may take."""
+"""A multiplier for all timeouts, for slow machines."""
 
 
 class State(NamedTuple):
-    """Whether something is as it should be, and how it is, in words."""
+    """The result of a check: whether it is ready, and a description."""
 
     ready: bool
     text: str
 
 
 class NotInTime(AssertionError):
-    """It did not become so in time; says what was seen last."""
+    """A check did not become ready before its timeout."""
 
 
-def look(question: Callable[[], State]) -> State:
-    """Ask once; a cluster that does not answer (yet) is a state too, not an error."""
+def look(check: Callable[[], State]) -> State:
+    """Run a check once. A connection or API error counts as not ready."""
     try:
-        return question()
+        return check()
     except (ApiException, HTTPError, OSError, StopIteration) as error:
         reason = getattr(error, "reason", None) or type(error).__name__
-        return State(False, f"no answer: {reason}")
+        return State(False, f"request failed: {reason}")
 
 
-def eventually(question: Callable[[], State], seconds: float, what: str = "") -> State:
-    """Ask until it is so. Raises NotInTime with the last state."""
+def eventually(check: Callable[[], State], seconds: float, what: str = "") -> State:
+    """Poll until the check is ready. Raises NotInTime with the last state on timeout."""
     seconds *= MARGIN
     deadline = time.monotonic() + seconds
-    while not (state := look(question)).ready:
+    while not (state := look(check)).ready:
         if time.monotonic() > deadline:
-            raise NotInTime(f"{what or 'it'} did not come about in {seconds:g} s; last seen: {state.text}")
+            raise NotInTime(f"Timed out after {seconds:g} s waiting for {what or 'a check'}; last state: {state.text}")
         time.sleep(POLL_SECONDS)
     return state

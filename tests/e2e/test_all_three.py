@@ -1,7 +1,7 @@
-"""What holds for the whole suite: the demo, and the promises that need all three operators to be seen.
+"""The full demo, and the guarantees that involve all three operators.
 
-The tests build on one another's cluster, so their order matters: the demo brings everything up, the last test takes the
-operators and then the applications away.
+The tests share one cluster and depend on their order: the demo creates everything, and the last cluster test deletes
+the operators and then the applications.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ import pytest
 
 from common.control.claim_protection import PRUNE_PROTECTION
 from deploy.demo.applications import Application
-from deploy.demo.story import EXAMPLES, Story
+from deploy.demo.full import EXAMPLES, FullDemo
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
 from deploy.install.kubeconfig import ROOT
 from deploy.install.operators import Installation
@@ -30,103 +30,109 @@ from tests.e2e.dump import dump
 from tests.support.writes import NOT_OURS, write_requests
 from tests.unit.repository.dashboards import panels
 
-READY_WITHIN = 600  # seconds
+READY_TIMEOUT_SECONDS = 600
 IDLE_SECONDS = 60
 IDLE_TRIES = 5
-HAPPENINGS = frozenset({"pods", "endpoints", "endpointslices", "jobs"})
-"""Resources whose writes say that something happened in the world: a probe failed, a pod came, a Job ran."""
-QUIET_WITHIN = 240  # seconds until what was changed before has been reported and the events are written
+ACTIVITY_RESOURCES = frozenset({"pods", "endpoints", "endpointslices", "jobs"})
+"""A write to one of these means that the cluster was not idle: a probe failed, a pod started or a Job ran."""
+QUIET_TIMEOUT_SECONDS = 240  # for the status updates and events of earlier changes to be written
 DEMO_SECONDS = 800 if os.environ.get("SHORT") else 1700
-WITHOUT_OPERATORS = 30  # seconds: longer than any probe, shorter than patience
+OPERATOR_DOWNTIME_SECONDS = 30  # longer than any probe period
 PLATFORM = ("kubernetes.io/", "k8s.io")
 
 
 @pytest.fixture(scope="module")
-def story(cluster: Cluster, operators: tuple[Installation, ...], request: pytest.FixtureRequest) -> Iterator[Story]:
-    """The demo's three examples, there and ready."""
+def demo(cluster: Cluster, operators: tuple[Installation, ...], request: pytest.FixtureRequest) -> Iterator[FullDemo]:
+    """The full demo, with its examples applied and ready."""
     from rich.console import Console
 
-    story = Story(cluster, Console(file=sys.stderr), READY_WITHIN)
+    demo = FullDemo(cluster, Console(file=sys.stderr), READY_TIMEOUT_SECONDS)
     for file in EXAMPLES:
         cluster.apply_file(file)
-    _settled(story.applications)
+    _wait_until_ready(demo.applications)
     failed_before = request.session.testsfailed
-    yield story
+    yield demo
     if request.session.testsfailed > failed_before:
         dump(cluster, operators, ("default",), "tests/e2e/test_all_three.py")
 
 
-def _settled(applications: tuple[Application, ...]) -> None:
+def _wait_until_ready(applications: tuple[Application, ...]) -> None:
     for application in applications:
-        eventually(application.state, READY_WITHIN, f"{application.kind} {application.name} being ready")
+        eventually(application.state, READY_TIMEOUT_SECONDS, f"{application.kind} {application.name} to be ready")
 
 
 @pytest.mark.timeout(DEMO_SECONDS + 60)
-def test_the_demo_ends_with_a_summary(kubeconfig: str, operators: tuple[Installation, ...]) -> None:
-    """With SHORT=1 without Elasticsearch's busy day."""
-    ended = subprocess.run(
+def test_full_demo_succeeds_and_prints_a_summary(kubeconfig: str, operators: tuple[Installation, ...]) -> None:
+    """SHORT=1 skips the slow Elasticsearch steps."""
+    result = subprocess.run(
         [sys.executable, "-m", "deploy.demo", "--brief" if os.environ.get("SHORT") else "--full"],
         cwd=ROOT, env={**os.environ, "KUBECONFIG": kubeconfig}, capture_output=True, text=True, timeout=DEMO_SECONDS,
     )  # fmt: skip
     Path(".out").mkdir(exist_ok=True)
-    Path(".out/demo.txt").write_text(ended.stdout + ended.stderr)
-    assert ended.returncode == 0, ended.stdout[-4000:] + ended.stderr[-2000:]
-    summary = ended.stdout.partition("Summary")[2]
+    Path(".out/demo.txt").write_text(result.stdout + result.stderr)
+    assert result.returncode == 0, result.stdout[-4000:] + result.stderr[-2000:]
+    summary = result.stdout.partition("Summary")[2]
     assert all(name in summary for name in ("etcd", "Elasticsearch", "Prometheus"))
 
 
-def test_dashboards_have_something_to_show(story: Story) -> None:
-    """The demo left everything scraped; what only shows in trouble may be empty."""
-    empty = {"Blocked clusters", "Age of the last successful snapshot", "gRPC request rate", "TSDB block size", "Notification rate"}
+def test_dashboard_panels_have_data(demo: FullDemo) -> None:
+    """The demo set up scraping. Panels that need a failure or a long uptime may be empty."""
+    may_be_empty = {
+        "Blocked clusters",
+        "Age of the last successful snapshot",
+        "gRPC request rate",
+        "TSDB block size",
+        "Notification rate",
+    }
 
-    def shown() -> State:
-        wanted = [panel for panel in panels() if panel.title not in empty]
-        dark = [str(p) for p in wanted if not any(story.prometheus.query(query) for query in p.queries)]
-        return State(not dark, f"empty: {', '.join(dark)}")
+    def panels_have_data() -> State:
+        required = [panel for panel in panels() if panel.title not in may_be_empty]
+        without_data = [str(p) for p in required if not any(demo.prometheus.query(query) for query in p.queries)]
+        return State(not without_data, f"empty: {', '.join(without_data)}")
 
-    eventually(shown, 60, "a series in every panel")
+    eventually(panels_have_data, 60, "a series in every panel")
 
 
-def test_columns_say_how_things_are(story: Story, kubectl: Kubectl) -> None:
+def test_printer_columns_show_status(demo: FullDemo, kubectl: Kubectl) -> None:
     for resources in (
         "etcdclusters,elasticsearchclusters,prometheuses",
         "clusters.etcd.coreos.com,elasticsearchclusters.enterprises.upmc.com",
     ):
         for heading in (line for line in kubectl("get", resources, "-A").splitlines() if line.startswith("NAMESPACE")):
             assert heading.split()[-1] == "AGE"
-            assert len(heading.split()) >= 5, f"columns that say more than name and age: {heading}"
-    for application in story.applications:
+            assert len(heading.split()) >= 5, f"expected status columns besides name and age: {heading}"
+    for application in demo.applications:
         line = kubectl("-n", application.namespace, "get", application.typed_name, "--no-headers")
         assert any(word.partition("/")[0].isdigit() for word in line.split()), f"members, nodes or replicas: {line}"
 
 
-def test_events_tell_the_story(story: Story, kubectl: Kubectl) -> None:
-    for application in story.applications:
+def test_each_application_has_events(demo: FullDemo, kubectl: Kubectl) -> None:
+    for application in demo.applications:
         described = kubectl("-n", application.namespace, "describe", application.typed_name)
         events = described.partition("Events:")[2]
         assert "<none>" not in events, described[-2000:]
         assert len(events.strip().splitlines()) > 2, described[-2000:]
 
 
-def test_no_object_has_a_finalizer(story: Story, cluster: Cluster) -> None:
-    """Promise 5: a finalizer would keep an object from being deleted while its operator is gone."""
-    kept: list[str] = []
-    looked_at = 0
-    for api_version, kind in _every_kind(cluster):
+def test_no_object_has_a_finalizer(demo: FullDemo, cluster: Cluster) -> None:
+    """A finalizer would block the deletion of an object while its operator is down."""
+    finalizers: list[str] = []
+    checked = 0
+    for api_version, kind in _listable_kinds(cluster):
         for found in cluster.list_(api_version, kind):
-            looked_at += 1
+            checked += 1
             metadata = found["metadata"]
-            kept += [
+            finalizers += [
                 f"{kind} {metadata.get('namespace', '')}/{metadata['name']}: {finalizer}"
                 for finalizer in metadata.get("finalizers", [])
                 if not any(mark in finalizer for mark in PLATFORM)
             ]
-    assert looked_at > 50
-    assert kept == []
+    assert checked > 50
+    assert finalizers == []
 
 
-def _every_kind(cluster: Cluster) -> Iterator[tuple[str, str]]:
-    """All kinds that can be listed, each in one version of its group."""
+def _listable_kinds(cluster: Cluster) -> Iterator[tuple[str, str]]:
+    """Yield every kind that can be listed, in the preferred version of its group."""
     groups = json.loads(cluster.request("GET", "/apis"))["groups"]
     for api_version in ("v1", *(g["preferredVersion"]["groupVersion"] for g in groups)):
         root = f"/apis/{api_version}" if "/" in api_version else f"/api/{api_version}"
@@ -135,48 +141,48 @@ def _every_kind(cluster: Cluster) -> Iterator[tuple[str, str]]:
                 yield api_version, resource["kind"]
 
 
-def test_a_second_look_writes_nothing(story: Story, cluster: Cluster) -> None:
-    """With all operators and all examples, over 60 idle seconds, as the API server counts; leases aside."""
+def test_idle_operators_write_nothing(demo: FullDemo, cluster: Cluster) -> None:
+    """With all examples applied, the API server counts no write in 60 idle seconds, apart from Leases."""
     files = sorted((ROOT / "deploy").glob("*/examples/*.yaml"))
-    everything = [_modest(manifest) for file in files for manifest in manifests_of(file)]
+    everything = [_scaled_down(manifest) for file in files for manifest in manifests_of(file)]
     for manifest in everything:
         cluster.apply(manifest)
     try:
-        eventually(lambda: _quiet(cluster), QUIET_WITHIN, "15 s without a write")
+        eventually(lambda: _quiet(cluster), QUIET_TIMEOUT_SECONDS, "15 s without a write")
         during = _written_while_idle(cluster)
     finally:
-        demo = {(m["kind"], m["metadata"]["name"]) for file in EXAMPLES for m in manifests_of(file)}
+        in_demo = {(m["kind"], m["metadata"]["name"]) for file in EXAMPLES for m in manifests_of(file)}
         for manifest in everything:
-            if (manifest["kind"], manifest["metadata"]["name"]) not in demo:
+            if (manifest["kind"], manifest["metadata"]["name"]) not in in_demo:
                 cluster.delete_manifest(manifest)
     assert during == {}
 
 
-def _modest(manifest: dict[str, Any]) -> dict[str, Any]:
-    """One node for each node set: six more JVMs beside the eight of the demo keep two cores from any rest."""
+def _scaled_down(manifest: dict[str, Any]) -> dict[str, Any]:
+    """Reduce each node set to one node. With six more JVMs, a machine with two cores never becomes idle."""
     for node_set in manifest.get("spec", {}).get("nodeSets", []):
         node_set["count"] = 1
     return manifest
 
 
 def _written_while_idle(cluster: Cluster) -> dict[tuple[str, str], int]:
-    """What is written in a time in which nothing happened: no pod that failed a probe, no scheduled Job that ran.
+    """Count the writes in a minute in which no probe failed and no scheduled Job ran.
 
-    Where something did happen, the next minute is taken. An operator that itself keeps the world busy leaves none.
+    A minute with such activity is retried. If an operator causes the activity, no minute is idle and the test fails.
     """
     for _ in range(IDLE_TRIES):
-        before, told = write_requests(cluster), _told_by_operators(cluster)
+        before, events = write_requests(cluster), _operator_events(cluster)
         time.sleep(IDLE_SECONDS)
         during = write_requests(cluster) - before
-        if _told_by_operators(cluster) == told:
+        if _operator_events(cluster) == events:
             during = Counter({what: count for what, count in during.items() if what[1] != "events"})
-        if not any(resource in HAPPENINGS for _, resource in during):
+        if not any(resource in ACTIVITY_RESOURCES for _, resource in during):
             return dict(during)
     raise AssertionError(f"no idle minute in {IDLE_TRIES}; in the last one: {dict(during)}")
 
 
-def _told_by_operators(cluster: Cluster) -> dict[str, str]:
-    """Versions of the operators' events. On a busy machine the kubelet tells of slow probes, which change nothing."""
+def _operator_events(cluster: Cluster) -> dict[str, str]:
+    """Return the versions of the operators' events, ignoring others such as the kubelet's about slow probes."""
     events = cluster.list_("v1", "Event", None)
     ours = (e["metadata"] for e in events if (e.get("reportingComponent") or "").endswith("-operator"))
     return {metadata["uid"]: metadata["resourceVersion"] for metadata in ours}
@@ -189,35 +195,35 @@ def _quiet(cluster: Cluster) -> State:
     return State(not written, f"{dict(written)} in 15 s")
 
 
-def test_without_its_operator_everything_runs_on_and_can_be_deleted(
-    story: Story, cluster: Cluster, operators: tuple[Installation, ...]
+def test_applications_run_and_can_be_deleted_without_operators(
+    demo: FullDemo, cluster: Cluster, operators: tuple[Installation, ...]
 ) -> None:
-    """Promise 5, to the end: the operators go, then the applications, and nothing of them stays but kept volumes."""
-    _settled(story.applications)
-    before = {a.title: _identities(a) for a in story.applications}
+    """Delete the operators and then the applications. Only retained volumes and their credentials remain."""
+    _wait_until_ready(demo.applications)
+    before = {a.title: _pod_identities(a) for a in demo.applications}
     try:
         for installation in operators:
             assert installation.delete_deployment(cluster)
         for installation in operators:
             eventually(
                 lambda i=installation: State(not i.pods(cluster), f"{len(i.pods(cluster))} pods"),
-                120, f"the end of {installation.deployment}",
+                120, f"the deletion of {installation.deployment}",
             )  # fmt: skip
-        time.sleep(WITHOUT_OPERATORS)
-        assert {a.title: _identities(a) for a in story.applications} == before
-        story.etcd.put("promise/five", "kept")
-        assert story.etcd.read("promise/five") == "kept"
-        for application in story.applications:
+        time.sleep(OPERATOR_DOWNTIME_SECONDS)
+        assert {a.title: _pod_identities(a) for a in demo.applications} == before
+        demo.etcd.put("promise/five", "kept")
+        assert demo.etcd.read("promise/five") == "kept"
+        for application in demo.applications:
             assert application.state().ready, application.state().text
             patch = {"metadata": {"annotations": {"example.org/edited": "without the operator"}}}
             cluster.patch(application.api_version, application.kind, application.namespace, application.name, patch)
             assert cluster.delete(
                 application.api_version, application.kind, application.namespace, application.name
             )  # fmt: skip
-        for application in story.applications:
+        for application in demo.applications:
             eventually(
-                lambda a=application: State(not _remains(a), ", ".join(_remains(a))),
-                300, f"the end of {application.title}",
+                lambda a=application: State(not _remaining_objects(a), ", ".join(_remaining_objects(a))),
+                300, f"the deletion of {application.title}",
             )  # fmt: skip
     finally:
         for installation in operators:
@@ -226,8 +232,8 @@ def test_without_its_operator_everything_runs_on_and_can_be_deleted(
             installation.wait(cluster)
 
 
-def _identities(application: Application) -> dict[str, Any]:
-    """Pods by uid and restarts: any touch shows."""
+def _pod_identities(application: Application) -> dict[str, Any]:
+    """Return pod UIDs and restart counts, which change on any restart."""
     return {
         pod["metadata"]["uid"]: [
             (c["name"], c["restartCount"]) for c in pod["status"].get("containerStatuses", []) if pod_is_ready(pod)
@@ -236,7 +242,7 @@ def _identities(application: Application) -> dict[str, Any]:
     }
 
 
-def _remains(application: Application) -> list[str]:
+def _remaining_objects(application: Application) -> list[str]:
     """Owned objects that are still there. PVCs, and the credentials of their data, follow the retention policy."""
     selector = f"app.kubernetes.io/instance={application.name},app.kubernetes.io/name={application.label}"
     return [
@@ -260,6 +266,6 @@ def _is_retained_credential(kind, metadata):
     return kind == "Secret" and protected and not metadata.get("ownerReferences")
 
 
-def test_what_is_left_out_of_the_count_is_not_the_operators() -> None:
-    """The exceptions to "no writes" are the platform's own; nothing that an operator owns is among them."""
+def test_write_count_excludes_no_resource_that_operators_write() -> None:
+    """The write count ignores only resources that Kubernetes itself writes."""
     assert NOT_OURS.isdisjoint({"statefulsets", "services", "configmaps", "secrets", "events", "pods"})

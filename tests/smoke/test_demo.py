@@ -42,7 +42,7 @@ def test_life_cycle_keeps_the_data(output, application, restored_data):
 
 
 def test_closing_hints_work(output):
-    hints = "\n".join(re.findall(r"^  (.*)", output.partition("Look around:")[2], re.M))
+    hints = "\n".join(re.findall(r"^  (.*)", output.partition("Try these commands:")[2], re.M))
     printed = subprocess.check_output(["bash", "-eo", "pipefail", "-c", hints], text=True)
     targets = json.loads(printed.splitlines()[-1])["data"]["activeTargets"]
     assert {"config-0", "prometheus-metrics-0"} <= {t["labels"]["pod"] for t in targets if t["health"] == "up"}

@@ -1,4 +1,4 @@
-"""The dashboards that we ship, read as Grafana reads them."""
+"""Parse the panels and queries of the Grafana dashboards."""
 
 from __future__ import annotations
 
@@ -16,25 +16,25 @@ _VARIABLE = re.compile(r"\$\{?(\w+)\}?")
 
 @dataclass(frozen=True)
 class Panel:
-    """A panel, and what it asks of Prometheus when everything is selected."""
+    """A panel and its queries, with every dashboard variable set to match everything."""
 
-    board: str
+    dashboard: str
     title: str
-    place: dict[str, int]
+    position: dict[str, int]
     queries: tuple[str, ...]
 
     def __str__(self) -> str:
-        return f"{self.board}: {self.title}"
+        return f"{self.dashboard}: {self.title}"
 
 
 def panels() -> Iterator[Panel]:
-    """Of all dashboards."""
+    """Yield the panels of all dashboards."""
     for file in FILES:
-        for one in json.loads(file.read_text())["panels"]:
-            queries = tuple(_VARIABLE.sub(".*", target["expr"]) for target in one["targets"])
-            yield Panel(file.stem, one["title"], one["gridPos"], queries)
+        for panel in json.loads(file.read_text())["panels"]:
+            queries = tuple(_VARIABLE.sub(".*", target["expr"]) for target in panel["targets"])
+            yield Panel(file.stem, panel["title"], panel["gridPos"], queries)
 
 
 def variables(value: Any) -> set[str]:
-    """Names of variables that stand anywhere in a piece of a dashboard."""
+    """Return the names of the variables that a part of a dashboard refers to."""
     return set(_VARIABLE.findall(json.dumps(value)))

@@ -1,4 +1,4 @@
-"""Dashboards load in Grafana, and ask what Prometheus understands. Whether answers come, tests/e2e asks."""
+"""The dashboards are well-formed and their queries parse. tests/e2e checks that the queries return data."""
 
 from __future__ import annotations
 
@@ -12,17 +12,19 @@ from tests.unit.repository.dashboards import FILES, Panel, panels, variables
 
 
 @pytest.mark.parametrize("panel", list(panels()), ids=str)
-def test_a_panel_asks_in_promql(panel: Panel) -> None:
+def test_panel_queries_are_valid_promql(panel: Panel) -> None:
     for query in panel.queries:
         promql_parser.parse(query)
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
-def test_a_dashboard_is_whole(file: Path) -> None:
-    board = json.loads(file.read_text())
-    assert variables(board["panels"]) <= {variable["name"] for variable in board["templating"]["list"]}
-    assert len({panel["id"] for panel in board["panels"]}) == len(board["panels"])
-    places = [panel["gridPos"] for panel in board["panels"]]
-    covered = [(x, y) for p in places for x in range(p["x"], p["x"] + p["w"]) for y in range(p["y"], p["y"] + p["h"])]
+def test_dashboard_has_valid_variables_ids_and_layout(file: Path) -> None:
+    dashboard = json.loads(file.read_text())
+    assert variables(dashboard["panels"]) <= {variable["name"] for variable in dashboard["templating"]["list"]}
+    assert len({panel["id"] for panel in dashboard["panels"]}) == len(dashboard["panels"])
+    positions = [panel["gridPos"] for panel in dashboard["panels"]]
+    covered = [
+        (x, y) for p in positions for x in range(p["x"], p["x"] + p["w"]) for y in range(p["y"], p["y"] + p["h"])
+    ]
     assert len(set(covered)) == len(covered), "two panels overlap"
     assert max(x for x, _ in covered) < 24, "Grafana has 24 columns"

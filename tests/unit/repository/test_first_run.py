@@ -1,4 +1,4 @@
-"""What a new user is told, before anything is built, when a make target cannot work."""
+"""Make targets that cannot work fail with a remedy before anything is built."""
 
 import json
 import os

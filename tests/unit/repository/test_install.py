@@ -1,4 +1,4 @@
-"""The outside view's pure parts: what counts as ready, what a person is told, and waiting with a last word."""
+"""The pure parts of deploy.install and deploy.demo: readiness, diagnostics and timeouts."""
 
 from typing import Any, cast
 
@@ -22,31 +22,31 @@ READY = {"type": "Ready", "status": "True"}
 
 
 @pytest.mark.parametrize(("pod", "ready"), [(_pod(READY), True), (_pod(READY, deleted=True), False), (_pod(), False)])
-def test_a_pod_on_its_way_out_is_not_ready(pod: dict[str, Any], ready: bool) -> None:
+def test_terminating_pod_is_not_ready(pod: dict[str, Any], ready: bool) -> None:
     assert pod_is_ready(pod) is ready
 
 
-def test_the_kubelets_and_the_schedulers_words_are_passed_on() -> None:
+def test_kubelet_and_scheduler_messages_are_reported() -> None:
     pulling = [{"name": "etcd", "state": {"waiting": {"reason": "ErrImagePull", "message": "no such host"}}}]
     assert why_not_ready(_pod(containerStatuses=pulling)) == "etcd: ErrImagePull no such host"
     unscheduled = {"type": "PodScheduled", "status": "False", "message": "0/1 nodes are available"}
     assert why_not_ready(_pod(unscheduled)) == "0/1 nodes are available"
 
 
-def test_waiting_ends_with_what_was_seen_last() -> None:
-    with pytest.raises(NotInTime, match="three members did not come about in 0 s; last seen: 2 members"):
+def test_timeout_reports_the_last_state() -> None:
+    with pytest.raises(NotInTime, match="Timed out after 0 s waiting for three members; last state: 2 members"):
         eventually(lambda: State(False, "2 members"), 0, "three members")
 
 
-def test_a_server_that_does_not_answer_yet_is_waited_for() -> None:
+def test_api_errors_are_retried() -> None:
     answers = iter([None, State(True, "ready")])
 
-    def question() -> State:
+    def check() -> State:
         if (answer := next(answers)) is None:
             raise ApiException(status=503, reason="Service Unavailable")
         return answer
 
-    assert eventually(question, 5).text == "ready"
+    assert eventually(check, 5).text == "ready"
 
 
 @pytest.mark.parametrize(
@@ -62,15 +62,15 @@ def test_a_server_that_does_not_answer_yet_is_waited_for() -> None:
         (Prometheus, {"replicas": 1, "shards": 2}, {"replicas": 2}, 2),
     ],
 )
-def test_the_demos_edit_asks_for_more_pods(
+def test_scale_up_patch_adds_pods(
     kind: type[Etcd | Elasticsearch | Prometheus], spec: dict[str, int], edit: dict[str, int], grows_by: int
 ) -> None:
     application = kind(NO_CLUSTER, "v1", "Kind", "default", "name")
-    assert application.larger(spec)[0] == edit
+    assert application.scale_up_patch(spec)[0] == edit
     assert application.wanted(spec | edit) - application.wanted(spec) == grows_by
 
 
-def test_a_second_prometheus_of_a_namespace_may_become_an_owner_of_their_service() -> None:
-    """OpenShift lets nobody change the owners of what he may not delete (OwnerReferencesPermissionEnforcement)."""
+def test_prometheus_operator_can_add_an_owner_to_the_shared_service() -> None:
+    """With OwnerReferencesPermissionEnforcement, as on OpenShift, changing an object's owners requires delete."""
     role = next(m for m in manifests_of(ROOT / "deploy/prometheus/deployment.yaml") if m["kind"] == "ClusterRole")
     assert "delete" in {verb for rule in role["rules"] if "services" in rule["resources"] for verb in rule["verbs"]}

@@ -1,6 +1,6 @@
-"""A hard day of one etcd cluster: upgraded by a minor, snapshotted, killed with all its data, restored.
+"""The etcd steps of the full demo: a minor upgrade, a snapshot, the loss of all volumes, and a restore.
 
-A client writes all the while. In the end its own books say what was lost.
+A client writes throughout. The last step compares its acknowledged writes with the restored keys.
 """
 
 from __future__ import annotations
@@ -11,19 +11,19 @@ from deploy.demo import once
 from deploy.demo.applications import Etcd
 from deploy.demo.client import Client
 from deploy.demo.s3 import S3Server
+from deploy.demo.settle import Settle
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 
 EXAMPLE = ROOT / "deploy/etcd/examples/snapshots.yaml"
-UPGRADED = "3.6.16"
+TARGET_VERSION = "3.6.16"
 PREFIX = "demo/orders/"
 SNAPSHOT, RESTORE = "before-the-fire", "after-the-fire"
-Settle = Callable[[dict[str, Callable[[], State]]], dict[str, float]]
 
 
-class HardDay:
-    """Four parts, each of which returns the seconds that it took."""
+class EtcdSteps:
+    """Steps for the example cluster with snapshots. Each returns the seconds that it took."""
 
     def __init__(self, cluster: Cluster, say: Callable[[str], None], settle: Settle) -> None:
         manifest = next(m for m in manifests_of(EXAMPLE) if m["kind"] == "EtcdCluster")
@@ -35,7 +35,7 @@ class HardDay:
         self._before_snapshot = 0
 
     def create(self) -> dict[str, float]:
-        """A cluster with a schedule, a bucket for it, and a client that from now on writes."""
+        """Create the cluster and its bucket, and start the client."""
         s3 = S3Server(self._cluster, "kube-system")
         s3.start()
         self._say(f"  kubectl apply -f {EXAMPLE.relative_to(ROOT)}")
@@ -45,78 +45,82 @@ class HardDay:
         return {self.title: took[self.title]}
 
     def upgrade(self) -> dict[str, float]:
-        """One minor up: a snapshot first, then the followers, the leader last."""
-        self._say(f"  EtcdCluster {self.etcd.name}: version {self.etcd.resource()['spec']['version']} to {UPGRADED}")
-        self.client.forget_gap()
-        self.etcd.edit({"version": UPGRADED})
+        """Upgrade by one minor version. The operator takes a snapshot, then restarts the leader after its followers."""
+        self._say(
+            f"  EtcdCluster {self.etcd.name}: version {self.etcd.resource()['spec']['version']} to {TARGET_VERSION}"
+        )
+        self.client.reset_longest_gap()
+        self.etcd.edit({"version": TARGET_VERSION})
         took = self._settle({self.title: self._upgraded})
         self._say(f"  longest time without an acknowledged write: {self.client.longest_gap:.1f} s")
         return took
 
     def snapshot(self) -> dict[str, float]:
-        """One by hand. What was acknowledged before it is what must be there in the end."""
+        """Take a snapshot on demand. Every write that was acknowledged before it must survive the restore."""
         self._before_snapshot = self.client.acknowledged
         self._say(f"  EtcdSnapshot {SNAPSHOT}, after {self._before_snapshot} acknowledged writes")
         once.ask(self.etcd, "EtcdSnapshot", SNAPSHOT, {"clusterName": self.etcd.name})
         return self._settle({self.title: lambda: once.done(self.etcd, "EtcdSnapshot", SNAPSHOT)})
 
-    def burn(self) -> dict[str, float]:
-        """All pods and all volumes at once. etcd cannot come back from that, and its operator says so."""
+    def delete_all_data(self) -> dict[str, float]:
+        """Delete all pods and PVCs, and wait until the operator reports DataLost."""
         pods = [pod["metadata"]["name"] for pod in self.etcd.pods()]
-        self._say(f"  pods and volumes of {', '.join(pods)} are deleted")
+        self._say(f"  Deleting the pods and PVCs of {', '.join(pods)}")
         for pod in pods:
             self._cluster.delete("v1", "PersistentVolumeClaim", self.etcd.namespace, f"data-{pod}")
         for pod in pods:
             path = self._cluster.path("v1", "Pod", self.etcd.namespace, pod)
             self._cluster.request("DELETE", path, {"gracePeriodSeconds": 0})
-        return self._settle({self.title: self._reported})
+        return self._settle({self.title: self._data_loss_reported})
 
     def restore(self) -> dict[str, float]:
-        """Into the same name: the Service is the same, and the client just goes on."""
+        """Restore in place. The Service stays the same, so the client resumes without reconfiguration."""
         self._say(f"  EtcdRestore {RESTORE}: snapshot {SNAPSHOT} into {self.etcd.name}")
-        wish = {"clusterName": self.etcd.name, "source": {"snapshotName": SNAPSHOT}}
-        once.ask(self.etcd, "EtcdRestore", RESTORE, wish)
+        spec = {"clusterName": self.etcd.name, "source": {"snapshotName": SNAPSHOT}}
+        once.ask(self.etcd, "EtcdRestore", RESTORE, spec)
         resumed = self.client.acknowledged
-        took = self._settle({self.title: self.etcd.state, "client": lambda: self._goes_on(resumed)})
+        took = self._settle({self.title: self.etcd.state, "client": lambda: self._client_resumed(resumed)})
         self.client.__exit__(None, None, None)
-        self._count(resumed)
+        self._verify_writes(resumed)
         return {self.title: took[self.title]}
 
     @property
     def title(self) -> str:
-        """Its name in the table."""
+        """The row label in the progress table."""
         return f"etcd {self.etcd.name}"
 
-    def _count(self, at_fire: int) -> None:
-        """Raises AssertionError where a write that the snapshot must hold is not there."""
+    def _verify_writes(self, before_loss: int) -> None:
+        """Raise AssertionError if a write that was acknowledged before the snapshot is missing."""
         stored = self.etcd.keys(PREFIX)
         lost = _missing(stored, self._before_snapshot)
-        after = _missing(stored, at_fire) - lost
-        self._say(f"  acknowledged before the snapshot: {self._before_snapshot}, of which lost: {lost}")
-        self._say(f"  acknowledged between the snapshot and the fire: {at_fire - self._before_snapshot}, lost: {after}")
-        self._say(f"  acknowledged since: {self.client.acknowledged - at_fire}")
+        after = _missing(stored, before_loss) - lost
+        self._say(f"  writes before the snapshot: {self._before_snapshot}, lost: {lost}")
+        self._say(f"  writes between snapshot and data loss: {before_loss - self._before_snapshot}, lost: {after}")
+        self._say(f"  writes after the restore: {self.client.acknowledged - before_loss}")
         if lost:
             raise AssertionError(f"{lost} writes that were acknowledged before the snapshot are lost")
 
     def _upgraded(self) -> State:
         pods = [pod["metadata"]["name"] for pod in self.etcd.pods() if pod_is_ready(pod)]
         versions = [str(self.etcd.call(pod, "/v3/maintenance/status")["version"]) for pod in pods]
-        whole = self.etcd.state()
-        done = whole.ready and set(versions) == {UPGRADED}
-        return State(done, f"{versions.count(UPGRADED)}/{len(versions)} members at {UPGRADED}, {whole.text}")
+        health = self.etcd.state()
+        done = health.ready and set(versions) == {TARGET_VERSION}
+        return State(
+            done, f"{versions.count(TARGET_VERSION)}/{len(versions)} members at {TARGET_VERSION}, {health.text}"
+        )
 
-    def _reported(self) -> State:
+    def _data_loss_reported(self) -> State:
         conditions = self.etcd.resource().get("status", {}).get("conditions", [])
         lost = next((c for c in conditions if c["type"] == "DataLost" and c["status"] == "True"), None)
-        return State(lost is not None, lost["message"] if lost else "not noticed yet")
+        return State(lost is not None, lost["message"] if lost else "waiting for the DataLost condition")
 
-    def _goes_on(self, since: int) -> State:
+    def _client_resumed(self, since: int) -> State:
         written = self.client.acknowledged - since
-        return State(written > 0, f"{written} writes since" if written else "its writes are not acknowledged")
+        return State(written > 0, f"{written} new writes" if written else "no write acknowledged yet")
 
 
 def _missing(stored: set[str], until: int) -> int:
-    """How many of the first acknowledged keys are not stored."""
+    """Count the keys from 1 to `until` that are not stored."""
     return sum(_key(number) not in stored for number in range(1, until + 1))
 
 

@@ -1,4 +1,4 @@
-"""`python3 -m deploy.local`: refuse an interpreter that is too old in words, then hand over to the command line."""
+"""`python3 -m deploy.local`: check the Python version, then run the CLI."""
 
 import sys
 

@@ -1,4 +1,4 @@
-"""What a cluster needs inside: names, storage, and an S3 server where its image is asked for."""
+"""Cluster add-ons: DNS, StorageClasses, and an S3 server if its image is selected."""
 
 from __future__ import annotations
 
@@ -15,12 +15,12 @@ from .shell import Trouble, run
 FOLDER = SOURCE / "manifests"
 ALWAYS = ("coredns", "storage")
 BY_IMAGE = {programs.S3: "s3"}
-NEEDED = {programs.PAUSE, programs.BUSYBOX, programs.COREDNS, *BY_IMAGE}  # by pods that start with the node
-PATIENCE = "240s"
+NEEDED = {programs.PAUSE, programs.BUSYBOX, programs.COREDNS, *BY_IMAGE}  # images of the add-on pods
+TIMEOUT = "240s"
 
 
 def manifest(instance: Instance, images: Collection[str]) -> str:
-    """All of it as one stream, with the instance's own addresses."""
+    """Render the add-ons for this instance as one YAML stream."""
     names = [*ALWAYS, *(name for image, name in BY_IMAGE.items() if image in images)]
     if instance.multi_node:
         names.append("network-storage")
@@ -40,15 +40,15 @@ def manifest(instance: Instance, images: Collection[str]) -> str:
 
 
 def apply(instance: Instance, images: Collection[str]) -> None:
-    """Server-side, as the cluster's own maker; again without effect."""
+    """Apply the add-ons. This is idempotent."""
     options = ["--server-side", "--force-conflicts", "--field-manager=local-cluster"]
     run(kubectl.words(instance, "apply", *options, "-f", "-"), stdin=manifest(instance, images))
 
 
 def wait(instance: Instance) -> None:
-    """Until names are resolved and the rest of it runs."""
+    """Wait until all add-on Deployments are available."""
     command = kubectl.words(instance, "--namespace=kube-system")
     try:
-        run([*command, "wait", "--for=condition=Available", f"--timeout={PATIENCE}", "deployment", "--all"])
-    except Trouble as trouble:
-        raise Trouble(f"{trouble}\n{run([*command, 'describe', 'pods'])[-3000:]}") from trouble
+        run([*command, "wait", "--for=condition=Available", f"--timeout={TIMEOUT}", "deployment", "--all"])
+    except Trouble as error:
+        raise Trouble(f"{error}\n{run([*command, 'describe', 'pods'])[-3000:]}") from error

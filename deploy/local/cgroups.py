@@ -1,7 +1,7 @@
-"""One control group an instance: whatever it starts is in it, so that going down finds everything and nothing else.
+"""One cgroup for each host, so that teardown finds exactly the processes that the host started.
 
-Pid files alone would miss what the components start themselves (containerd's shims, the pods), and namespaces cannot
-tell instances apart after a crash, because the kernel uses their numbers again.
+PID files would miss containerd's shims and the pods. Namespaces cannot identify an instance after a crash, because the
+kernel reuses their IDs.
 """
 
 from __future__ import annotations
@@ -16,33 +16,33 @@ from .settings import Host
 from .shell import Trouble
 
 MOUNT = Path("/sys/fs/cgroup")
-QUIET_LOOKS = 3  # in a row that find nothing, before it is believed
+EMPTY_SCANS = 3  # consecutive scans that must find nothing before teardown is complete
 
 
 def _hierarchies() -> list[Path]:
-    """Version 2 has one; version 1 one a controller (and, mixed, one of version 2 without any): runc uses them all."""
+    """Return all hierarchies, since runc uses them all: one for cgroup v2, or one per controller for v1 and hybrid."""
     if (MOUNT / "cgroup.controllers").exists():
         return [MOUNT]
     return [path for path in sorted(MOUNT.iterdir()) if (path / "cgroup.procs").exists() and not path.is_symlink()]
 
 
 def _tracking() -> Path:
-    """The hierarchy whose lists of processes are looked at; pods are in all of them."""
+    """Return the hierarchy that the host's own components are placed in. Pods are in every hierarchy."""
     candidates = [MOUNT, MOUNT / "pids", MOUNT / "memory", MOUNT / "systemd"]
     for path in candidates:
         if (path / "cgroup.procs").exists():
             return path
-    raise Trouble("no control groups at /sys/fs/cgroup: the local cluster needs them, version 1 or 2")
+    raise Trouble("no cgroup hierarchy is mounted at /sys/fs/cgroup; mount cgroup v1 or v2")
 
 
 def create(host: Host) -> None:
-    """The host's group with a leaf for its own programs (version 2 allows processes in leaves only)."""
+    """Create the host's cgroup with a leaf for its components, since cgroup v2 allows processes only in leaves."""
     for hierarchy in _hierarchies():
         group = hierarchy / host.cgroup
         try:
             (group / "system").mkdir(parents=True, exist_ok=True)
-        except OSError as refused:
-            raise Trouble(f"cannot create the control group {group}: {refused.strerror}") from refused
+        except OSError as error:
+            raise Trouble(f"cannot create cgroup {group}: {error.strerror}") from error
         if hierarchy == MOUNT:
             controllers = (MOUNT / "cgroup.controllers").read_text().split()
             for parent in (MOUNT, group):
@@ -57,17 +57,18 @@ def _enable(control: Path, controllers: list[str]) -> None:
         try:
             control.write_text(f"+{controller}")
         except OSError:
-            continue  # cpu is refused while real-time processes run; kubelet names what it lacks
+            continue  # cpu fails while real-time processes run; kubelet reports missing controllers
 
 
 def entry(host: Host) -> Path:
-    """The file into which a new program's shell writes its own pid."""
+    """Return the cgroup.procs file that a new component writes its PID to."""
     return _tracking() / host.cgroup / "system" / "cgroup.procs"
 
 
 def processes(host: Host) -> list[int]:
-    """Everything that lives on the host: components, shims, pods. A process that moves from one group to another
-    while they are read could be missed in one hierarchy, so all are read.
+    """Return the PIDs of the host's components, shims and pods.
+
+    Every hierarchy is read, because a process that moves between cgroups during the scan can be missed in one.
     """
     found: set[int] = set()
     for hierarchy in _hierarchies():
@@ -81,32 +82,33 @@ def _members(path: Path) -> list[int]:
     try:
         return [int(line) for line in path.read_text().split()]
     except OSError:
-        return []  # the group went away while it was read
+        return []  # the cgroup was removed during the scan
 
 
-def end(host: Host, patience_seconds: float = 120.0) -> None:
-    """End everything in the groups and take them away, again until a last look finds nothing: a container that is
-    just being created makes groups even while it is being killed.
+def end(host: Host, timeout_seconds: float = 120.0) -> None:
+    """Kill all processes of the host and remove its cgroups.
+
+    This repeats until nothing is left, because a starting container can create cgroups while it is being killed.
     """
-    deadline = time.monotonic() + patience_seconds
-    quiet = 0
-    while quiet < QUIET_LOOKS:
+    deadline = time.monotonic() + timeout_seconds
+    empty_scans = 0
+    while empty_scans < EMPTY_SCANS:
         pids = processes(host)
         for pid in pids:
             with suppress(ProcessLookupError):
                 os.kill(pid, signal.SIGKILL)
-        left = [] if pids else _remove(host)
-        quiet = 0 if pids or left else quiet + 1
+        busy = [] if pids else _remove(host)
+        empty_scans = 0 if pids or busy else empty_scans + 1
         if time.monotonic() > deadline:
-            raise Trouble(f"these do not end: processes {pids}, control groups {[str(path) for path in left]}")
+            raise Trouble(f"timed out removing processes {pids} and cgroups {[str(path) for path in busy]}")
         time.sleep(0.05)
 
 
 def _remove(host: Host) -> list[Path]:
-    """Take the emptied groups away, innermost first. Returns those that are still counted as in use."""
+    """Remove the empty cgroups, innermost first, and return those that are still busy."""
     groups = [hierarchy / host.cgroup for hierarchy in _hierarchies()]
     for group in groups:
         for folder, _, _ in os.walk(group, topdown=False):
-            with suppress(OSError):  # busy: the kernel counts processes out of a group a moment after they are gone
+            with suppress(OSError):  # a cgroup stays busy for a moment after its processes exit
                 Path(folder).rmdir()
     return [group for group in groups if group.exists()]

@@ -1,6 +1,6 @@
-"""Does going down really leave nothing behind? Start a cluster, go down, and compare the machine with what it was.
+"""`python3 -m deploy.local check`: verify that teardown leaves nothing behind.
 
-`python3 -m deploy.local check`: a cluster of its own name with pods in it, so that it can be run beside others.
+It starts a uniquely named cluster, runs a pod, deletes the cluster, and compares the machine with its prior state.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from .settings import Instance
 from .shell import Trouble, run
 from .up import chosen_nodes, chosen_parts, up
 
-# Folders that containers leave things in when nobody looks.
+# Directories in which container runtimes tend to leave files.
 WATCHED_FOLDERS = ("/run", "/run/netns", "/var/lib/cni", "/var/log", "/var/lib/kubelet", "/var/lib/containerd")
 COUNTERS = re.compile(r"\[\d+:\d+\]")
 GROUP = re.compile(r"triad-[^/\n]+")
@@ -47,10 +47,10 @@ spec:
 
 
 def check() -> None:
-    """Raises with what was left behind, or with what does not work."""
+    """Raise Trouble if the cluster does not work or leaves something behind."""
     name = f"check-{os.getpid()}"
     os.environ["CLUSTER"] = name
-    before = machine()
+    before = machine_state()
     parts, nodes = chosen_parts(), chosen_nodes()
     try:
         seconds = _timed(lambda: up(parts, nodes))
@@ -58,58 +58,58 @@ def check() -> None:
         say(f"up again: {duration(_timed(lambda: up(parts, nodes)))}")
         instance = settings.find(name)
         if instance and "node" in parts:
-            _use(instance)
+            _run_test_pod(instance)
     finally:
         say(f"down: {duration(_timed(lambda: down(name)))}")
-    left = {line for line in machine() - before if not _anothers(line, name)}
-    if left:
-        raise Trouble("left behind:\n" + "\n".join(sorted(f"  {line}" for line in left)))
+    leaked = {line for line in machine_state() - before if not _belongs_to_other_cluster(line, name)}
+    if leaked:
+        raise Trouble("teardown left these behind:\n" + "\n".join(sorted(f"  {line}" for line in leaked)))
     say("nothing was left behind")
 
 
-def machine() -> set[str]:
-    """What there is of interfaces, addresses, routes, packet filter rules, mounts, control groups, processes, files."""
-    seen = {f"link {line.split(': ')[1].split('@')[0]}" for line in run(["ip", "-o", "link"]).splitlines()}
-    seen |= {f"address {' '.join(line.split()[1:4])}" for line in run(["ip", "-o", "address"]).splitlines()}
-    seen |= {f"route {line.strip()}" for line in run(["ip", "route"]).splitlines()}
+def machine_state() -> set[str]:
+    """List the machine's interfaces, addresses, routes, iptables rules, mounts, cgroups, files and processes."""
+    state = {f"link {line.split(': ')[1].split('@')[0]}" for line in run(["ip", "-o", "link"]).splitlines()}
+    state |= {f"address {' '.join(line.split()[1:4])}" for line in run(["ip", "-o", "address"]).splitlines()}
+    state |= {f"route {line.strip()}" for line in run(["ip", "route"]).splitlines()}
     for program in ("iptables-save", "ip6tables-save"):
         rules = run([program]).splitlines() if shutil.which(program) else []
-        seen |= {f"{program} {COUNTERS.sub('', line)}" for line in rules if not line.startswith("#")}
-    seen |= {f"mount {line}" for line in Path("/proc/self/mounts").read_text().splitlines()}
-    seen |= {f"cgroup {path}" for path in cgroups.MOUNT.glob("*/*") if path.is_dir()}
-    seen |= {f"file {path}" for folder in WATCHED_FOLDERS for path in Path(folder).glob("*")}
-    return seen | {f"process {line}" for line in _processes()}
+        state |= {f"{program} {COUNTERS.sub('', line)}" for line in rules if not line.startswith("#")}
+    state |= {f"mount {line}" for line in Path("/proc/self/mounts").read_text().splitlines()}
+    state |= {f"cgroup {path}" for path in cgroups.MOUNT.glob("*/*") if path.is_dir()}
+    state |= {f"file {path}" for folder in WATCHED_FOLDERS for path in Path(folder).glob("*")}
+    return state | {f"process {line}" for line in _processes()}
 
 
-def _use(instance: Instance) -> None:
-    """A pod with a volume: its log, a command in it, a name that it resolves."""
+def _run_test_pod(instance: Instance) -> None:
+    """Run a pod with a volume, and test logs, exec and DNS."""
     run(kubectl.words(instance, "apply", "-f", "-"), stdin=POD)
     seconds = _timed(
         lambda: run(kubectl.words(instance, "wait", "--for=condition=Ready", "--timeout=60s", "pod/check"))
     )
     say(f"a pod with a volume: {duration(seconds)}")
     if run(kubectl.words(instance, "logs", "check")) != "started\n":
-        raise Trouble("the pod's log is not what it wrote")
+        raise Trouble("kubectl logs did not return the test pod's output")
     resolved = run(kubectl.words(instance, "exec", "check", "--", "nslookup", "kubernetes.default.svc.cluster.local"))
     if str(instance.services[1]) not in resolved:
-        raise Trouble(f"names are not resolved:\n{resolved}")
+        raise Trouble(f"DNS lookup failed in the test pod:\n{resolved}")
 
 
 def _processes() -> list[str]:
     found = []
     for folder in Path("/proc").glob("[0-9]*"):
         try:
-            words = (folder / "cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
+            command = (folder / "cmdline").read_bytes().replace(b"\0", b" ").decode(errors="replace")
             group = (folder / "cgroup").read_text()
         except (FileNotFoundError, ProcessLookupError):
             continue
-        if words and (mine := GROUP.search(group)):  # no words: ended, and about to be reaped
-            found.append(f"{folder.name} {mine[0]} {words}")
+        if command and (cgroup := GROUP.search(group)):  # a zombie has no command line
+            found.append(f"{folder.name} {cgroup[0]} {command}")
     return found
 
 
-def _anothers(line: str, name: str) -> bool:
-    """Whether it belongs to another cluster that was started meanwhile."""
+def _belongs_to_other_cluster(line: str, name: str) -> bool:
+    """Return whether a line belongs to another cluster that was started during the check."""
     others = [instance for instance in settings.every() if instance.name != name]
     marks = {mark for other in others for mark in (other.interface, other.cgroup, str(other.pods))}
     return any(re.search(rf"{re.escape(mark)}(?![-\w])", line) for mark in marks)

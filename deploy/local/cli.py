@@ -1,4 +1,4 @@
-"""The command line: up, down, status, and a way into the cluster's namespaces."""
+"""The CLI of the local cluster."""
 
 from __future__ import annotations
 
@@ -20,11 +20,11 @@ from .tools import PACKAGES, tool
 from .up import chosen_nodes, chosen_parts, make_images, up
 
 DESCRIPTION = """\
-A real Kubernetes on this machine, in namespaces of its own.
-CLUSTER names one of several (default: triad); PARTS=control-plane leaves the node out;
-NODES=3 starts three workers beside a control plane node."""
+Run a Kubernetes cluster on this machine, in its own Linux namespaces.
+CLUSTER selects a cluster by name (default: triad). PARTS=control-plane omits the node.
+NODES=3 starts three workers and a control plane node."""
 
-A_PERSONS_MATTER = {errno.EACCES, errno.EPERM, errno.ENOSPC, errno.EROFS}
+ENVIRONMENT_ERRORS = {errno.EACCES, errno.EPERM, errno.ENOSPC, errno.EROFS}
 NODE_ACTIONS = {
     "power-off": workers.power_off,
     "power-on": workers.power_on,
@@ -32,32 +32,38 @@ NODE_ACTIONS = {
     "reconnect": workers.reconnect,
     "remove": workers.remove,
 }
-PASS_ON = {"kubectl": "run kubectl against it", "enter": "run a program in its namespaces (default: a shell)"}
+PASSTHROUGH_COMMANDS = {
+    "kubectl": "run kubectl against the cluster",
+    "enter": "run a command in the cluster's Linux namespaces (default: bash)",
+}
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Returns the exit status; standard output carries only what a script wants to read."""
-    os.umask(0o022)  # pods that are not root read what is made here
+    """Run a command and return its exit status. Only results go to standard output, so that scripts can read it."""
+    os.umask(0o022)  # non-root pods must be able to read the generated files
     networks = (
         f"{settings.VETH_NETWORKS},{settings.POD_NETWORKS},{settings.SERVICE_NETWORKS},{settings.WORKER_NETWORKS}"
     )
     os.environ["NO_PROXY"] = ",".join(filter(None, (os.environ.get("NO_PROXY"), networks)))
     try:
-        # argparse would take the other program's options for its own.
-        command, *words = arguments or [""]
-        if command in PASS_ON:
-            return _pass_on(command, words)
+        # argparse would try to parse the options of the other command.
+        command, *rest = arguments or [""]
+        if command in PASSTHROUGH_COMMANDS:
+            return _exec(command, rest)
         return _run(_parser().parse_args(arguments))
-    except Trouble as trouble:
-        print(f"local cluster: {trouble}", file=sys.stderr)
+    except Trouble as error:
+        print(f"local cluster: {error}", file=sys.stderr)
         return 1
-    except OSError as refused:
-        if refused.errno not in A_PERSONS_MATTER:
+    except OSError as error:
+        if error.errno not in ENVIRONMENT_ERRORS:
             raise
-        print(f"local cluster: {refused.strerror}: {refused.filename} (it needs root and space)", file=sys.stderr)
+        print(
+            f"local cluster: {error.strerror}: {error.filename} (check that you are root and have disk space)",
+            file=sys.stderr,
+        )
         return 1
     except KeyboardInterrupt:
-        print("local cluster: interrupted; `down` removes what was started", file=sys.stderr)
+        print("local cluster: interrupted; run `make cluster-down` to clean up", file=sys.stderr)
         return 130
 
 
@@ -66,22 +72,25 @@ def _parser() -> argparse.ArgumentParser:
         "python3 -m deploy.local", description=DESCRIPTION, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     commands = parser.add_subparsers(dest="command", required=True)
-    commands.add_parser("up", help="start it, or what of it does not run; prints the kubeconfig's path")
-    commands.add_parser("down", help="end it and leave nothing behind").add_argument("--all", action="store_true")
-    commands.add_parser("status", help="what runs")
-    commands.add_parser("check", help="start one, use it, end it, and see that nothing is left behind")
-    commands.add_parser("build", help="build every program that clusters and tests run, where the cache has it not")
-    images = commands.add_parser("images", help="make images by name and give them to the cluster if it runs")
+    commands.add_parser("up", help="start the cluster or its stopped components, and print the kubeconfig path")
+    commands.add_parser("down", help="stop the cluster and delete its state").add_argument("--all", action="store_true")
+    commands.add_parser("status", help="list the components of all clusters and their logs")
+    commands.add_parser("check", help="test a temporary cluster and verify that teardown leaves nothing behind")
+    commands.add_parser("build", help="build the binaries for clusters and tests that are not cached yet")
+    images = commands.add_parser("images", help="build images and load them into the cluster if it is running")
     images.add_argument(
-        "names", nargs="*", metavar="NAME", help=f"of: {', '.join(catalogue.RECIPES)}; without: the default ones"
+        "names",
+        nargs="*",
+        metavar="NAME",
+        help=f"any of {', '.join(catalogue.RECIPES)} (default: $IMAGES or the default set)",
     )
     node = commands.add_parser("node", help="disrupt or repair a worker of a multi-node cluster")
     node.add_argument("action", choices=NODE_ACTIONS)
     node.add_argument("name", help="the worker, such as worker-1")
-    commands.add_parser("kubeconfig", help="print the kubeconfig's path")
+    commands.add_parser("kubeconfig", help="print the kubeconfig path")
     commands.add_parser("tool", help="print the path of a pinned tool").add_argument("name", choices=PACKAGES)
-    for name, text in PASS_ON.items():
-        commands.add_parser(name, help=text).add_argument("words", nargs="*", metavar="WORD")
+    for name, text in PASSTHROUGH_COMMANDS.items():
+        commands.add_parser(name, help=text).add_argument("arguments", nargs="*", metavar="ARG")
     return parser
 
 
@@ -89,7 +98,7 @@ def _run(options: argparse.Namespace) -> int:
     name = settings.instance_name()
     match options.command:
         case "up":
-            print(_given() or up(chosen_parts(), chosen_nodes()))
+            print(_user_kubeconfig() or up(chosen_parts(), chosen_nodes()))
         case "down":
             for each in [instance.name for instance in settings.every()] if options.all else [name]:
                 down(each)
@@ -103,40 +112,40 @@ def _run(options: argparse.Namespace) -> int:
             print("\n".join(make_images(options.names or catalogue.chosen())))
         case "node":
             with settings.locked(name):
-                NODE_ACTIONS[options.action](workers.named(_known(name), options.name))
+                NODE_ACTIONS[options.action](workers.named(_existing_instance(name), options.name))
         case "tool":
             print(tool(options.name))
         case "kubeconfig":
-            print(_given() or _known(name).kubeconfig)
+            print(_user_kubeconfig() or _existing_instance(name).kubeconfig)
     return 0
 
 
-def _pass_on(command: str, words: Sequence[str]) -> int:
-    """Become the other program."""
-    instance = _known(settings.instance_name())
+def _exec(command: str, argv: Sequence[str]) -> int:
+    """Replace this process with kubectl or with a command in the cluster's namespaces."""
+    instance = _existing_instance(settings.instance_name())
     match command:
         case "kubectl":
-            words = kubectl.words(instance, *words)
+            argv = kubectl.words(instance, *argv)
         case _:
-            words = [*processes.enter_words(instance), *(words or ["bash"])]
-    os.execvp(words[0], list(words))
+            argv = [*processes.nsenter_command(instance), *(argv or ["bash"])]
+    os.execvp(argv[0], list(argv))
 
 
-def _given() -> str | None:
-    """A cluster that the user brought along is used as it is."""
+def _user_kubeconfig() -> str | None:
+    """Return $KUBECONFIG if the user has set it, in which case no cluster is started."""
     if path := settings.given_kubeconfig():
-        say("KUBECONFIG is set: using that cluster, building none")
+        say("Using the cluster in KUBECONFIG instead of starting a local one")
     return path
 
 
-def _known(name: str) -> Instance:
+def _existing_instance(name: str) -> Instance:
     if instance := settings.find(name):
         return instance
     raise Trouble(f"the cluster {name} is not running; start it with `make cluster`")
 
 
 def _status() -> int:
-    """What runs, on standard output; the exit status says whether anything does not."""
+    """Print the state of each component. Returns 1 if any has exited."""
     broken = False
     for instance in settings.every():
         print(f"{instance.name}: {instance.server} kubeconfig {instance.kubeconfig}")
@@ -146,5 +155,5 @@ def _status() -> int:
                 pid = processes.running(host, component)
                 broken = broken or not pid
                 label = component if host is instance else f"{host.name}/{component}"
-                print(f"  {label:<24} {f'pid {pid}' if pid else 'ended'}  {host.logs / component}.log")
+                print(f"  {label:<24} {f'pid {pid}' if pid else 'exited'}  {host.logs / component}.log")
     return int(broken)

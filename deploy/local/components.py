@@ -1,4 +1,4 @@
-"""The command line of each program of the cluster."""
+"""Start the control plane components."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def link_programs(instance: Instance) -> None:
 
 
 def start_control_plane(instance: Instance) -> None:
-    """The store, the API server and the controllers: objects live and are collected, but no pod runs."""
+    """Start etcd, the API server and the controller manager. Pods cannot run without a node."""
     start(instance, "etcd", _etcd(instance))
     start(instance, "kube-apiserver", _apiserver(instance))
     pki.kubeconfig(instance, "admin", instance.kubeconfig)
@@ -41,27 +41,27 @@ def start_control_plane(instance: Instance) -> None:
     start(instance, "kube-controller-manager", _controller_manager(instance))
 
 
-def wait_until_ready(instance: Instance, patience_seconds: float = 240.0) -> None:
-    """Until the API server says so itself."""
-    deadline = time.monotonic() + patience_seconds
+def wait_until_ready(instance: Instance, timeout_seconds: float = 240.0) -> None:
+    """Wait until the API server is ready. Raises Trouble on timeout or if a component exits."""
+    deadline = time.monotonic() + timeout_seconds
     while not api_ready(instance):
         for name in ("etcd", "kube-apiserver"):
             if not running(instance, name):
-                raise Trouble(f"{name} ended; its last words:\n{log_tail(instance, name)}")
+                raise Trouble(f"{name} exited. Its log ends with:\n{log_tail(instance, name)}")
         if time.monotonic() > deadline:
             raise Trouble(f"the API server is not ready:\n{log_tail(instance, 'kube-apiserver')}")
         time.sleep(0.1)
 
 
 def api_ready(instance: Instance) -> bool:
-    """One look at /readyz with the administrator's certificate."""
+    """Probe /readyz with the administrator's certificate."""
     folder = instance.folder / "pki"
     try:
         context = ssl.create_default_context(cafile=str(folder / "ca.crt"))
         context.load_cert_chain(folder / "admin.crt", folder / "admin.key")
         handlers = [urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context)]
-        with urllib.request.build_opener(*handlers).open(f"{instance.server}/readyz", timeout=3) as answer:
-            return bool(answer.status == 200)
+        with urllib.request.build_opener(*handlers).open(f"{instance.server}/readyz", timeout=3) as response:
+            return bool(response.status == 200)
     except (URLError, OSError):
         return False
 
@@ -87,7 +87,7 @@ def _apiserver(instance: Instance) -> list[str | Path]:
     return [
         instance.folder / "bin" / "kube-apiserver",
         "--etcd-servers=http://127.0.0.1:2379",
-        # Not the loopback: pods reach it through the service address.
+        # Pods connect through the kubernetes Service, so loopback is not enough.
         "--bind-address=0.0.0.0",
         f"--advertise-address={instance.address}",
         "--secure-port=6443",
@@ -105,7 +105,7 @@ def _apiserver(instance: Instance) -> list[str | Path]:
         "--enable-admission-plugins=NodeRestriction",
         f"--service-cluster-ip-range={instance.services}",
         "--allow-privileged=true",
-        # A benchmark's burst of a thousand clusters is to be held up by the API server's work, not by its limits.
+        # Benchmarks create a thousand clusters at once and must not be throttled by these limits.
         "--max-requests-inflight=3000",
         "--max-mutating-requests-inflight=1500",
         *(tolerations if instance.multi_node else []),

@@ -1,4 +1,4 @@
-"""The node's container runtime: its configuration, and the images that it is given."""
+"""Configure and start a host's containerd, and load images into it."""
 
 from __future__ import annotations
 
@@ -17,26 +17,26 @@ from .progress import say
 from .settings import Host, Instance
 from .shell import Trouble, run, succeeds
 
-PATIENCE_SECONDS = 120.0  # for a machine that many others use as well
-PLUGINS = "/usr/lib/cni"  # where Debian puts them
+TIMEOUT_SECONDS = 120.0  # allows for a busy machine
+CNI_PLUGINS = "/usr/lib/cni"  # Debian's location
 
 
 def start_containerd(host: Host) -> None:
-    """Its own daemon with its own folders; one that the machine may have is not touched."""
+    """Start a private containerd with its own directories. A system-wide containerd is not affected."""
     folder = _folder(host)
     (folder / "cni").mkdir(parents=True, exist_ok=True)
     (folder / "config.toml").write_text(_config(host))
     (folder / "cni" / "10-bridge.conflist").write_text(json.dumps(_network(host), indent=2))
     start(host, "containerd", ["containerd", "--config", folder / "config.toml"])
-    deadline = time.monotonic() + PATIENCE_SECONDS
+    deadline = time.monotonic() + TIMEOUT_SECONDS
     while not succeeds([*_ctr(host), "version"]):
         if time.monotonic() > deadline:
-            raise Trouble(f"containerd does not answer:\n{log_tail(host, 'containerd')}")
+            raise Trouble(f"containerd is not responding. Its log ends with:\n{log_tail(host, 'containerd')}")
         time.sleep(0.1)
 
 
 def import_images(host: Host, images: Iterable[Image]) -> list[str]:
-    """Give it those that it does not have as they are now; returns their names."""
+    """Import the images that are missing or outdated, and return their references."""
     present = _present(host)
     missing = [image for image in images if any(present.get(name) != image.digest for name in image.references)]
     if missing:
@@ -73,23 +73,23 @@ def clear_runtime_state(host: Host) -> None:
 
 
 def _import(host: Host, images: list[Image]) -> None:
-    """Through a pipe: what goes in is as large as all layers together, and need not be on the disk twice."""
+    """Stream the archive through a pipe, so that the layers are not written to disk twice."""
     command = [*_ctr(host), "images", "import", "--digests=false", "-"]
-    with tempfile.TemporaryFile() as said:
-        importing = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=said, stderr=said)
+    with tempfile.TemporaryFile() as output:
+        importing = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=output, stderr=output)
         assert importing.stdin
         try:
             with importing.stdin as pipe:
                 write_archive(images, pipe)
         except BrokenPipeError:
-            pass  # it ended before it had read all; it says why
+            pass  # ctr exited early, and its output has the reason
         if importing.wait():
-            said.seek(0)
-            raise Trouble(f"importing images failed:\n{said.read().decode(errors='replace')[-2000:]}")
+            output.seek(0)
+            raise Trouble(f"importing images failed:\n{output.read().decode(errors='replace')[-2000:]}")
 
 
 def _present(host: Host) -> dict[str, str]:
-    """Names and digests of what it has."""
+    """Return the digest of each imported image by reference."""
     lines = run([*_ctr(host), "images", "list"]).splitlines()[1:]
     return {fields[0]: fields[2] for line in lines if len(fields := line.split()) > 2}
 
@@ -99,7 +99,7 @@ def _ctr(host: Host) -> list[str]:
 
 
 def socket(host: Host) -> Path:
-    """Where kubelet and ctr reach it."""
+    """Return the socket that kubelet and ctr connect to."""
     return _folder(host) / "containerd.sock"
 
 
@@ -143,13 +143,13 @@ SystemdCgroup = false
 config_path = "{registry_hosts(host)}"
 
 [plugins."io.containerd.grpc.v1.cri".cni]
-bin_dir = "{PLUGINS}"
+bin_dir = "{CNI_PLUGINS}"
 conf_dir = "{folder}/cni"
 """
 
 
 def _network(host: Host) -> dict[str, object]:
-    """Every pod on one bridge, with an address of the host's own network."""
+    """Return the CNI configuration: one bridge, with addresses from the host's pod network."""
     addresses = {
         "type": "host-local",
         "ranges": [[{"subnet": str(host.pods)}]],

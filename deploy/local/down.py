@@ -1,4 +1,4 @@
-"""`down`: leave the machine as it was found, also after a start that was cut off half way."""
+"""`down`: restore the machine's prior state, even after an interrupted start."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from .settings import Instance
 
 
 def down(name: str) -> None:
-    """End everything of the instance and remove its folder. Nothing to end is fine too."""
+    """Stop the instance and delete its directory. This is a no-op if it does not exist."""
     with settings.locked(name):
         instance = settings.find(name)
         if not instance:
-            say(f"cluster {name}: not there")
+            say(f"cluster {name}: not found")
             return
         remove(instance)
-        say(f"cluster {name}: gone")
+        say(f"cluster {name}: deleted")
 
 
 def remove(instance: Instance) -> None:
-    """Nobody is asked to end in peace: what they would still write goes as well.
+    """Kill the instance's processes without a grace period, since their data is deleted anyway.
 
-    Every mount was made in the cluster's own mount namespace, which ends with its last process; so nothing but plain
-    files is left below the folder.
+    All mounts are in the cluster's mount namespace, which disappears with its last process. Only plain files are then
+    left in the directory.
     """
     cgroups.end(instance)
     network.remove(instance)

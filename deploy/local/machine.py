@@ -38,11 +38,11 @@ def check_disk(*, building: bool) -> None:
     for folder in (settings.cache_folder(), settings.state_root()):
         try:
             folder.mkdir(parents=True, exist_ok=True)
-        except OSError as refused:
-            raise Trouble(f"cannot create {folder}: {refused.strerror}") from refused
+        except OSError as error:
+            raise Trouble(f"cannot create {folder}: {error.strerror}") from error
         if (free := shutil.disk_usage(folder).free / 1e9) < needed:
             raise Trouble(
-                f"{folder} has {free:.1f} GB left and {needed} GB are needed; TRIAD_CACHE and TRIAD_STATE move it"
+                f"{folder} has {free:.1f} GB free but needs {needed} GB; move it with TRIAD_CACHE or TRIAD_STATE"
             )
 
 

@@ -1,7 +1,7 @@
-"""The cluster's namespaces: its own network, and its own view of a few folders that programs insist on.
+"""The cluster's network and mount namespaces.
 
-All mounts, rules, routes and bridges are made inside, so the machine's own stay as they are, and all vanish with the
-last process inside. On the machine there is only one end of a veth pair, with the routes to pods and services.
+All mounts, iptables rules, routes and bridges are created inside them and disappear with their last process. The
+machine gets only one end of a veth pair and the routes to pods and Services.
 """
 
 from __future__ import annotations
@@ -11,14 +11,14 @@ import os
 import time
 from pathlib import Path
 
-from .processes import enter_words, log_tail, running, start
+from .processes import log_tail, nsenter_command, running, start
 from .settings import Host, Instance, Worker
 from .shell import Trouble, run, succeeds
 
-KINDS = ("net", "mnt")
+NAMESPACE_TYPES = ("net", "mnt")
 
-# What has fixed paths: containerd's shims, the CNI's namespaces and iptables' lock in /run, the plugins' records in
-# /var/lib/cni, kubelet's links in /var/log. Shared again, because kubelet and containerd pass mounts to each other.
+# These paths cannot be configured: /run (containerd's shims, CNI namespaces, the iptables lock), /var/lib/cni (CNI
+# state) and /var/log (kubelet's links). Propagation is shared again because kubelet and containerd exchange mounts.
 MOUNTS = """
 set -e
 mount --make-rprivate /
@@ -53,7 +53,7 @@ echo 1 > /proc/sys/net/ipv4/ip_forward
 
 
 def unused(number: int) -> bool:
-    """Whether nobody else on this machine, or beyond its routes, has the addresses of that number."""
+    """Return whether the machine has no route or interface that conflicts with this instance number."""
     instance = Instance("candidate", number, Path("/nonexistent"))
     routes = json.loads(run(["ip", "-json", "-4", "route", "show", "table", "all"]) or "[]")
     taken = {str(route.get("dst", "")) for route in routes} | {str(route.get("dev", "")) for route in routes}
@@ -63,8 +63,8 @@ def unused(number: int) -> bool:
 
 
 def create(instance: Instance) -> None:
-    """Make the namespaces and connect them; each part only if it is missing."""
-    succeeds(["modprobe", "--all", "overlay", "br_netfilter"])  # where they are not part of the kernel
+    """Create the namespaces and connect them to the machine. This is idempotent."""
+    succeeds(["modprobe", "--all", "overlay", "br_netfilter"])  # in case they are not built into the kernel
     _create_namespaces(instance, MOUNTS)
     if not succeeds(["ip", "link", "show", instance.interface]):
         pid = str(running(instance, "namespaces"))
@@ -74,18 +74,18 @@ def create(instance: Instance) -> None:
     run(["ip", "link", "set", instance.interface, "up"])
     addresses = [str(instance.host_address), str(instance.address), str(instance.node_address)]
     prefix = str(instance.pods.prefixlen)
-    run([*enter_words(instance), "sh", "-c", NETWORK, "sh", *addresses, prefix])
+    run([*nsenter_command(instance), "sh", "-c", NETWORK, "sh", *addresses, prefix])
     routed = [instance.pods, instance.services]
     if instance.multi_node:
         routed.append(instance.worker_network)
         # Packets for unused addresses vanish, instead of returning to the machine by the default route.
-        run([*enter_words(instance), "ip", "route", "replace", "blackhole", str(instance.worker_network)])
+        run([*nsenter_command(instance), "ip", "route", "replace", "blackhole", str(instance.worker_network)])
     for network in routed:
         run(["ip", "route", "replace", str(network), "via", str(instance.address), "dev", instance.interface])
 
 
 def remove(instance: Instance) -> None:
-    """The machine's end of the pair goes, and its routes with it; the rest went with the processes."""
+    """Delete the machine's end of the veth pair, which also removes its routes."""
     if succeeds(["ip", "link", "show", instance.interface]):
         run(["ip", "link", "delete", instance.interface])
 
@@ -93,7 +93,7 @@ def remove(instance: Instance) -> None:
 def plug_in(worker: Worker) -> None:
     """Create a worker's namespaces and link them to the control plane's, which routes between all nodes."""
     _create_namespaces(worker, WORKER_MOUNTS)
-    ip = [*enter_words(worker.cluster), "ip"]
+    ip = [*nsenter_command(worker.cluster), "ip"]
     # The address is on a bridge that outlives the worker. If its interface went away, the kernel would forget the
     # connections that were masqueraded through it, and clients would get a reset instead of silence.
     if not succeeds([*ip, "link", "show", worker.interface]):
@@ -105,14 +105,14 @@ def plug_in(worker: Worker) -> None:
     run([*ip, "address", "replace", f"{worker.gateway}/30", "dev", worker.interface])
     run([*ip, "link", "set", worker.interface, "up"])
     addresses = [worker.gateway, worker.node_address, worker.pods[1], worker.pods.prefixlen]
-    run([*enter_words(worker), "sh", "-c", NETWORK, "sh", *map(str, addresses)])
+    run([*nsenter_command(worker), "sh", "-c", NETWORK, "sh", *map(str, addresses)])
     run([*ip, "route", "replace", str(worker.pods), "via", str(worker.node_address)])
 
 
 def unplug(worker: Worker) -> None:
     """Delete a worker's link. Packets for it are dropped until its partition is ended."""
     set_partitioned(worker, partitioned=True)
-    link = [*enter_words(worker.cluster), "ip", "link"]
+    link = [*nsenter_command(worker.cluster), "ip", "link"]
     if succeeds([*link, "show", _port(worker)]):
         run([*link, "delete", _port(worker)])
 
@@ -123,7 +123,7 @@ def _port(worker: Worker) -> str:
 
 def set_partitioned(worker: Worker, *, partitioned: bool) -> None:
     """Start or stop silently dropping every packet to and from a worker and its pods."""
-    iptables = [*enter_words(worker.cluster), "iptables", "--wait", "--table", "mangle"]
+    iptables = [*nsenter_command(worker.cluster), "iptables", "--wait", "--table", "mangle"]
     for chain, direction in (("PREROUTING", "--in-interface"), ("POSTROUTING", "--out-interface")):
         rule = [chain, direction, worker.interface, "--jump", "DROP"]
         if succeeds([*iptables, "--check", *rule]) != partitioned:
@@ -134,16 +134,16 @@ def _create_namespaces(host: Host, mounts: str) -> None:
     if not running(host, "namespaces"):
         unshare = ["unshare", "--net", "--mount", "--propagation", "private"]
         start(host, "namespaces", [*unshare, "sh", "-c", mounts, "sh", host.folder], inside=False)
-        _wait_for_keeper(host)
+        _wait_for_namespaces(host)
 
 
-def _wait_for_keeper(host: Host, patience_seconds: float = 60.0) -> None:
-    """Until the keeper has become `sleep`: any earlier its namespaces may not be there, or not be as they should."""
-    deadline = time.monotonic() + patience_seconds
+def _wait_for_namespaces(host: Host, timeout_seconds: float = 60.0) -> None:
+    """Wait until the process that holds the namespaces has finished its setup and executed `sleep`."""
+    deadline = time.monotonic() + timeout_seconds
     while time.monotonic() < deadline and (pid := running(host, "namespaces")):
-        mine = [os.readlink(f"/proc/self/ns/{kind}") for kind in KINDS]
-        its = [os.readlink(f"/proc/{pid}/ns/{kind}") for kind in KINDS]
-        if not set(mine) & set(its) and Path(f"/proc/{pid}/comm").read_text() == "sleep\n":
+        outer = [os.readlink(f"/proc/self/ns/{kind}") for kind in NAMESPACE_TYPES]
+        inner = [os.readlink(f"/proc/{pid}/ns/{kind}") for kind in NAMESPACE_TYPES]
+        if not set(outer) & set(inner) and Path(f"/proc/{pid}/comm").read_text() == "sleep\n":
             return
         time.sleep(0.01)
-    raise Trouble(f"no new network and mount namespaces here:\n{log_tail(host, 'namespaces')}")
+    raise Trouble(f"cannot create network and mount namespaces:\n{log_tail(host, 'namespaces')}")

@@ -1,4 +1,4 @@
-"""The node: scheduler, kubelet and kube-proxy, and what they change on the machine."""
+"""Start a node's scheduler, kubelet and kube-proxy, and restore the sysctls that kubelet changes."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from .processes import log_tail, running, start
 from .settings import Host, Instance, Worker
 from .shell import Trouble, succeeds
 
-# kubelet writes these, and they are the machine's: no namespace holds them.
+# kubelet changes these sysctls, and they are not namespaced.
 KERNEL_SETTINGS = ("vm/overcommit_memory", "kernel/panic", "kernel/panic_on_oops")
 CONTROL_PLANE_ROLE = "node-role.kubernetes.io/control-plane"
 ZONE_LABEL = "topology.kubernetes.io/zone"
@@ -21,7 +21,7 @@ LEASE_SECONDS = 12  # kubelet renews its lease four times in this period
 
 
 def start_node(instance: Instance) -> None:
-    """All of it; containerd runs already."""
+    """Start the scheduler, kubelet and kube-proxy. containerd must be running."""
     config = instance.folder / "scheduler.kubeconfig"
     pki.kubeconfig(instance, "scheduler", config)
     scheduler = instance.folder / "bin" / "kube-scheduler"
@@ -31,7 +31,7 @@ def start_node(instance: Instance) -> None:
 
 
 def start_agents(host: Host) -> None:
-    """Start kubelet and kube-proxy; containerd runs already."""
+    """Start kubelet and kube-proxy. containerd must be running."""
     folder, programs = host.folder, host.cluster.folder / "bin"
     pki.kubeconfig(host.cluster, pki.kubelet_user(host), folder / "kubelet.kubeconfig")
     pki.kubeconfig(host.cluster, "proxy", folder / "proxy.kubeconfig")
@@ -54,7 +54,7 @@ def start_agents(host: Host) -> None:
         f"--hostname-override={host.name}",
         "--proxy-mode=iptables",
         f"--cluster-cidr={host.cluster.worker_network if isinstance(host, Worker) else host.pods}",
-        "--conntrack-max-per-core=0",  # the limit is the machine's, and may not be raised from here
+        "--conntrack-max-per-core=0",  # the limit is machine-wide and cannot be raised from a namespace
     ]
     start(host, "kube-proxy", proxy)
 
@@ -69,7 +69,7 @@ def _multi_node_config(host: Host) -> dict[str, object]:
 
 
 def kubelet_config(host: Host) -> dict[str, object]:
-    """As small as the machine allows: no CAP_SYS_RESOURCE, cgroup v1 or v2, swap or not."""
+    """Return a configuration that works without CAP_SYS_RESOURCE, with cgroup v1 or v2, and with or without swap."""
     folder, certificates = host.folder, host.cluster.folder / "pki"
     return {
         "apiVersion": "kubelet.config.k8s.io/v1beta1",
@@ -98,7 +98,7 @@ def kubelet_config(host: Host) -> dict[str, object]:
         "imageGCHighThresholdPercent": 100,
         "imageMinimumGCAge": "720h",
         "maxPods": 200,
-        # Tests wait for what kubelet does; the defaults are made for thousands of nodes.
+        # Shorter than the defaults, which suit large clusters, so that tests wait less.
         "syncFrequency": "10s",
         "nodeStatusUpdateFrequency": "5s",
         "serializeImagePulls": False,
@@ -106,10 +106,10 @@ def kubelet_config(host: Host) -> dict[str, object]:
     }
 
 
-def wait_until_node_is_ready(host: Host, patience_seconds: float = 240.0) -> None:
-    """Until pods may be scheduled to it."""
+def wait_until_node_is_ready(host: Host, timeout_seconds: float = 240.0) -> None:
+    """Wait until the Node is Ready. Raises Trouble on timeout or if a component exits."""
     command = kubectl.words(host.cluster, "wait", "--for=condition=Ready", "--timeout=5s", f"node/{host.name}")
-    deadline = time.monotonic() + patience_seconds
+    deadline = time.monotonic() + timeout_seconds
     while not succeeds(command):
         for name in ("containerd", "kubelet"):
             if not running(host, name):
@@ -120,7 +120,7 @@ def wait_until_node_is_ready(host: Host, patience_seconds: float = 240.0) -> Non
 
 
 def remember_kernel_settings() -> None:
-    """As they were before the first node of this machine."""
+    """Save the sysctls before the first node on this machine starts."""
     with settings.locked("kernel"):
         record = _record()
         if not record.exists():
@@ -129,7 +129,7 @@ def remember_kernel_settings() -> None:
 
 
 def restore_kernel_settings() -> None:
-    """After the last node of this machine."""
+    """Restore the saved sysctls once the last node on this machine has stopped."""
     with settings.locked("kernel"):
         if any(_has_node(instance) for instance in settings.every()) or not _record().exists():
             return
@@ -147,7 +147,7 @@ def _record() -> Path:
 
 
 def _resolv_conf(host: Host) -> str:
-    """A copy: the machine's own may be a link into /run, which looks different inside."""
+    """Copy the name servers. /etc/resolv.conf may link into /run, which is hidden in the mount namespace."""
     path = host.folder / "resolv.conf"
     try:
         lines = Path("/etc/resolv.conf").read_text().splitlines()

@@ -1,6 +1,6 @@
-"""The cluster's certificates, made with the openssl command: Python's standard library cannot sign.
+"""Issue the cluster's certificates with openssl, because the standard library cannot sign certificates.
 
-ECDSA keys, because an RSA key costs seconds on a small machine and these are made anew for each instance.
+Keys are ECDSA: every instance generates its own, and an RSA key takes seconds on a small machine.
 """
 
 from __future__ import annotations
@@ -16,20 +16,20 @@ ADMIN = "/O=system:masters/CN=kubernetes-admin"
 
 
 def make(instance: Instance) -> None:
-    """Everything that the control plane and the node authenticate with."""
+    """Create the CA, the service account key and the certificates of all components, unless they exist."""
     folder = instance.folder / "pki"
     folder.mkdir(exist_ok=True)
     if not (folder / "ca.crt").exists():
-        _authority(folder)
+        _create_ca(folder)
     if not (folder / "service-account.key").exists():
-        _key(folder / "service-account.key")
+        _generate_key(folder / "service-account.key")
     names = ["localhost", "kubernetes", "kubernetes.default", "kubernetes.default.svc"]
     names.append("kubernetes.default.svc.cluster.local")
     addresses = ["127.0.0.1", instance.address, instance.services[1], instance.node_address]
     serving = [*(f"DNS:{name}" for name in names), *(f"IP:{address}" for address in addresses)]
     _issue(folder, "apiserver", "/CN=kube-apiserver", serving)
     _issue(folder, "admin", ADMIN)
-    # The API server speaks to the kubelet (logs, exec) as a member of system:masters, so no binding is needed first.
+    # As a member of system:masters, the API server needs no RBAC binding to call the kubelet for logs and exec.
     _issue(folder, "apiserver-kubelet", "/O=system:masters/CN=kube-apiserver-kubelet-client")
     _issue(folder, "controller-manager", "/CN=system:kube-controller-manager")
     _issue(folder, "scheduler", "/CN=system:kube-scheduler")
@@ -49,7 +49,7 @@ def issue_kubelet(host: Host) -> None:
 
 
 def kubeconfig(instance: Instance, user: str, path: Path) -> None:
-    """A kubeconfig that names files, so that programs which read only the paths can use it as well."""
+    """Write a kubeconfig. It refers to credentials by path, since some clients cannot read embedded ones."""
     folder = instance.folder / "pki"
     path.write_text(
         f"""\
@@ -77,32 +77,32 @@ contexts:
     path.chmod(0o600)
 
 
-def _key(path: Path) -> None:
+def _generate_key(path: Path) -> None:
     run(["openssl", "ecparam", "-genkey", "-name", "prime256v1", "-noout", "-out", path])
     path.chmod(0o600)
 
 
-def _authority(folder: Path) -> None:
-    _key(folder / "ca.key")
-    made = folder / "ca.crt.new"
+def _create_ca(folder: Path) -> None:
+    _generate_key(folder / "ca.key")
+    temporary = folder / "ca.crt.new"
     extensions = ["basicConstraints=critical,CA:TRUE", "keyUsage=critical,keyCertSign,cRLSign,digitalSignature"]
-    added = [word for extension in extensions for word in ("-addext", extension)]
+    added = [argument for extension in extensions for argument in ("-addext", extension)]
     subject = ["-subj", "/CN=triad-local", "-days", str(VALID_DAYS)]
     command: list[str | Path] = ["openssl", "req", "-x509", "-new", "-sha256"]
-    run([*command, *subject, *added, "-key", folder / "ca.key", "-out", made])
-    made.rename(folder / "ca.crt")
+    run([*command, *subject, *added, "-key", folder / "ca.key", "-out", temporary])
+    temporary.rename(folder / "ca.crt")
 
 
-def _issue(folder: Path, name: str, subject: str, alternatives: Iterable[str] = ()) -> None:
-    """A certificate for both ends of TLS. It is there only when it is whole."""
+def _issue(folder: Path, name: str, subject: str, sans: Iterable[str] = ()) -> None:
+    """Issue a client and server certificate unless it exists. The file appears atomically."""
     certificate = folder / f"{name}.crt"
     if certificate.exists():
         return
-    _key(folder / f"{name}.key")
+    _generate_key(folder / f"{name}.key")
     request = run(["openssl", "req", "-new", "-sha256", "-key", folder / f"{name}.key", "-subj", subject])
     extensions = "keyUsage=critical,digitalSignature\nextendedKeyUsage=serverAuth,clientAuth\n"
-    if alternatives := ",".join(alternatives):
-        extensions += f"subjectAltName={alternatives}\n"
+    if sans := ",".join(sans):
+        extensions += f"subjectAltName={sans}\n"
     (folder / f"{name}.ext").write_text(extensions)
     signing: list[str | Path] = [
         "-CA",
@@ -113,7 +113,7 @@ def _issue(folder: Path, name: str, subject: str, alternatives: Iterable[str] = 
         "-days",
         str(VALID_DAYS),
     ]
-    made = folder / f"{name}.crt.new"
+    temporary = folder / f"{name}.crt.new"
     command: list[str | Path] = ["openssl", "x509", "-req", "-sha256", *signing]
-    run([*command, "-extfile", folder / f"{name}.ext", "-out", made], stdin=request)
-    made.rename(certificate)
+    run([*command, "-extfile", folder / f"{name}.ext", "-out", temporary], stdin=request)
+    temporary.rename(certificate)

@@ -1,4 +1,4 @@
-"""Starting and ending the cluster's own programs, each with a log and a pid file."""
+"""Start and track the cluster's components, each with a log file and a PID file."""
 
 from __future__ import annotations
 
@@ -11,8 +11,8 @@ from . import cgroups
 from .settings import Host
 from .shell import Trouble
 
-# The shell enters the control group before it becomes the program: nothing that the program starts can slip out.
-# Then it takes as many open files as the machine gives: containers inherit the limit.
+# The shell joins the cgroup before exec, so that no child process escapes it. It also raises the open file limit, which
+# containers inherit.
 ENTER = """
 echo $$ > "$1" || exit
 shift
@@ -29,15 +29,15 @@ def start(
     inside: bool = True,
     env: Mapping[str, str] | None = None,
 ) -> None:
-    """Start it if it does not run: in the cluster's namespaces, unless told otherwise."""
+    """Start a component unless it is running. It runs in the host's namespaces unless `inside` is false."""
     if running(host, name):
         return
-    words = [str(word) for word in command]
+    argv = [str(argument) for argument in command]
     if inside:
-        words = [*enter_words(host), *words]
+        argv = [*nsenter_command(host), *argv]
     with (host.logs / f"{name}.log").open("ab") as log:
         child = subprocess.Popen(
-            ["/bin/sh", "-c", ENTER, "sh", str(cgroups.entry(host)), *words],
+            ["/bin/sh", "-c", ENTER, "sh", str(cgroups.entry(host)), *argv],
             stdin=subprocess.DEVNULL,
             stdout=log,
             stderr=log,
@@ -46,18 +46,18 @@ def start(
             env={**_environment(), **(env or {})},
         )
     _pid_file(host, name).parent.mkdir(exist_ok=True)
-    _pid_file(host, name).write_text(f"{child.pid} {_started(child.pid)}\n")
+    _pid_file(host, name).write_text(f"{child.pid} {_start_time(child.pid)}\n")
 
 
 def _environment() -> dict[str, str]:
-    """Nothing of the person's who starts it: a proxy or a KUBECONFIG would change what the programs do."""
+    """Return a clean environment, because the user's proxy settings or KUBECONFIG would affect the components."""
     return {"PATH": f"{os.environ.get('PATH', '')}:/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin", "HOME": "/root"}
 
 
-def enter_words(host: Host) -> list[str]:
-    """The command that enters the namespaces.
+def nsenter_command(host: Host) -> list[str]:
+    """Return the command prefix that enters the host's namespaces.
 
-    Not `ip netns exec`: it mounts /sys anew, and then kubelet finds no control groups.
+    `ip netns exec` would remount /sys, which hides the cgroups from kubelet.
     """
     pid = running(host, "namespaces")
     if not pid:
@@ -66,21 +66,21 @@ def enter_words(host: Host) -> list[str]:
 
 
 def running(host: Host, name: str) -> int | None:
-    """Its pid, when it is the very process that was started: pids are used again, start times are not."""
+    """Return the component's PID if it is running. The start time is compared too, because PIDs are reused."""
     try:
         pid, started = _pid_file(host, name).read_text().split()
     except (FileNotFoundError, ValueError):
         return None
-    return int(pid) if started and _started(int(pid)) == started else None
+    return int(pid) if started and _start_time(int(pid)) == started else None
 
 
 def started(host: Host) -> list[str]:
-    """The names of all that was ever started."""
+    """Return the names of all components that have a PID file."""
     return sorted(path.stem for path in (host.folder / "pid").glob("*.pid"))
 
 
 def log_tail(host: Host, name: str, lines: int = 12) -> str:
-    """The end of its log, for the message when it does not come up."""
+    """Return the last lines of a component's log, for error messages."""
     try:
         text = (host.logs / f"{name}.log").read_text(errors="replace")
     except FileNotFoundError:
@@ -92,8 +92,8 @@ def _pid_file(host: Host, name: str) -> Path:
     return host.folder / "pid" / f"{name}.pid"
 
 
-def _started(pid: int) -> str:
-    """The process's start in clock ticks since boot; empty when it is gone or only waits to be reaped."""
+def _start_time(pid: int) -> str:
+    """Return a process's start time in clock ticks since boot, or an empty string if it has exited."""
     try:
         fields = Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
     except (FileNotFoundError, ProcessLookupError):

@@ -1,4 +1,4 @@
-"""Where things are kept, and the addresses of an instance of the cluster."""
+"""Directories, names and addresses of local cluster instances."""
 
 from __future__ import annotations
 
@@ -25,22 +25,22 @@ WORKER_NETWORKS = IPv4Network("10.248.0.0/13")
 MAX_WORKERS = 7  # a cluster has eight /24 networks: one for the links to its workers, and one for the pods of each
 ZONES = ("zone-a", "zone-b", "zone-c")
 REGION = "local"
-INSTANCES = 256  # as many as there are pod networks of 254 addresses and service networks of 4094
+INSTANCES = 256  # the number of /24 pod networks and of /20 Service networks
 
 
 def cache_folder() -> Path:
-    """What was built, by content: outside the tree, shared by all checkouts and instances."""
+    """Return the content-addressed build cache, which all checkouts and instances share."""
     return Path(os.environ.get("TRIAD_CACHE") or "~/.cache/triad").expanduser()
 
 
 def state_root() -> Path:
-    """What runs. A folder an instance, on a real file system: containerd's overlays and the volumes are in it."""
+    """Return the parent of all instance directories. It holds containerd's overlays, so it cannot be on overlayfs."""
     return Path(os.environ.get("TRIAD_STATE") or "/var/lib/triad")
 
 
 @dataclass(frozen=True)
 class Instance:
-    """One cluster of the machine. Its number alone decides all its addresses, so that no two ever collide."""
+    """One local cluster. All its addresses derive from its number, so instances never collide."""
 
     name: str
     number: int
@@ -55,7 +55,7 @@ class Instance:
 
     @property
     def cgroup(self) -> str:
-        """Its path below each control group hierarchy; kubelet's `cgroupRoot`."""
+        """The path below each cgroup hierarchy, and kubelet's `cgroupRoot`."""
         return f"triad-{self.name}"
 
     @property
@@ -65,22 +65,22 @@ class Instance:
 
     @property
     def veth(self) -> IPv4Network:
-        """The four addresses between the machine and the cluster's network namespace."""
+        """The /30 network between the machine and the cluster's network namespace."""
         return IPv4Network((int(VETH_NETWORKS.network_address) + 4 * self.number, 30))
 
     @property
     def host_address(self) -> IPv4Address:
-        """The machine, as seen from the cluster."""
+        """The machine's address, as seen from the cluster."""
         return self.veth[1]
 
     @property
     def address(self) -> IPv4Address:
-        """The API server's, as seen from the machine."""
+        """The API server's address, as seen from the machine."""
         return self.veth[2]
 
     @property
     def pods(self) -> IPv4Network:
-        """Routed from the machine, so that an operator outside the cluster reaches pods by their addresses."""
+        """The pod network. It is routed from the machine, so that an operator outside the cluster can reach pods."""
         return IPv4Network((int(POD_NETWORKS.network_address) + 256 * self.number, 24))
 
     @property
@@ -90,17 +90,17 @@ class Instance:
 
     @property
     def services(self) -> IPv4Network:
-        """Routed as well; kube-proxy inside translates."""
+        """The Service network, which is also routed from the machine."""
         return IPv4Network((int(SERVICE_NETWORKS.network_address) + 4096 * self.number, 20))
 
     @property
     def dns_address(self) -> IPv4Address:
-        """CoreDNS."""
+        """The cluster IP of CoreDNS."""
         return self.services[10]
 
     @property
     def interface(self) -> str:
-        """The machine's end of the veth pair (Linux allows 15 characters, so the name does not go in)."""
+        """The machine's end of the veth pair. It uses the number, because Linux allows only 15 characters."""
         return f"triad{self.number}"
 
     @property
@@ -110,17 +110,17 @@ class Instance:
 
     @property
     def kubeconfig(self) -> Path:
-        """The administrator's."""
+        """The administrator's kubeconfig."""
         return self.folder / "kubeconfig"
 
     @property
     def logs(self) -> Path:
-        """One file a component."""
+        """The directory with one log file per component."""
         return self.folder / "log"
 
     @property
     def kubectl(self) -> Path:
-        """The client of the cluster's own version."""
+        """The kubectl that matches the cluster's version."""
         return self.folder / "bin" / "kubectl"
 
 
@@ -140,7 +140,7 @@ class Worker:
 
     @property
     def logs(self) -> Path:
-        """One file per component."""
+        """The directory with one log file per component."""
         return self.folder / "log"
 
     @property
@@ -202,7 +202,7 @@ def allocate_worker(instance: Instance) -> Worker:
 
 
 def instance_name() -> str:
-    """`CLUSTER`, or the default one."""
+    """Return $CLUSTER or the default name. Raises Trouble if it is invalid."""
     name = os.environ.get("CLUSTER") or "triad"
     if not re.fullmatch(r"[a-z0-9]([-a-z0-9]{0,38}[a-z0-9])?", name):
         raise Trouble(f"CLUSTER={name}: use up to 40 lower-case letters, digits and dashes")
@@ -210,7 +210,7 @@ def instance_name() -> str:
 
 
 def find(name: str) -> Instance | None:
-    """The instance as it was allocated, or None."""
+    """Return the instance with this name, or None."""
     folder = state_root() / name
     try:
         record = json.loads((folder / "instance.json").read_text())
@@ -220,7 +220,7 @@ def find(name: str) -> Instance | None:
 
 
 def every() -> list[Instance]:
-    """All instances of this machine, running or left behind."""
+    """Return all instances on this machine, including those that are no longer running."""
     names = sorted(path.parent.name for path in state_root().glob("*/instance.json"))
     return [found for name in names if (found := find(name))]
 
@@ -240,15 +240,15 @@ def given_kubeconfig() -> str | None:
 
 
 def lowest_free(taken: set[int], usable: Callable[[int], bool] = lambda number: True) -> int:
-    """The number of a new instance."""
+    """Return the lowest instance number that is free and usable."""
     for number in range(INSTANCES):
         if number not in taken and usable(number):
             return number
-    raise Trouble(f"{INSTANCES} clusters on one machine: end some with `python3 -m deploy.local down`")
+    raise Trouble(f"this machine already has {INSTANCES} clusters; delete one with `make cluster-down CLUSTER=NAME`")
 
 
 def allocate(name: str, usable: Callable[[int], bool], *, multi_node: bool = False) -> Instance:
-    """Find or make the instance; the lock keeps two that start at one moment from taking one number."""
+    """Find or create an instance. The lock prevents concurrent starts from taking the same number."""
     with locked("allocation"):
         if found := find(name):
             return found
@@ -262,9 +262,9 @@ def allocate(name: str, usable: Callable[[int], bool], *, multi_node: bool = Fal
 
 @contextmanager
 def locked(subject: str, folder: Path | None = None) -> Iterator[None]:
-    """Wait for, then hold, the machine-wide lock on a subject. The kernel lets go of it however the holder ends."""
+    """Hold a machine-wide lock. The kernel releases it even if the process is killed."""
     folder = folder or state_root() / ".locks"
     folder.mkdir(parents=True, exist_ok=True)
-    with (folder / f"{subject}.lock").open("w") as held:
-        fcntl.flock(held, fcntl.LOCK_EX)
+    with (folder / f"{subject}.lock").open("w") as lock_file:
+        fcntl.flock(lock_file, fcntl.LOCK_EX)
         yield

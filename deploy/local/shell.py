@@ -1,4 +1,4 @@
-"""Running other programs: their output is shown only when they fail."""
+"""Run external commands, showing their output only if they fail."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 
 
 class Trouble(Exception):
-    """Something that only a person can put right; the message says what and how."""
+    """An error that requires manual action. The CLI prints its message without a traceback."""
 
 
 def run(
@@ -20,12 +20,12 @@ def run(
     cwd: Path | None = None,
     timeout: float | None = None,
 ) -> str:
-    """Run to the end and return its standard output; on failure raise with the end of what it said."""
-    words = [str(word) for word in command]
+    """Run a command and return its standard output. On failure, raise Trouble with the last lines of its output."""
+    argv = [str(argument) for argument in command]
     data = stdin.encode() if isinstance(stdin, str) else stdin
     try:
-        done = subprocess.run(
-            words,
+        result = subprocess.run(
+            argv,
             input=data if data is not None else b"",
             capture_output=True,
             env={**os.environ, **env} if env else None,
@@ -33,20 +33,20 @@ def run(
             timeout=timeout,
             check=False,
         )
-    except FileNotFoundError as missing:
-        raise Trouble(f"{words[0]} is not installed") from missing
-    except subprocess.TimeoutExpired as late:
-        raise Trouble(f"{' '.join(words[:4])} … did not end within {late.timeout:.0f} s") from late
-    if done.returncode:
-        said = (done.stderr or done.stdout).decode(errors="replace").strip().splitlines()
-        raise Trouble(f"{' '.join(words[:6])} … failed ({done.returncode}):\n  " + "\n  ".join(said[-15:]))
-    return done.stdout.decode(errors="replace")
+    except FileNotFoundError as error:
+        raise Trouble(f"{argv[0]} is not installed") from error
+    except subprocess.TimeoutExpired as error:
+        raise Trouble(f"{' '.join(argv[:4])} … timed out after {error.timeout:.0f} s") from error
+    if result.returncode:
+        output = (result.stderr or result.stdout).decode(errors="replace").strip().splitlines()
+        raise Trouble(f"{' '.join(argv[:6])} … failed ({result.returncode}):\n  " + "\n  ".join(output[-15:]))
+    return result.stdout.decode(errors="replace")
 
 
 def succeeds(command: Sequence[str | Path]) -> bool:
-    """Whether it ends with 0; for asking, where a refusal is an answer and no failure."""
-    words = [str(word) for word in command]
+    """Return whether a command exits with status 0."""
+    argv = [str(argument) for argument in command]
     try:
-        return subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True, check=False).returncode == 0
+        return subprocess.run(argv, stdin=subprocess.DEVNULL, capture_output=True, check=False).returncode == 0
     except FileNotFoundError:
         return False

@@ -1,4 +1,4 @@
-"""`up`: build what is missing, start what does not run, and say where the kubeconfig is."""
+"""`up`: build missing binaries and images, and start the components that are not running."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ PARTS = ("control-plane", "node")
 
 
 def chosen_parts() -> tuple[str, ...]:
-    """`PARTS`: the control plane alone, or (by default) the node with it."""
+    """Parse $PARTS. The default is the control plane and the node."""
     given = os.environ.get("PARTS", "").replace(",", " ").split() or list(PARTS)
     if unknown := sorted(set(given) - set(PARTS)):
         raise Trouble(f"PARTS={' '.join(unknown)}: known parts are {', '.join(PARTS)}")
@@ -41,11 +41,11 @@ def chosen_nodes() -> int | None:
 
 
 def up(parts: Sequence[str], nodes: int | None = None) -> Path:
-    """Bring the instance to what was asked for; what runs already is left alone."""
+    """Start the requested parts and return the kubeconfig path. Running components are not restarted."""
     if "node" not in parts and nodes not in (None, 1):
         raise Trouble(f"NODES={nodes} cannot be combined with PARTS=control-plane; unset one of them")
     machine.check_supported(node="node" in parts)
-    begun = time.monotonic()
+    started = time.monotonic()
     recipes = catalogue.named([*catalogue.NODE, *catalogue.chosen()]) if "node" in parts else []
     builds = [BUILDS["kubernetes"], BUILDS[STORE], *catalogue.builds(recipes)]
     machine.check_disk(building=not all(build.built() for build in builds))
@@ -55,19 +55,19 @@ def up(parts: Sequence[str], nodes: int | None = None) -> Path:
     images = catalogue.make(recipes)
     name = settings.instance_name()
     with settings.locked(name):
-        instance = _prepared(name, nodes)
+        instance = _prepare(name, nodes)
         if recipes:
             _start_all(instance, _own_images(instance, images))
             if instance.multi_node:
                 workers.start_all(instance, nodes or 0, images)
         else:
             components.start_control_plane(instance)
-    say(f"cluster {name}: ready in {duration(time.monotonic() - begun)} ({instance.server})")
+    say(f"cluster {name}: ready in {duration(time.monotonic() - started)} ({instance.server})")
     return instance.kubeconfig
 
 
 def make_images(names: Sequence[str]) -> list[str]:
-    """Make images, and give them to the instance if it has a node; pods that start from now on have them."""
+    """Build images and load them into the instance if it has a node. Running pods keep their old image."""
     machine.check_supported(node=True)
     machine.check_disk(building=True)
     images = catalogue.make(catalogue.named(names))
@@ -86,12 +86,12 @@ def _own_images(instance: Instance, images: Sequence[Image]) -> list[Image]:
     return [image for image in images if not instance.multi_node or not addons.NEEDED.isdisjoint(image.references)]
 
 
-def _prepared(name: str, nodes: int | None) -> Instance:
-    """Numbered, with namespaces, certificates and programs. What a crash left of an earlier one goes first."""
-    left = settings.find(name)
-    if left and not running(left, "namespaces"):
-        say(f"cluster {name}: removing what is left of an earlier one")
-        remove(left)
+def _prepare(name: str, nodes: int | None) -> Instance:
+    """Allocate the instance and set up its namespaces, certificates and binaries, after cleaning up any crash."""
+    previous = settings.find(name)
+    if previous and not running(previous, "namespaces"):
+        say(f"cluster {name}: removing stale state from an earlier run")
+        remove(previous)
     instance = settings.allocate(name, network.unused, multi_node=nodes not in (None, 1))
     if nodes is not None:
         workers.check_count(instance, nodes)
@@ -105,7 +105,7 @@ def _prepared(name: str, nodes: int | None) -> Instance:
 
 
 def _start_all(instance: Instance, images: Sequence[Image]) -> None:
-    """Images go in while the control plane and then the node come up; a pod must not come before its image."""
+    """Start the control plane and the node while images are imported. Add-ons start only after their images."""
     containerd.start_containerd(instance)
     names = {reference for image in images for reference in image.references}
     own = [image for image in images if not addons.NEEDED.isdisjoint(image.references)]

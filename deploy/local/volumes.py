@@ -1,8 +1,9 @@
-"""The provisioner of the cluster's StorageClass: a folder a claim, as a `local` volume.
+"""The provisioner of the local StorageClasses, which creates one directory per PVC as a `local` volume.
 
-kube-controller-manager's own host-path provisioner makes folders that only root can write, and Kubernetes applies
-fsGroup to `local` volumes but not to hostPath ones; and it cannot grow a volume. This one can: a folder has no size.
-Run beside the cluster as a program of its own: `python3 -m deploy.local.volumes INSTANCE`.
+The built-in hostPath provisioner creates directories that only root can write to, and cannot expand volumes. Kubernetes
+also applies fsGroup to `local` volumes but not to hostPath volumes.
+
+It runs as a separate process: `python3 -m deploy.local.volumes INSTANCE`.
 """
 
 from __future__ import annotations
@@ -29,24 +30,24 @@ PROVISIONER = "local.triad.dev/folder"
 CLAIMS = "/api/v1/persistentvolumeclaims"
 VOLUMES = "/api/v1/persistentvolumes"
 PROVISIONED_BY = "pv.kubernetes.io/provisioned-by"
-WANTED_PROVISIONER = "volume.kubernetes.io/storage-provisioner"  # set on a claim by Kubernetes' own binder
+STORAGE_PROVISIONER = "volume.kubernetes.io/storage-provisioner"  # set by the PV controller
 SELECTED_NODE = "volume.kubernetes.io/selected-node"  # set by the scheduler, for WaitForFirstConsumer
 NUDGED = "local.triad.dev/nudged"
 RETRY_SECONDS = 1.0
 NUDGE_SECONDS = 2.0
-"""After a claim is bound: by then the scheduler has either taken its pod up or overlooked that."""
+"""The delay after a PVC is bound, by which the scheduler has either retried its pod or missed the event."""
 
 Body = Mapping[str, Any]
 
 
 def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> Body | None:
-    """The volume that a claim waits for, or None if it is not ours. Without a node, any worker can mount it."""
+    """Build the PV for a PVC, or return None if it is bound or not ours. Without a node, any worker can mount it."""
     meta, spec = claim["metadata"], claim["spec"]
-    if meta.get("annotations", {}).get(WANTED_PROVISIONER) != PROVISIONER or spec.get("volumeName"):
+    if meta.get("annotations", {}).get(STORAGE_PROVISIONER) != PROVISIONER or spec.get("volumeName"):
         return None
     name = f"pvc-{meta['uid']}"
     label, value = ("kubernetes.io/hostname", node) if node else (REGION_LABEL, settings.REGION)
-    here = {"key": label, "operator": "In", "values": [value]}
+    affinity = {"key": label, "operator": "In", "values": [value]}
     return {
         "apiVersion": "v1",
         "kind": "PersistentVolume",
@@ -64,7 +65,7 @@ def volume_for(claim: Body, policy: str, folder: Path, node: str | None) -> Body
                 "uid": meta["uid"],
             },
             "local": {"path": str(folder / name)},
-            "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [here]}]}},
+            "nodeAffinity": {"required": {"nodeSelectorTerms": [{"matchExpressions": [affinity]}]}},
         },
     }
 
@@ -84,18 +85,18 @@ def placement(instance: Instance, claim: Body, storage_class: Body) -> tuple[Pat
     return (host.folder / "volumes", host.name) if host else None
 
 
-def grown(claim: Body) -> str | None:
-    """The size that a bound claim asks for, when it asks for more than it has."""
-    wanted = claim["spec"].get("resources", {}).get("requests", {}).get("storage")
-    has = claim.get("status", {}).get("capacity", {}).get("storage")
-    return wanted if wanted and has and parse(wanted) > parse(has) else None
+def requested_expansion(claim: Body) -> str | None:
+    """Return the requested size of a bound PVC if it exceeds the capacity."""
+    requested = claim["spec"].get("resources", {}).get("requests", {}).get("storage")
+    capacity = claim.get("status", {}).get("capacity", {}).get("storage")
+    return requested if requested and capacity and parse(requested) > parse(capacity) else None
 
 
-def overlooked(claim: Body, pods: Iterable[Body]) -> bool:
-    """Whether the scheduler has given up a pod for this claim, which is bound by now.
+def scheduler_missed_binding(claim: Body, pods: Iterable[Body]) -> bool:
+    """Return whether a pod is still unschedulable because of this PVC, although the PVC is bound.
 
-    It can try a pod between the event that says so and its own cache's hearing of it. Nothing then tells it to try
-    again, and it does by itself after five minutes only.
+    The scheduler can retry a pod after the binding event but before its own cache shows the binding. It then waits five
+    minutes before the next attempt.
     """
     name = claim["metadata"]["name"]
     return any(
@@ -106,8 +107,8 @@ def overlooked(claim: Body, pods: Iterable[Body]) -> bool:
     )
 
 
-def released(volume: Body) -> bool:
-    """Whether a volume of ours has lost its claim and is to go with it."""
+def should_reclaim(volume: Body) -> bool:
+    """Return whether a PV is ours, is released, and has the reclaim policy Delete."""
     return bool(
         volume["metadata"].get("annotations", {}).get(PROVISIONED_BY) == PROVISIONER
         and volume["spec"].get("persistentVolumeReclaimPolicy") == "Delete"
@@ -116,7 +117,7 @@ def released(volume: Body) -> bool:
 
 
 class Api:
-    """As much of the API server as this needs, with the standard library."""
+    """A minimal API server client that uses only the standard library."""
 
     def __init__(self, instance: Instance) -> None:
         folder = instance.folder / "pki"
@@ -124,23 +125,23 @@ class Api:
         self._context.load_cert_chain(folder / "admin.crt", folder / "admin.key")
         self._address = str(instance.address)
 
-    def ask(self, method: str, path: str, body: Body | None = None) -> Body:
-        """One request; what is there already, or gone already, is as good as done."""
+    def request(self, method: str, path: str, body: Body | None = None) -> Body:
+        """Send a request. 404 and 409 count as success, since the object is already deleted or created."""
         connection = http.client.HTTPSConnection(self._address, 6443, timeout=30, context=self._context)
         try:
             kind = "application/merge-patch+json" if method == "PATCH" else "application/json"
             connection.request(method, path, json.dumps(body) if body else None, {"Content-Type": kind})
-            answer = connection.getresponse()
-            content: Body = json.loads(answer.read() or b"{}")
-            if answer.status >= 300 and answer.status not in (404, 409):
-                raise OSError(f"{method} {path}: {answer.status} {content.get('message')}")
+            response = connection.getresponse()
+            content: Body = json.loads(response.read() or b"{}")
+            if response.status >= 300 and response.status not in (404, 409):
+                raise OSError(f"{method} {path}: {response.status} {content.get('message')}")
             return content
         finally:
             connection.close()
 
-    def follow(self, path: str) -> Iterator[Body]:
-        """Every object as it is, and as it becomes. Ends when the API server ends the watch."""
-        listed = self.ask("GET", path)
+    def list_and_watch(self, path: str) -> Iterator[Body]:
+        """List the objects, then yield their changes until the API server closes the watch."""
+        listed = self.request("GET", path)
         yield from listed["items"]
         version = listed["metadata"]["resourceVersion"]
         connection = http.client.HTTPSConnection(self._address, 6443, timeout=600, context=self._context)
@@ -157,72 +158,74 @@ class Api:
 
 
 def provision(api: Api, instance: Instance, claim: Body) -> None:
-    """Give a claim its volume, or the size that it asks for."""
+    """Create or expand the PV of a PVC."""
     meta = claim["metadata"]
     claim_path = f"/api/v1/namespaces/{meta['namespace']}/persistentvolumeclaims/{meta['name']}"
     class_name = claim["spec"].get("storageClassName")
-    if claim["metadata"].get("annotations", {}).get(WANTED_PROVISIONER) != PROVISIONER or not class_name:
+    if claim["metadata"].get("annotations", {}).get(STORAGE_PROVISIONER) != PROVISIONER or not class_name:
         return
     if not claim["spec"].get("volumeName"):
-        storage_class = api.ask("GET", f"/apis/storage.k8s.io/v1/storageclasses/{class_name}")
+        storage_class = api.request("GET", f"/apis/storage.k8s.io/v1/storageclasses/{class_name}")
         place = placement(instance, claim, storage_class)
         if place is None:  # the scheduler selects another node
-            api.ask("PATCH", claim_path, {"metadata": {"annotations": {SELECTED_NODE: None}}})
+            api.request("PATCH", claim_path, {"metadata": {"annotations": {SELECTED_NODE: None}}})
         elif volume := volume_for(claim, storage_class.get("reclaimPolicy", "Delete"), *place):
             path = Path(volume["spec"]["local"]["path"])
             path.mkdir(parents=True, exist_ok=True)
-            path.chmod(0o777)  # for pods that are not root and name no fsGroup
-            api.ask("POST", VOLUMES, volume)
+            path.chmod(0o777)  # for non-root pods without an fsGroup
+            api.request("POST", VOLUMES, volume)
         return
     if claim.get("status", {}).get("phase") == "Bound" and NUDGED not in meta.get("annotations", {}):
         timer = threading.Timer(NUDGE_SECONDS, nudge, (api, claim))
         timer.daemon = True
         timer.start()
-    if wanted := grown(claim):
-        capacity = {"capacity": {"storage": wanted}}
-        api.ask("PATCH", f"{VOLUMES}/{claim['spec']['volumeName']}", {"spec": capacity})
-        api.ask("PATCH", f"{claim_path}/status", {"status": capacity})
+    if requested := requested_expansion(claim):
+        capacity = {"capacity": {"storage": requested}}
+        api.request("PATCH", f"{VOLUMES}/{claim['spec']['volumeName']}", {"spec": capacity})
+        api.request("PATCH", f"{claim_path}/status", {"status": capacity})
 
 
 def nudge(api: Api, claim: Body) -> None:
-    """Where the scheduler overlooked that a claim is bound, change the claim: then it tries the pod again."""
+    """If the scheduler missed the binding of a PVC, annotate the PVC so that it retries the pod."""
     meta = claim["metadata"]
     namespace = f"/api/v1/namespaces/{meta['namespace']}"
-    if overlooked(claim, api.ask("GET", f"{namespace}/pods").get("items", [])):
-        noted = {"metadata": {"annotations": {NUDGED: "true"}, "uid": meta["uid"]}}
-        api.ask("PATCH", f"{namespace}/persistentvolumeclaims/{meta['name']}", noted)
+    if scheduler_missed_binding(claim, api.request("GET", f"{namespace}/pods").get("items", [])):
+        patch = {"metadata": {"annotations": {NUDGED: "true"}, "uid": meta["uid"]}}
+        api.request("PATCH", f"{namespace}/persistentvolumeclaims/{meta['name']}", patch)
 
 
 def reclaim(api: Api, instance: Instance, volume: Body) -> None:
-    """Take a released volume away with its folder."""
-    if released(volume):
+    """Delete a released PV and its directory."""
+    if should_reclaim(volume):
         name = volume["metadata"]["name"]
         for folder in (instance.folder, *(worker.folder for worker in settings.workers(instance))):
             shutil.rmtree(folder / "volumes" / name, ignore_errors=True)
-        api.ask("DELETE", f"{VOLUMES}/{name}")
+        api.request("DELETE", f"{VOLUMES}/{name}")
 
 
-def follow_for_ever(api: Api, path: str, look: Callable[[Body], None]) -> None:
-    """List, watch, and again from the start after whatever went wrong."""
+def watch_forever(api: Api, path: str, handle: Callable[[Body], None]) -> None:
+    """Pass every object and change to the handler, and list again after any error."""
     while True:
         try:
-            for seen in api.follow(path):
-                look(seen)
-        except (OSError, http.client.HTTPException, ValueError, KeyError) as trouble:
-            print(f"{path}: {trouble!r}", file=sys.stderr, flush=True)
+            for item in api.list_and_watch(path):
+                handle(item)
+        except (OSError, http.client.HTTPException, ValueError, KeyError) as error:
+            print(f"{path}: {error!r}", file=sys.stderr, flush=True)
             time.sleep(RETRY_SECONDS)
 
 
 def main(name: str) -> None:
-    """Until it is ended."""
+    """Run the provisioner until the process is killed."""
     instance = settings.find(name)
     if not instance:
-        sys.exit(f"no cluster {name}")
+        sys.exit(f"cluster {name} not found")
     api = Api(instance)
-    looks = ((CLAIMS, provision), (VOLUMES, reclaim))
+    handlers = ((CLAIMS, provision), (VOLUMES, reclaim))
     threads = [
-        threading.Thread(target=follow_for_ever, args=(api, path, lambda seen, look=look: look(api, instance, seen)))
-        for path, look in looks
+        threading.Thread(
+            target=watch_forever, args=(api, path, lambda item, handle=handle: handle(api, instance, item))
+        )
+        for path, handle in handlers
     ]
     for thread in threads:
         thread.start()

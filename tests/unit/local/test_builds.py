@@ -1,4 +1,4 @@
-"""The cache's keys, and what is said while one waits."""
+"""Build cache keys and progress estimates."""
 
 from pathlib import Path
 
@@ -19,9 +19,9 @@ def modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path / "thing"
 
 
-def test_a_key_changes_with_all_that_decides_the_program(modules: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_key_changes_with_every_build_input(modules: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     keys = [Build("thing", 1).key()]
-    assert Build("thing", 999).key() == keys[0], "an estimate decides nothing"
+    assert Build("thing", 999).key() == keys[0], "the time estimate is not part of the key"
     keys.append(Build("thing", 1, stamps=(("main.version", "1"),)).key())
     keys.append(Build("thing", 1, package=".").key())
     (modules / "go.sum").write_text("sum")
@@ -33,7 +33,7 @@ def test_a_key_changes_with_all_that_decides_the_program(modules: Path, monkeypa
     assert len(set(keys)) == len(keys)
 
 
-def test_what_moves_from_one_file_to_the_next_is_another_program(modules: Path) -> None:
+def test_key_changes_when_content_moves_between_files(modules: Path) -> None:
     (modules / "a.go").write_text("12")
     (modules / "b.go").write_text("3")
     before = Build("thing", 1).key()
@@ -42,7 +42,7 @@ def test_what_moves_from_one_file_to_the_next_is_another_program(modules: Path) 
     assert Build("thing", 1).key() != before
 
 
-def test_a_build_that_failed_is_not_taken_for_one(modules: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_build_is_not_cached(modules: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TRIAD_CACHE", str(modules.parent / "cache"))
 
     def fails(command: list[str], **_: object) -> str:
@@ -83,43 +83,43 @@ def test_every_build_has_its_pinned_module() -> None:
         assert (build.folder / "go.mod").is_file(), build.module
 
 
-def test_what_default_images_hold_is_built_beforehand_and_what_is_rarely_wanted_is_not() -> None:
-    """CI builds the former in a step of its own; the others would take it minutes each time that Go changes."""
+def test_prebuilt_set_covers_default_images_and_skips_optional_builds() -> None:
+    """CI prebuilds the default set. The optional builds would add minutes after every Go update."""
     everyday = {build.module for build in builds.EVERYDAY}
     assert {build.module for build in catalogue.builds(catalogue.named(["default"]))} <= everyday
     assert everyday.isdisjoint({"prometheus-operator", "thanos", "prometheus-2.42.0"})
 
 
-def test_kubernetes_says_which_version_it_is() -> None:
+def test_kubernetes_build_is_stamped_with_its_version() -> None:
     flags = " ".join(BUILDS["kubernetes"].flags)
     assert f"gitVersion=v{builds.KUBERNETES_VERSION}" in flags
     assert f"k8s.io/kubernetes v{builds.KUBERNETES_VERSION}" in (BUILDS["kubernetes"].folder / "go.mod").read_text()
 
 
-def test_what_remains_is_this_step_and_all_later_ones() -> None:
+def test_remaining_time_includes_current_and_later_steps() -> None:
     schedule = Schedule([("a", 100), ("b", 50), ("c", 10)])
     assert schedule.remaining_seconds(0) == 160
     assert schedule.remaining_seconds(40) == 120
 
 
-def test_a_step_that_is_late_makes_the_others_late() -> None:
+def test_overdue_step_raises_later_estimates() -> None:
     schedule = Schedule([("a", 100), ("b", 50), ("c", 10)])
     assert schedule.remaining_seconds(1000) > 60 * 5
     assert schedule.remaining_seconds(1000) < 60 * 10
 
 
-def test_a_slow_machine_is_slow_in_the_rest_as_well() -> None:
+def test_estimates_scale_with_measured_pace() -> None:
     schedule = Schedule([("a", 600), ("b", 100)], spent=[1200])
     expected = (1200 + PRIOR_SECONDS) / (600 + PRIOR_SECONDS)
     assert schedule.remaining_seconds(0) == pytest.approx(100 * expected)
     assert 1.8 < expected < 2
 
 
-def test_a_short_first_step_says_little() -> None:
+def test_short_first_step_barely_changes_estimates() -> None:
     assert Schedule([("a", 3), ("b", 200)], spent=[0.1]).step_seconds() == pytest.approx(200, rel=0.06)
 
 
-def test_the_line_says_what_how_far_and_how_long() -> None:
+def test_progress_line_shows_step_and_estimates() -> None:
     line = Schedule([("building a", 100), ("building b", 600)], spent=[100]).line(300)
     assert line == "[2/2] building b: 5 min of about 10 min; all done in about 5 min"
 
@@ -128,9 +128,9 @@ def test_steps_are_run_and_timed(capsys: pytest.CaptureFixture[str]) -> None:
     schedule = Schedule([("a", 1), ("b", 1)])
     assert schedule.run(lambda: 42) == 42
     assert len(schedule.spent) == 1 and schedule.spent[0] < 1
-    assert capsys.readouterr().err == "", "what comes from the cache is not worth a line"
+    assert capsys.readouterr().err == "", "a fast step prints no progress"
 
 
-@pytest.mark.parametrize(("seconds", "said"), [(0, "0 s"), (-3, "0 s"), (99, "99 s"), (100, "2 min"), (610, "10 min")])
-def test_durations(seconds: float, said: str) -> None:
-    assert duration(seconds) == said
+@pytest.mark.parametrize(("seconds", "text"), [(0, "0 s"), (-3, "0 s"), (99, "99 s"), (100, "2 min"), (610, "10 min")])
+def test_durations(seconds: float, text: str) -> None:
+    assert duration(seconds) == text

@@ -1,4 +1,4 @@
-"""The image writer, against the format itself."""
+"""The OCI image writer, the layer cache and image selection."""
 
 import hashlib
 import io
@@ -26,7 +26,7 @@ def members(path: Path) -> dict[str, tarfile.TarInfo]:
         return {member.name: member for member in archive.getmembers()}
 
 
-def test_the_same_files_give_the_same_digest_whenever_and_in_whatever_order(tmp_path: Path) -> None:
+def test_digest_ignores_order_and_modification_time(tmp_path: Path) -> None:
     source = tmp_path / "file"
     source.write_text("content")
     entries = [Entry("b", source), Entry("a", b"1")]
@@ -37,13 +37,13 @@ def test_the_same_files_give_the_same_digest_whenever_and_in_whatever_order(tmp_
     assert first.digest == f"sha256:{hashlib.sha256((tmp_path / '1.tar').read_bytes()).hexdigest()}"
 
 
-def test_another_mode_is_another_digest(tmp_path: Path) -> None:
+def test_digest_depends_on_file_mode(tmp_path: Path) -> None:
     one = write_layer([Entry("a", b"1", mode=0o644)], tmp_path / "1.tar")
     other = write_layer([Entry("a", b"1", mode=0o755)], tmp_path / "2.tar")
     assert one.digest != other.digest
 
 
-def test_folders_come_before_their_files_and_nothing_carries_this_machines_owners(tmp_path: Path) -> None:
+def test_entries_are_sorted_and_owned_by_root(tmp_path: Path) -> None:
     found = members(layer(tmp_path).path)
     assert list(found) == ["bin/sh", "etc", "etc/hello"]
     assert {(member.uid, member.gid, member.uname, member.mtime) for member in found.values()} == {(0, 0, "", 0)}
@@ -59,7 +59,7 @@ def test_of_two_entries_with_one_name_the_last_is_kept(tmp_path: Path) -> None:
         assert len(archive.getmembers()) == 1
 
 
-def test_a_folder_goes_in_with_modes_and_links(tmp_path: Path) -> None:
+def test_directory_entries_keep_modes_and_symlinks(tmp_path: Path) -> None:
     folder = tmp_path / "tree"
     (folder / "bin").mkdir(parents=True)
     (folder / "bin" / "run").write_text("#!/bin/sh\n")
@@ -103,7 +103,7 @@ def blob_name(digest: str) -> str:
     return f"blobs/{digest.replace(':', '/')}"
 
 
-def test_what_an_image_runs_stands_in_its_configuration(tmp_path: Path) -> None:
+def test_image_config_has_entrypoint_user_and_environment(tmp_path: Path) -> None:
     image = Image(("x",), (), entrypoint=("/app",), user="65532", folder="/data", environment={"A": "b"})
     run = json.loads(image.config())["config"]
     assert run["Entrypoint"] == ["/app"]
@@ -112,7 +112,7 @@ def test_what_an_image_runs_stands_in_its_configuration(tmp_path: Path) -> None:
     assert "A=b" in run["Env"]
 
 
-def test_a_layer_is_made_once_for_one_key(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_layer_is_built_once_per_key(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TRIAD_CACHE", str(tmp_path))
     made = []
 
@@ -128,7 +128,7 @@ def test_a_layer_is_made_once_for_one_key(tmp_path: Path, monkeypatch: pytest.Mo
     assert len(made) == 2
 
 
-def test_a_layer_that_failed_half_way_leaves_nothing_behind(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_failed_layer_is_not_cached(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("TRIAD_CACHE", str(tmp_path))
     with pytest.raises(FileNotFoundError):
         cached_layer("thing", (), lambda scratch: [Entry("file", scratch / "missing")])

@@ -1,4 +1,4 @@
-"""Addresses and names of the clusters of one machine."""
+"""Addresses and names of local cluster instances."""
 
 import json
 from itertools import pairwise
@@ -17,7 +17,7 @@ def state(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     return tmp_path
 
 
-def anyone(number: int) -> bool:
+def always_usable(number: int) -> bool:
     return True
 
 
@@ -35,7 +35,7 @@ def test_all_addresses_of_the_last_instance_lie_in_the_documented_networks() -> 
     assert last.services.subnet_of(settings.SERVICE_NETWORKS)
 
 
-def test_the_two_ends_of_the_pair_are_in_one_network() -> None:
+def test_veth_addresses_share_a_network() -> None:
     instance = Instance("x", 65, Path("/nonexistent"))
     assert (str(instance.host_address), str(instance.address)) == ("10.245.1.5", "10.245.1.6")
     assert instance.server == "https://10.245.1.6:6443"
@@ -43,30 +43,30 @@ def test_the_two_ends_of_the_pair_are_in_one_network() -> None:
 
 
 def test_an_instance_keeps_its_number(state: Path) -> None:
-    assert settings.allocate("one", anyone).number == 0
-    assert settings.allocate("two", anyone).number == 1
-    assert settings.allocate("one", anyone).number == 0
+    assert settings.allocate("one", always_usable).number == 0
+    assert settings.allocate("two", always_usable).number == 1
+    assert settings.allocate("one", always_usable).number == 0
     assert [instance.name for instance in settings.every()] == ["one", "two"]
 
 
-def test_a_number_that_is_free_again_is_used_again(state: Path) -> None:
-    settings.allocate("one", anyone)
-    settings.allocate("two", anyone)
+def test_freed_number_is_reused(state: Path) -> None:
+    settings.allocate("one", always_usable)
+    settings.allocate("two", always_usable)
     (state / "one" / "instance.json").unlink()
-    assert settings.allocate("three", anyone).number == 0
+    assert settings.allocate("three", always_usable).number == 0
 
 
-def test_addresses_that_somebody_else_has_are_left_to_them(state: Path) -> None:
+def test_numbers_with_conflicting_addresses_are_skipped(state: Path) -> None:
     assert settings.allocate("one", lambda number: number > 4).number == 5
 
 
 def test_more_instances_than_addresses_are_refused() -> None:
-    with pytest.raises(Trouble, match="256 clusters"):
+    with pytest.raises(Trouble, match="already has 256 clusters"):
         settings.lowest_free(set(range(INSTANCES)))
 
 
 @pytest.mark.parametrize("name", ["UPPER", "a/b", "../x", "-a", "a-", "x" * 41, "a b"])
-def test_a_name_that_could_leave_the_folder_is_refused(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_invalid_cluster_name_is_rejected(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("CLUSTER", name)
     with pytest.raises(Trouble, match="CLUSTER="):
         settings.instance_name()
@@ -78,7 +78,7 @@ def test_the_default_name(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 def test_the_record_is_readable(state: Path) -> None:
-    instance = settings.allocate("one", anyone)
+    instance = settings.allocate("one", always_usable)
     assert json.loads((instance.folder / "instance.json").read_text()) == {"number": 0}
     assert settings.find("one") == instance
     assert settings.find("other") is None

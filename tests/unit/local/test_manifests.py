@@ -1,4 +1,4 @@
-"""What is put into a cluster, and how its programs are told to run."""
+"""Add-on manifests, certificates and component configuration."""
 
 import json
 from pathlib import Path
@@ -23,20 +23,20 @@ def documents(instance: Instance, images: set[str]) -> list[dict[str, Any]]:
     return list(yaml.safe_load_all(addons.manifest(instance, images)))
 
 
-def test_the_name_server_has_the_address_that_kubelet_tells_the_pods(instance: Instance) -> None:
+def test_dns_service_address_matches_kubelet_config(instance: Instance) -> None:
     services = [one for one in documents(instance, set()) if one["kind"] == "Service"]
     assert [service["spec"]["clusterIP"] for service in services] == [str(instance.dns_address)]
     assert node.kubelet_config(instance)["clusterDNS"] == [str(instance.dns_address)]
 
 
-def test_there_is_one_default_storage_class_and_it_lets_claims_grow(instance: Instance) -> None:
+def test_default_storage_class_allows_expansion(instance: Instance) -> None:
     classes = [one for one in documents(instance, set()) if one["kind"] == "StorageClass"]
     assert [one["metadata"]["name"] for one in classes] == ["standard"]
     assert classes[0]["allowVolumeExpansion"] is True
     assert classes[0]["metadata"]["annotations"]["storageclass.kubernetes.io/is-default-class"] == "true"
 
 
-def test_the_s3_server_comes_only_with_its_image(instance: Instance) -> None:
+def test_s3_server_is_installed_only_with_its_image(instance: Instance) -> None:
     def names(images: set[str]) -> set[str]:
         return {one["metadata"]["name"] for one in documents(instance, images)}
 
@@ -51,7 +51,7 @@ def test_pods_of_the_addons_use_only_images_that_are_imported_before_them(instan
     assert used <= addons.NEEDED
 
 
-def test_kubeconfigs_name_files_and_never_carry_keys(instance: Instance) -> None:
+def test_kubeconfig_refers_to_credentials_by_path(instance: Instance) -> None:
     pki.kubeconfig(instance, "admin", instance.kubeconfig)
     config = yaml.safe_load(instance.kubeconfig.read_text())
     user, cluster = config["users"][0]["user"], config["clusters"][0]["cluster"]
@@ -60,7 +60,7 @@ def test_kubeconfigs_name_files_and_never_carry_keys(instance: Instance) -> None
     assert config["current-context"] == config["contexts"][0]["name"]
 
 
-def test_certificates_are_made_once_and_are_those_of_the_addresses(instance: Instance) -> None:
+def test_certificates_are_issued_once_and_cover_all_addresses(instance: Instance) -> None:
     pki.make(instance)
     made = {path.name: path.read_bytes() for path in (instance.folder / "pki").iterdir()}
     pki.make(instance)
@@ -80,14 +80,14 @@ def test_certificates_are_made_once_and_are_those_of_the_addresses(instance: Ins
     assert all(path.stat().st_mode & 0o077 == 0 for path in (instance.folder / "pki").glob("*.key"))
 
 
-def test_kubelet_keeps_to_the_instances_own_control_group_and_folder(instance: Instance) -> None:
+def test_kubelet_uses_the_instance_cgroup_and_directory(instance: Instance) -> None:
     config = node.kubelet_config(instance)
     assert config["cgroupRoot"] == "/triad-shop"
     assert json.dumps(config).count(str(instance.folder)) >= 5
     assert "/var/lib/kubelet" not in json.dumps(config)
 
 
-def test_every_program_is_found_under_its_name(instance: Instance, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_every_kubernetes_binary_is_linked(instance: Instance, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Build, "output", instance.folder / "built")
     components.link_programs(instance)
     components.link_programs(instance)

@@ -1,4 +1,4 @@
-"""Telling a process that was started from another one with its number."""
+"""Process tracking, external commands and the CLI."""
 
 import os
 import subprocess
@@ -30,15 +30,15 @@ def record(instance: Instance, pid: int, started: str) -> None:
     (instance.folder / "pid" / "etcd.pid").write_text(f"{pid} {started}\n")
 
 
-def test_a_process_is_known_by_its_pid_and_its_start(instance: Instance, child: subprocess.Popen[bytes]) -> None:
+def test_process_is_identified_by_pid_and_start_time(instance: Instance, child: subprocess.Popen[bytes]) -> None:
     started = Path(f"/proc/{child.pid}/stat").read_text().rsplit(")", 1)[1].split()[19]
     record(instance, child.pid, started)
     assert processes.running(instance, "etcd") == child.pid
     record(instance, child.pid, str(int(started) - 1))
-    assert processes.running(instance, "etcd") is None, "another process has its number"
+    assert processes.running(instance, "etcd") is None, "the PID was reused"
 
 
-def test_what_ended_does_not_run_even_while_nobody_has_asked_for_its_status(instance: Instance) -> None:
+def test_zombie_process_is_not_running(instance: Instance) -> None:
     process = subprocess.Popen(["sleep", "60"])
     started = Path(f"/proc/{process.pid}/stat").read_text().rsplit(")", 1)[1].split()[19]
     record(instance, process.pid, started)
@@ -49,28 +49,28 @@ def test_what_ended_does_not_run_even_while_nobody_has_asked_for_its_status(inst
 
 
 @pytest.mark.parametrize("content", ["", "12", "1 2 3"])
-def test_a_pid_file_that_was_cut_off_counts_as_none(instance: Instance, content: str) -> None:
+def test_malformed_pid_file_means_not_running(instance: Instance, content: str) -> None:
     (instance.folder / "pid" / "etcd.pid").write_text(content)
     assert processes.running(instance, "etcd") is None
     assert processes.started(instance) == ["etcd"]
 
 
-def test_entering_a_cluster_that_does_not_run_says_so(instance: Instance) -> None:
+def test_entering_a_stopped_cluster_fails_with_a_remedy(instance: Instance) -> None:
     with pytest.raises(Trouble, match="not running; start it with `make cluster`"):
-        processes.enter_words(instance)
+        processes.nsenter_command(instance)
 
 
-def test_a_command_that_fails_says_what_it_said() -> None:
+def test_failed_command_reports_its_output() -> None:
     with pytest.raises(Trouble, match=r"failed \(3\):\n  no such thing"):
         run(["sh", "-c", "echo no such thing >&2; exit 3"])
     with pytest.raises(Trouble, match="no-such-program is not installed"):
         run(["no-such-program"])
     assert run(["cat"], stdin="given") == "given"
-    assert run(["cat"]) == "", "nothing waits for a terminal"
+    assert run(["cat"]) == "", "stdin is closed"
     assert not succeeds(["no-such-program"])
 
 
-def test_a_cluster_that_the_user_brought_is_used_and_none_is_built(
+def test_up_starts_nothing_if_kubeconfig_is_set(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     monkeypatch.setenv("KUBECONFIG", "/home/me/.kube/config")
@@ -81,7 +81,9 @@ def test_a_cluster_that_the_user_brought_is_used_and_none_is_built(
     assert list(tmp_path.iterdir()) == []
 
 
-def test_trouble_is_one_line_and_a_status(monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]) -> None:
+def test_error_is_one_line_with_exit_status_1(
+    monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
     monkeypatch.delenv("KUBECONFIG", raising=False)
     monkeypatch.setenv("PARTS", "moon")
     assert cli.main(["up"]) == 1
@@ -94,19 +96,19 @@ def test_nothing_but_the_standard_library_is_needed() -> None:
     run([sys.executable, "-S", "-c", "import deploy.local.cli, deploy.local.volumes"], cwd=TREE)
 
 
-def test_options_of_another_program_are_its_own(tmp_path: Path) -> None:
+def test_kubectl_options_are_passed_through(tmp_path: Path) -> None:
     folder = tmp_path / "shop"
     (folder / "bin").mkdir(parents=True)
     (folder / "instance.json").write_text('{"number": 0}')
     (folder / "bin" / "kubectl").write_text('#!/bin/sh\necho "$@"\n')
     (folder / "bin" / "kubectl").chmod(0o755)
     command = [sys.executable, "-m", "deploy.local", "kubectl", "-n", "kube-system", "get", "pods", "--help"]
-    said = run(command, env={"TRIAD_STATE": str(tmp_path), "CLUSTER": "shop"}, cwd=TREE)
-    assert said.endswith(" -n kube-system get pods --help\n")
-    assert f"--kubeconfig={folder / 'kubeconfig'}" in said
+    output = run(command, env={"TRIAD_STATE": str(tmp_path), "CLUSTER": "shop"}, cwd=TREE)
+    assert output.endswith(" -n kube-system get pods --help\n")
+    assert f"--kubeconfig={folder / 'kubeconfig'}" in output
 
 
-def test_a_kubeconfig_of_ours_that_is_gone_is_no_cluster(
+def test_kubeconfig_of_a_deleted_local_cluster_is_ignored(
     monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str], tmp_path: Path
 ) -> None:
     monkeypatch.setenv("TRIAD_STATE", str(tmp_path))

@@ -8,22 +8,24 @@ import pytest
 from deploy.local.volumes import (
     PROVISIONED_BY,
     PROVISIONER,
-    WANTED_PROVISIONER,
-    grown,
-    overlooked,
-    released,
+    STORAGE_PROVISIONER,
+    requested_expansion,
+    scheduler_missed_binding,
+    should_reclaim,
     volume_for,
 )
 
 
-def claim(wanted: str = "1Gi", has: str | None = None, provisioner: str = PROVISIONER, **spec: Any) -> dict[str, Any]:
-    meta = {"name": "data-0", "namespace": "shop", "uid": "u1", "annotations": {WANTED_PROVISIONER: provisioner}}
-    wants = {"resources": {"requests": {"storage": wanted}}, "accessModes": ["ReadWriteOnce"]}
-    status = {"capacity": {"storage": has}} if has else {}
+def claim(
+    requested: str = "1Gi", capacity: str | None = None, provisioner: str = PROVISIONER, **spec: Any
+) -> dict[str, Any]:
+    meta = {"name": "data-0", "namespace": "shop", "uid": "u1", "annotations": {STORAGE_PROVISIONER: provisioner}}
+    wants = {"resources": {"requests": {"storage": requested}}, "accessModes": ["ReadWriteOnce"]}
+    status = {"capacity": {"storage": capacity}} if capacity else {}
     return {"metadata": meta, "spec": {**wants, "storageClassName": "standard", **spec}, "status": status}
 
 
-def test_a_claim_gets_a_volume_of_its_own_on_the_node() -> None:
+def test_pvc_gets_a_local_volume_on_the_node() -> None:
     volume = volume_for(claim(), "Delete", Path("/volumes"), "node-1")
     assert volume
     spec = volume["spec"]
@@ -39,17 +41,17 @@ def test_a_claim_gets_a_volume_of_its_own_on_the_node() -> None:
     assert spec["persistentVolumeReclaimPolicy"] == "Delete"
 
 
-def test_claims_of_other_provisioners_and_those_that_have_one_are_left_alone() -> None:
+def test_foreign_and_bound_pvcs_are_skipped() -> None:
     assert volume_for(claim(provisioner="ebs.csi.aws.com"), "Delete", Path("/v"), "n") is None
     assert volume_for(claim(volumeName="pvc-u1"), "Delete", Path("/v"), "n") is None
 
 
 @pytest.mark.parametrize(
-    ("wanted", "has", "expected"),
+    ("requested", "capacity", "expected"),
     [("2Gi", "1Gi", "2Gi"), ("1Gi", "1Gi", None), ("1024Mi", "1Gi", None), ("1Gi", "2Gi", None), ("1Gi", None, None)],
 )
-def test_a_bound_claim_grows_and_never_shrinks(wanted: str, has: str | None, expected: str | None) -> None:
-    assert grown(claim(wanted, has)) == expected
+def test_bound_pvc_expands_but_never_shrinks(requested: str, capacity: str | None, expected: str | None) -> None:
+    assert requested_expansion(claim(requested, capacity)) == expected
 
 
 def volume(**changes: Any) -> dict[str, Any]:
@@ -61,11 +63,11 @@ def volume(**changes: Any) -> dict[str, Any]:
     }
 
 
-def test_only_released_volumes_of_ours_go() -> None:
-    assert released(volume())
-    assert not released(volume(by="other"))
-    assert not released(volume(policy="Retain"))
-    assert not released(volume(phase="Bound"))
+def test_only_own_released_volumes_are_reclaimed() -> None:
+    assert should_reclaim(volume())
+    assert not should_reclaim(volume(by="other"))
+    assert not should_reclaim(volume(policy="Retain"))
+    assert not should_reclaim(volume(phase="Bound"))
 
 
 def pod(message: str, claim: str = "data-0", reason: str = "Unschedulable") -> dict[str, Any]:
@@ -75,9 +77,9 @@ def pod(message: str, claim: str = "data-0", reason: str = "Unschedulable") -> d
     }
 
 
-def test_a_pod_that_the_scheduler_gave_up_for_a_claim_is_seen() -> None:
-    gave_up = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
-    assert overlooked(claim(), [pod("", "data-1"), pod(gave_up)])
-    assert not overlooked(claim(), [pod(gave_up, "data-1")])
-    assert not overlooked(claim(), [pod("0/1 nodes are available: 1 Insufficient cpu.")])
-    assert not overlooked(claim(), [{"spec": {}}])
+def test_missed_binding_is_detected() -> None:
+    unbound = "0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found"
+    assert scheduler_missed_binding(claim(), [pod("", "data-1"), pod(unbound)])
+    assert not scheduler_missed_binding(claim(), [pod(unbound, "data-1")])
+    assert not scheduler_missed_binding(claim(), [pod("0/1 nodes are available: 1 Insufficient cpu.")])
+    assert not scheduler_missed_binding(claim(), [{"spec": {}}])

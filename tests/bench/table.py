@@ -1,7 +1,7 @@
-"""The measured rows of docs/benchmarks.md, put where they belong: never typed in.
+"""Writes measured rows into the tables of docs/benchmarks.md.
 
-`python -m tests.bench.table` puts in what end-to-end tests left in .out/figures; `python -m tests.bench --write` does
-that with its own figures.
+`python -m tests.bench.table` writes the results that end-to-end tests saved in .out/figures, and
+`python -m tests.bench --write` writes its own.
 """
 
 from __future__ import annotations
@@ -35,7 +35,7 @@ ASKED = ("requests_per_minute", "largest_kb")
 
 @dataclass(frozen=True)
 class Row:
-    """Where a result stands, and what of it."""
+    """The section, row label and columns of one result."""
 
     heading: str
     title: str
@@ -45,19 +45,19 @@ class Row:
 ROWS = {
     "etcd": Row("## etcd and Elasticsearch", "**triad: etcd**", CLUSTERS),
     "elasticsearch": Row("## etcd and Elasticsearch", "**triad: Elasticsearch**", CLUSTERS),
-    "etcd-many": Row("## Hundreds of clusters at once", "**triad: 1,000 of etcd**", MANY),
-    "elasticsearch-many": Row("## Hundreds of clusters at once", "**triad: 500 of Elasticsearch**", MANY),
+    "etcd-many": Row("## Many clusters", "**triad: 1,000 etcd clusters**", MANY),
+    "elasticsearch-many": Row("## Many clusters", "**triad: 500 Elasticsearch clusters**", MANY),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),
     "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.85.0**", MONITORS),
-    "prometheus-rules": Row("## Thousands of PrometheusRules", "**triad: Prometheus**", RULES),
-    "prometheus-one": Row("## Prometheus", "**triad: one that has 1,000 monitors**", MONITORS),
-    "prometheus-loaded": Row("## Until Prometheus has a new monitor", "**triad: Prometheus**", ("p50_s", "max_s")),
-    "etcd-ready": Row("## Until an etcd cluster is ready", "**triad: etcd**", READY),
-    "etcd-upgrade": Row("## What etcd's clients notice", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
-    "etcd-resize": Row("## What etcd's clients notice", "**resize 3 to 5 to 3**", CLIENTS),
-    "elasticsearch-restart": Row("## What Elasticsearch's clients notice", "**rolling restart of 3**", RESTART),
-    "elasticsearch-shrink": Row("## Until an Elasticsearch node is empty", "**triad: Elasticsearch**", SHRINK),
-    "elasticsearch-asked": Row("## What a healthy Elasticsearch cluster is asked", "**triad: Elasticsearch**", ASKED),
+    "prometheus-rules": Row("## Many PrometheusRules", "**triad: Prometheus**", RULES),
+    "prometheus-one": Row("## Prometheus", "**triad: one server with 1,000 monitors**", MONITORS),
+    "prometheus-loaded": Row("## Prometheus reload latency", "**triad: Prometheus**", ("p50_s", "max_s")),
+    "etcd-ready": Row("## etcd startup", "**triad: etcd**", READY),
+    "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
+    "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),
+    "elasticsearch-restart": Row("## Elasticsearch rolling restart", "**rolling restart of 3 nodes**", RESTART),
+    "elasticsearch-shrink": Row("## Elasticsearch drain", "**triad: Elasticsearch**", SHRINK),
+    "elasticsearch-asked": Row("## Elasticsearch polling", "**triad: Elasticsearch**", ASKED),
 }
 
 
@@ -73,7 +73,7 @@ def _with_unit(column: str, value: float) -> str:
 
 
 def updated(page: str, results: Mapping[str, Mapping[str, Any]]) -> str:
-    """The page with the rows of what was measured put in anew, each below its table's goals."""
+    """Return the page with each result's row replaced, or inserted below its table's goal row."""
     lines = page.splitlines()
     for name, figures in results.items():
         place = ROWS[name]
@@ -89,12 +89,12 @@ def updated(page: str, results: Mapping[str, Mapping[str, Any]]) -> str:
 
 
 def write(results: Mapping[str, Mapping[str, Any]]) -> None:
-    """Into the page itself."""
+    """Update docs/benchmarks.md in place."""
     PAGE.write_text(updated(PAGE.read_text(), results))
 
 
 def keep(name: str, figures: Mapping[str, Any]) -> None:
-    """Leave a test's figures where `python -m tests.bench.table` finds them."""
+    """Save a test's results for `python -m tests.bench.table`."""
     FIGURES.mkdir(parents=True, exist_ok=True)
     (FIGURES / f"{name}.json").write_text(json.dumps(figures, indent=2) + "\n")
 

@@ -1,9 +1,9 @@
-"""What was measured goes into the page by itself, and a second measurement replaces the first."""
+"""Results are written to the benchmarks page, and a second measurement replaces the first."""
 
 from tests.bench.table import PAGE, ROWS, updated
 
 
-def test_rows_stand_in_their_own_table_and_are_replaced() -> None:
+def test_rows_are_written_to_their_own_table_and_are_replaced() -> None:
     measured = {name: dict.fromkeys(row.columns, 7) for name, row in ROWS.items()}
     measured["etcd"]["create_p50_ms"] = 1234
     once = updated(PAGE.read_text(), measured)

@@ -1,1 +1,5 @@
-"""What the three operators share."""
+"""The core that the three operators share."""
+
+from common import compat
+
+compat.install()

@@ -1,1 +1,3 @@
-"""Elasticsearch clusters: what an experienced administrator does with them, as rules."""
+"""The Elasticsearch operator."""
+
+import common  # noqa: F401 - installs the aliases of released names

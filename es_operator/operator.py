@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-from common.control.operator import Operator, owned_state, owner_key
-from common.control.roles import Role, Roles
-from common.kube import fallbacks
+from common.control.key import owner_key
+from common.control.operator import Operator, Reconciler, Reconcilers, owned_state
+from common.kube import informer
 from common.kube.informer import Watch
-from common.kube.objects import Body, Claim, Deployment, Job, Object, Pod, StatefulSet
+from common.kube.objects import Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import (
-    CLAIM,
     CONFIG_MAP,
     CRON_JOB,
     DEPLOYMENT,
@@ -17,56 +16,56 @@ from common.kube.resource import (
     NETWORK_POLICY,
     NODE,
     POD,
+    PVC,
     SECRET,
     SERVICE,
     STATEFUL_SET,
     STORAGE_CLASS,
-)  # fmt: skip
+)
 from common.workload.names import MANAGED_BY
-from es_operator.act import act
-from es_operator.affected import affected
+from es_operator.act.cluster import act
+from es_operator.act.shutdown import enable_allocation_on_shutdown
 from es_operator.analyze import analyze
 from es_operator.api import v1_restore, v1_snapshot
-from es_operator.clusters import CLUSTERS
-from es_operator.kubernetes import CSI_DRIVER
-from es_operator.layout import OPERATOR as NAME
-from es_operator.observe import observe
-from es_operator.restore import by_hand as restores
-from es_operator.shutdown import enable_allocation
-from es_operator.snapshots import by_hand
+from es_operator.controllers import restore, snapshot
+from es_operator.objects.names import OPERATOR as NAME
+from es_operator.observation.environment import CSI_DRIVER
+from es_operator.observe.cache import CLUSTER_KINDS
+from es_operator.observe.cluster import observe
+from es_operator.watches import affected_keys
 
-OURS = f"{MANAGED_BY}={NAME}"
+MANAGED_SELECTOR = f"{MANAGED_BY}={NAME}"
 
 
-ROLES = Roles(
-    Role(CLUSTERS, observe, analyze, act),
-    Role((v1_snapshot.KIND,), by_hand.observe, by_hand.analyze, by_hand.act),
-    Role((v1_restore.KIND,), restores.observe, restores.analyze, restores.act),
+ROLES = Reconcilers(
+    Reconciler(CLUSTER_KINDS, observe, analyze, act),
+    Reconciler((v1_snapshot.KIND,), snapshot.observe, snapshot.analyze, snapshot.act),
+    Reconciler((v1_restore.KIND,), restore.observe, restore.analyze, restore.act),
 )
 
 OPERATOR = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        Watch(POD, Pod, OURS, owner_key),
-        Watch(STATEFUL_SET, StatefulSet, OURS, owner_key),
-        Watch(DEPLOYMENT, Deployment, OURS, owner_key),
-        Watch(SERVICE, Body, OURS, owner_key),
-        Watch(CONFIG_MAP, Body, OURS, owner_key),
-        Watch(DISRUPTION_BUDGET, Body, OURS, owner_key),
-        Watch(NETWORK_POLICY, Body, OURS, owner_key),
-        Watch(CLAIM, Claim, OURS, owner_key),
-        Watch(JOB, Job, OURS, owner_key),
-        Watch(CRON_JOB, Body, OURS, owner_key),
-        Watch(STORAGE_CLASS, Body, fallback=fallbacks.unknown),
-        Watch(CSI_DRIVER, Object, only_metadata=True, fallback=fallbacks.unknown),
-        Watch(NODE, Object, only_metadata=True, fallback=fallbacks.unknown),
+        Watch(POD, Pod, MANAGED_SELECTOR, owner_key),
+        Watch(STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
+        Watch(DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key),
+        Watch(SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(NETWORK_POLICY, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
+        Watch(JOB, Job, MANAGED_SELECTOR, owner_key),
+        Watch(CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(STORAGE_CLASS, RawObject, fallback=informer.fallback_unknown),
+        Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
+        Watch(NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
         Watch(SECRET, Object, key_of=owner_key, only_metadata=True),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,
     act=ROLES.act,
-    affected=affected,
-    state=owned_state(CLAIM, SECRET, CONFIG_MAP),
-    on_shutdown=enable_allocation,
+    affected=affected_keys,
+    state=owned_state(PVC, SECRET, CONFIG_MAP),
+    on_shutdown=enable_allocation_on_shutdown,
 )

@@ -1,1 +1,3 @@
-"""The etcd operator: creates, resizes and heals etcd clusters."""
+"""The etcd operator."""
+
+import common  # noqa: F401 - installs the aliases of released names

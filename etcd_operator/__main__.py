@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from common.control.programs import Program, run_program
+from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    Program("snapshot", "take one snapshot into S3 (what the Jobs run)", "etcd_operator.snapshots.program"),
-    Program("restore", "put a snapshot back (what Jobs and init containers run)", "etcd_operator.restore.program"),
+    JobCommand("snapshot", "take one snapshot into S3 (what the Jobs run)", "etcd_operator.jobs.backup"),
+    JobCommand("restore", "put a snapshot back (what Jobs and init containers run)", "etcd_operator.jobs.restore"),
 )
 
 if __name__ == "__main__":
-    code = run_program(PROGRAMS)
+    code = run_job_command(PROGRAMS)
     if code is None:
         from common.control.cli import main
         from etcd_operator.operator import OPERATOR

@@ -4,145 +4,188 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.decide import refused_but, rejected
-from common.control.plan import Apply, Call, Condition, Plan, Refused, Step, healing, together
-from common.control.snapshots.rules import snapshot_figures, snapshot_news
-from etcd_operator.calls import PromoteMember, RemoveMember
-from etcd_operator.care.calls import ConfirmNothingLeft
-from etcd_operator.care.complaints import CREATED_WITHIN
-from etcd_operator.membership import next_record, replicas, replicas_seen, with_removals, with_votes
-from etcd_operator.objects import Objects
-from etcd_operator.observation import Observation
-from etcd_operator.report import conditions, status
-from etcd_operator.restore.course import without_lasting
-from etcd_operator.rules.auth import keep_auth, members_deny, refuse_auth_wish
-from etcd_operator.rules.bootstrap import await_former, await_quorum, bootstrap, free_stuck_pods
-from etcd_operator.rules.certificates import certificates, renew_at_least, rotating
-from etcd_operator.rules.drill import drill_steps
-from etcd_operator.rules.first_volumes import correct_first_volumes
-from etcd_operator.rules.healing import replace_spoiled_member, volume_is_full
-from etcd_operator.rules.maintenance import defragment, heal_no_space, space_figures, space_is_short
-from etcd_operator.rules.membership import (
-    add_member,
-    drop_leftovers,
-    finish_learner,
+from common.control.plan import (
+    Apply,
+    Call,
+    Condition,
+    Plan,
+    Refused,
+    Step,
+    merge_plans,
+    refused_with_steps,
+    remediation_steps,
+    with_rejection,
+)
+from common.snapshot.rules import snapshot_events, snapshot_metrics
+from etcd_operator.objects.cluster import ClusterObjects
+from etcd_operator.observation.calls import ConfirmNothingLeft, PromoteMember, RemoveMember
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
+from etcd_operator.rules.auth import sync_auth, validate_auth, warn_operator_denied
+from etcd_operator.rules.backup import describe_snapshot, drill_steps, snapshot_steps
+from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.health import await_members, await_quorum, paused, steady_state
+from etcd_operator.rules.maintenance import defragment, reclaim_space, space_metrics, warn_no_space
+from etcd_operator.rules.recovery import recover_quorum
+from etcd_operator.rules.remediation import (
+    remove_unstarted_unmanaged_member,
+    replace_corrupt_member,
     replace_lost_member,
-    shrink,
+    track_unmanaged_members,
+    warn_unmanaged_members,
+    warn_volume_full,
+)
+from etcd_operator.rules.restore import clean_up_old_data, restore
+from etcd_operator.rules.restore_progress import without_retained_restore
+from etcd_operator.rules.rollout import replace_stuck_pods, rolling_restart
+from etcd_operator.rules.scaling import (
+    add_member,
+    delete_unused_pvcs,
+    promote_learner,
+    scale_down,
     start_joining_member,
-)  # fmt: skip
-from etcd_operator.rules.paused import paused
-from etcd_operator.rules.recovery import rebuild
-from etcd_operator.rules.refuse import CHECKS
-from etcd_operator.rules.restore import restore, tidy
-from etcd_operator.rules.roll import replace_stuck_pods, roll
+)
 from etcd_operator.rules.secrets import set_secret_owners
-from etcd_operator.rules.settle import await_members, settle
-from etcd_operator.rules.snapshots import described, snapshot_steps
-from etcd_operator.rules.strangers import note_strangers, remove_stranger_that_never_came, strangers_are_listed
-from etcd_operator.rules.tls import TLS_CHECKS, await_certificates
-from etcd_operator.rules.upgrade import change_minor, release, turn_back
-from etcd_operator.rules.volumes import grow_volumes, of_another_make, renew_stateful_set, volumes_cannot_grow
+from etcd_operator.rules.state import (
+    desired_replicas,
+    next_record,
+    replicas_to_confirm,
+    with_pending_promotions,
+    with_pending_removals,
+)
+from etcd_operator.rules.status import build_conditions, build_status
+from etcd_operator.rules.storage import (
+    expand_pvcs,
+    immutable_fields_differ,
+    recreate_stateful_set,
+    recreate_unbound_pvcs,
+    warn_expansion_unsupported,
+)
+from etcd_operator.rules.tls import (
+    TLS_VALIDATIONS,
+    await_ca_rotation,
+    await_certificates,
+    certificate_steps,
+    renew_despite_invalid_spec,
+)
+from etcd_operator.rules.upgrade import cancel_downgrade, change_minor_version, target_release
+from etcd_operator.rules.validation import VALIDATIONS
 
-NOTICES = (members_deny, space_is_short, volume_is_full, volumes_cannot_grow, strangers_are_listed)
+WARNING_RULES = (
+    warn_operator_denied,
+    warn_no_space,
+    warn_volume_full,
+    warn_expansion_unsupported,
+    warn_unmanaged_members,
+)
 """What is said beside what is done."""
-BESIDE = (note_strangers, keep_auth, set_secret_owners, grow_volumes)
+CONCURRENT_RULES = (track_unmanaged_members, sync_auth, set_secret_owners, expand_pvcs)
 """Rules that wait for no other, and that no other waits for. Their calls come last: a wish that the API server or etcd
 refuses, again and again, must not keep a member from being replaced. Volumes are the last of them: a quota of storage
 may not let them grow for months, and nobody's password may wait for that."""
 RULES = (
-    free_stuck_pods, await_certificates, restore, rebuild, bootstrap, await_quorum, replace_spoiled_member,
-    heal_no_space, replace_lost_member, remove_stranger_that_never_came, replace_stuck_pods, start_joining_member,
-    finish_learner, add_member, shrink, drop_leftovers, renew_stateful_set, turn_back, roll, rotating, change_minor,
-    defragment, await_members, tidy, settle,
+    delete_stuck_pods, await_certificates, restore, recover_quorum, bootstrap, await_quorum, replace_corrupt_member,
+    reclaim_space, replace_lost_member, remove_unstarted_unmanaged_member, replace_stuck_pods, start_joining_member,
+    promote_learner, add_member, scale_down, delete_unused_pvcs, recreate_stateful_set, cancel_downgrade,
+    rolling_restart, await_ca_rotation, change_minor_version, defragment, await_members, clean_up_old_data,
+    steady_state,
 )  # fmt: skip
 
-HEALING = frozenset({"Replacing", "Joining"})
+REMEDIATION_REASONS = frozenset({"Replacing", "Joining"})
 """What goes on also while the API server refuses the StatefulSet: pods and their number are then as they were, which is
 all that a member needs who takes the place of a lost one."""
 
 
-def analyze(seen: Observation) -> Plan:
+def analyze(observed: Observation) -> Plan:
     """The next safe steps for one cluster. Pure. Raises Refused for a new cluster whose spec is invalid."""
-    if (held := paused(seen)) is not None:
-        return _reported(seen, held)
+    if (blocked := paused(observed)) is not None:
+        return _with_status(observed, blocked)
     try:
-        for check in (*CHECKS, *TLS_CHECKS, refuse_auth_wish):
-            check(seen)
+        for check in (*VALIDATIONS, *TLS_VALIDATIONS, validate_auth):
+            check(observed)
     except Refused as refused:
-        return _rejected(seen, refused)
-    if (held := await_former(seen)) is not None:
-        return msgspec.structs.replace(_reported(seen, held), look_again=held.look_again)
-    if (anew := correct_first_volumes(seen)) is not None:
-        return msgspec.structs.replace(_reported(seen, anew), look_again=anew.look_again)
-    now = release(seen)
-    beside = [plan for rule in BESIDE if (plan := rule(seen)) is not None]
-    outcome = next(plan for rule in RULES if (plan := rule(seen)) is not None)
-    record = next_record(seen)
+        return _plan_for_rejected_spec(observed, refused)
+    if (blocked := await_garbage_collection(observed)) is not None:
+        return msgspec.structs.replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
+    if (recreation := recreate_unbound_pvcs(observed)) is not None:
+        return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
+    release = target_release(observed)
+    concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
+    outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
+    record = next_record(observed)
     if record.existing:
-        recovery = without_lasting(seen, record.recovery, now.version)
-        record = msgspec.structs.replace(record, version=str(now.version), image=now.image, recovery=recovery)
-        record = with_votes(record, (s.action.pod for s in outcome.steps if isinstance(s.action, PromoteMember)))
-        record = with_removals(record, [s.action.pod for s in outcome.steps if isinstance(s.action, RemoveMember)])
-    upkeep = _upkeep(seen, Objects(seen, record, replicas(seen), now.version, now.image), now.why)
-    calls = [step for one in beside for step in one.steps if isinstance(step.action, Call)]
-    noted = [step for one in beside for step in one.steps if step not in calls]
-    heals = any(reason.code in HEALING for reason in outcome.reasons)
-    next_steps = healing(outcome) if heals else outcome.steps
-    steps = (*upkeep, *noted, *next_steps, *snapshot_steps(seen), *drill_steps(seen), *calls)
-    plan = msgspec.structs.replace(together([*beside, outcome]), steps=steps)
-    said = (now.held, *(notice(seen) for notice in NOTICES))
-    more = tuple(r for r in said if r is not None and r not in plan.reasons)
+        recovery = without_retained_restore(observed, record.recovery, release.version)
+        record = msgspec.structs.replace(record, version=str(release.version), image=release.image, recovery=recovery)
+        record = with_pending_promotions(
+            record, (s.action.pod for s in outcome.steps if isinstance(s.action, PromoteMember))
+        )
+        record = with_pending_removals(
+            record, [s.action.pod for s in outcome.steps if isinstance(s.action, RemoveMember)]
+        )
+    applies = _apply_steps(
+        observed,
+        ClusterObjects(observed, record, desired_replicas(observed), release.version, release.image),
+        release.why,
+    )
+    calls = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
+    noted = [step for entry in concurrent for step in entry.steps if step not in calls]
+    heals = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)
+    next_steps = remediation_steps(outcome) if heals else outcome.steps
+    steps = (*applies, *noted, *next_steps, *snapshot_steps(observed), *drill_steps(observed), *calls)
+    plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
+    warnings = (release.blocked_by, *(notice(observed) for notice in WARNING_RULES))
+    more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
     plan = msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
-    return _reported(seen, plan)
+    return _with_status(observed, plan)
 
 
-def _rejected(seen: Observation, refused: Refused) -> Plan:
+def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
     """Renew certificates and report how the members are. Raises Refused for a cluster that does not exist yet."""
-    renewal = renew_at_least(seen)
-    if seen.stateful_set is None and not seen.pods:
-        return refused_but(refused, renewal)
-    health = bootstrap(seen) or await_quorum(seen) or await_members(seen) or settle(seen)
-    plan = _reported(seen, together([renewal or Plan(), health]))
+    renewal = renew_despite_invalid_spec(observed)
+    if observed.stateful_set is None and not observed.pods:
+        return refused_with_steps(refused, renewal)
+    health = bootstrap(observed) or await_quorum(observed) or await_members(observed) or steady_state(observed)
+    plan = _with_status(observed, merge_plans([renewal or Plan(), health]))
     blocked = Condition("Progressing", "False", refused.reason.code, refused.reason.message)
     conditions = tuple(blocked if c.type == blocked.type else c for c in plan.conditions)
-    return rejected(refused.reason, msgspec.structs.replace(plan, conditions=conditions), refused.look_again)
+    return with_rejection(refused.reason, msgspec.structs.replace(plan, conditions=conditions), refused.requeue_after)
 
 
-def _upkeep(seen: Observation, objects: Objects, why: str) -> tuple[Step, ...]:
+def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tuple[Step, ...]:
     """Every object, as it is wanted now.
 
     The member list is written first: a pod must find its name in it. And where there is a StatefulSet but no list,
     somebody took the list away; a first look that was cut off half way must not look like that.
     """
     members, *rest = objects
-    if of_another_make(seen):  # the API server would refuse it: renew_stateful_set comes first
+    if immutable_fields_differ(observed):  # the API server would refuse it: renew_stateful_set comes first
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
-    first = seen.stateful_set is None
+    first = observed.stateful_set is None
     why = _CREATED if first else why or "brought in line with the resource"
-    starts_over = seen.untouched and seen.ran_before  # the caches may not have heard of an import yet
+    starts_over = observed.is_new and observed.was_available  # the caches may not have heard of an import yet
     return (
         *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
-        *certificates(seen),
+        *certificate_steps(observed),
         Step(Apply(members), _CREATED if first else "the member list changed", alone=True, quiet=not first),
-        *(Step(Apply(made, replicas_seen(seen, made)), why) for made in rest),
+        *(Step(Apply(manifest, replicas_to_confirm(observed, manifest)), why) for manifest in rest),
     )
 
 
 _CREATED = "the cluster is created"
 
 
-UNHEARD = CREATED_WITHIN + 5.0
+NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 """Seconds until a look at a cluster of which no pod runs yet: what keeps them from it may make no event."""
 
 
-def _reported(seen: Observation, plan: Plan) -> Plan:
+def _with_status(observed: Observation, plan: Plan) -> Plan:
     """With conditions and status; without a look before long where no pod runs that could change unseen."""
-    watched = seen.progress.busy or any(pod.address for pod in seen.pods)
+    watched = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
     return msgspec.structs.replace(
         plan,
-        conditions=conditions(seen, plan),
-        status=status(seen, plan),
-        news=plan.news + snapshot_news(seen.snapshots, described),
-        figures={**plan.figures, **snapshot_figures(seen.snapshots), **space_figures(seen)},
-        look_again=plan.look_again if watched or plan.look_again is None else UNHEARD,
+        conditions=build_conditions(observed, plan),
+        status=build_status(observed, plan),
+        events=plan.events + snapshot_events(observed.snapshots, describe_snapshot),
+        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed)},
+        requeue_after=plan.requeue_after if watched or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )

@@ -1,1 +1,3 @@
-"""The Prometheus operator: monitoring.coreos.com/v1 resources become running, self-reloading Prometheus servers."""
+"""The Prometheus operator."""
+
+import common  # noqa: F401 - installs the aliases of released names

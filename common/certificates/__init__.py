@@ -1,5 +1,4 @@
-"""The certificates of one cluster: its own authority, what that certifies, and their renewal without a failed request.
+"""TLS certificates of a cluster: its CA, the certificates that it issues, their renewal, and CA rotation.
 
-Above `common/pki`, which knows nothing of Kubernetes: here they stand in Secrets, decisions rest on those Secrets'
-annotations, and a change of authority waits for the application to follow.
+`cryptography` is imported only when a certificate is generated or parsed, which most processes never do.
 """

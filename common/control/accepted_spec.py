@@ -15,7 +15,7 @@ from typing import Annotated, Any
 
 import msgspec
 
-from common.control.condition import merged
+from common.control.condition import merge_conditions
 from common.control.plan import Condition, Reason
 from common.resources.decode import decode_spec
 from common.resources.fields import doc
@@ -71,7 +71,7 @@ def fallback(resource: CustomResource) -> CustomResource | None:
 
     `paused` follows the submitted spec, so that a user can always stop the operator.
     """
-    encoded = stored(resource)
+    encoded = stored_spec(resource)
     if not encoded or _decompressed(encoded) == resource.spec_json:
         return None
     spec = _spec(resource.kind, encoded, is_paused(resource))
@@ -86,7 +86,7 @@ def is_paused(resource: CustomResource) -> bool:
     return isinstance(spec, dict) and spec.get("paused") is True
 
 
-def stored(resource: CustomResource) -> str:
+def stored_spec(resource: CustomResource) -> str:
     """The encoded last accepted spec; empty if there is none, or if the annotation is not the operator's."""
     if resource.kind.accepted_spec == "annotation":
         encoded = resource.metadata.annotations.get(ANNOTATION, "")
@@ -94,12 +94,12 @@ def stored(resource: CustomResource) -> str:
     return str(resource.status.get(FIELD) or "") if resource.kind.accepted_spec else ""
 
 
-def pending(resource: CustomResource) -> str | None:
+def spec_to_store(resource: CustomResource) -> str | None:
     """What to store if the submitted spec is accepted; None if nothing changes.
 
     A paused spec is not validated, so it is not stored. An oversized one gives "", which removes its predecessor.
     """
-    before = stored(resource)
+    before = stored_spec(resource)
     if not resource.spec_json or is_paused(resource) or (before and _decompressed(before) == resource.spec_json):
         return None
     encoded = base64.b64encode(zlib.compress(resource.spec_json)).decode()
@@ -108,16 +108,16 @@ def pending(resource: CustomResource) -> str | None:
     return encoded
 
 
-def recorded(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
+def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
     """The status that stores an encoded spec, or vouches for the annotation that does."""
     if resource.kind.accepted_spec == "status":
         return {**status, FIELD: encoded}
     others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
     condition = Condition(CONDITION, "True", "Annotated", _digest(encoded))
-    return {**status, "conditions": others + merged([], [condition], now, resource.metadata.generation)}
+    return {**status, "conditions": others + merge_conditions([], [condition], now, resource.metadata.generation)}
 
 
-def carried_over(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
+def carry_over_record(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
     """A new status with the record of the previous one."""
     if FIELD in resource.status:
         return {**status, FIELD: resource.status[FIELD]}

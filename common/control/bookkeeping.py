@@ -9,16 +9,17 @@ from typing import Any
 import msgspec
 
 from common.control import accepted_spec, inventory, one_shot
-from common.control.claim_protection import missing_annotations
 from common.control.condition import epoch, timestamp
-from common.control.operator import Key, Operator, World
+from common.control.key import Key
+from common.control.operator import Operator, World
 from common.control.plan import Apply, Delete, Plan, Reason, Step
+from common.control.pvc_protection import missing_annotations
 from common.control.status import merge_patch
+from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
-from common.kube.objects import Body
-from common.kube.rehearse import rehearse
-from common.kube.resource import CLAIM, CONFIG_MAP, STATEFUL_SET
+from common.kube.objects import RawObject
+from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
@@ -27,7 +28,7 @@ log = logging.getLogger(__name__)
 
 ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_shot.ANNOTATION})
 """The annotations that the core writes on custom resources. They must not propagate to owned objects."""
-DRY_RUN_SECONDS = 60.0  # how long a rejection by the API server stands; an admission policy may change
+REJECTION_TTL_SECONDS = 60.0  # how long a rejection by the API server stands; an admission policy may change
 
 
 def same_input(one: CustomResource, other: CustomResource) -> bool:
@@ -64,7 +65,7 @@ class Bookkeeper:
             return False  # quota or RBAC: not the edit's fault, and reported when it is applied
         except Invalid as error:
             reason = Reason("InvalidSpec", f"The API server rejects the resulting StatefulSet: {error.message}")
-            until = self._world.now + DRY_RUN_SECONDS
+            until = self._world.now + REJECTION_TTL_SECONDS
             self._world.rejections[key] = accepted_spec.Rejection.of(resource, reason, until)
             return True
         return False
@@ -97,22 +98,22 @@ class Bookkeeper:
         for resource, found in self._operator.state(key, self._world):
             meta = found.metadata
             annotations = missing_annotations(meta)
-            if not annotations or meta.deletion_timestamp or (meta.owner_references and resource != CLAIM):
+            if not annotations or meta.deletion_timestamp or (meta.owner_references and resource != PVC):
                 continue
             patch = {"metadata": {"uid": meta.uid, "annotations": annotations}}
             try:
-                answer = await self._client.merge_patch(resource, meta.namespace, meta.name, patch)
+                response = await self._client.merge_patch(resource, meta.namespace, meta.name, patch)
             except ApiError as error:
                 log.warning("Cannot add prune protection", extra={"object": meta.name, "error": str(error)})
                 continue
-            self._world.store(resource).put(msgspec.json.decode(answer, type=type(found)))
+            self._world.store(resource).put(msgspec.json.decode(response, type=type(found)))
 
     async def _dry_run(self, steps: Sequence[Step]) -> None:
         for step in steps:
             action = step.action
             if isinstance(action, Delete) and action.kind == STATEFUL_SET.kind:
                 if action.successor is not None:
-                    await rehearse(self._client, action.successor, self._operator.name)
+                    await dry_run_create(self._client, action.successor, self._operator.name)
                 return  # later steps may rely on the deletion
             if isinstance(action, Apply) and action.object["kind"] == STATEFUL_SET.kind:
                 await self._client.apply(action.object, self._operator.name, dry_run=True)
@@ -120,14 +121,14 @@ class Bookkeeper:
     async def _record_spec(
         self, resource: CustomResource, status: dict[str, Any]
     ) -> tuple[CustomResource, dict[str, Any]]:
-        encoded = accepted_spec.pending(resource)
+        encoded = accepted_spec.spec_to_store(resource)
         if encoded is None:
             return resource, status
         if resource.kind.accepted_spec == "annotation":
             resource = await self._annotate(resource, accepted_spec.ANNOTATION, encoded)
             if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
                 return resource, status
-        return resource, accepted_spec.recorded(resource, status, encoded, self._world.now)
+        return resource, accepted_spec.status_with_spec(resource, status, encoded, self._world.now)
 
     async def _record_result(self, resource: CustomResource, status: Mapping[str, Any]) -> CustomResource:
         kind = resource.kind.one_shot
@@ -150,13 +151,13 @@ class Bookkeeper:
         try:
             try:
                 patch = {"metadata": metadata, "data": {**dict.fromkeys(expired), identity: completed}}
-                answer = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
+                response = await self._client.merge_patch(CONFIG_MAP, namespace, name, patch)
             except NotFound:
-                answer = await self._client.create(manifest)
+                response = await self._client.create(manifest)
         except Forbidden as error:  # a quota must not keep the restore from reporting its result
             log.warning("Cannot record the restore", extra={"object": name, "error": str(error)})
             return
-        self._world.store(CONFIG_MAP).put(msgspec.json.decode(answer, type=Body))
+        self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))
 
     async def _annotate(self, resource: CustomResource, name: str, value: str | None) -> CustomResource:
         if value is None or resource.metadata.annotations.get(name) == value:
@@ -174,10 +175,10 @@ class Bookkeeper:
         meta, kind = resource.metadata, resource.kind
         patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
         try:
-            answer = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)
+            response = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)
         except NotFound:  # deleted, or its CRD has no status subresource; the status write tells which
             return resource
-        written = decode(kind, answer)
+        written = decode(kind, response)
         self._world.custom[kind.key].put(written)
         if written.metadata.generation != meta.generation:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} was changed")
@@ -192,7 +193,11 @@ def _accepts(plan: Plan) -> bool:
 
 def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
     """The first spec has no predecessor to fall back to, so it is recorded with the status at no extra cost."""
-    return _accepts(plan) and bool(accepted_spec.stored(resource)) and accepted_spec.pending(resource) is not None
+    return (
+        _accepts(plan)
+        and bool(accepted_spec.stored_spec(resource))
+        and accepted_spec.spec_to_store(resource) is not None
+    )
 
 
 def _key(resource: CustomResource) -> Key:

@@ -9,32 +9,30 @@ import resource
 import signal
 import sys
 from collections.abc import Sequence
-from pathlib import Path
 
 import yaml
 
+from common.control.job_commands import JobCommand
 from common.control.operator import Operator
-from common.control.programs import Program
 from common.version import VERSION
 
-LEVELS = 12_000
+RECURSION_LIMIT = 12_000
 """The API server takes resources that are nested 10,000 deep."""
-_STACK = 64 << 20  # bytes
-_OWN_NAMESPACE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+_STACK_BYTES = 64 << 20  # bytes
 
 
-def main(operator: Operator, arguments: Sequence[str] | None = None, programs: Sequence[Program] = ()) -> int:
+def main(operator: Operator, arguments: Sequence[str] | None = None, programs: Sequence[JobCommand] = ()) -> int:
     """Run one command. Returns the exit code."""
-    options = parser(operator, programs).parse_args(arguments)
+    options = build_parser(operator, programs).parse_args(arguments)
     if options.command == "run":
-        read_deep_resources()
-        from common.control.logs import set_up
-        from common.control.run import run
+        raise_recursion_limit()
+        from common.control.logs import configure_logging
+        from common.control.manager import run
 
-        set_up(options.log_format, options.log_level)
+        configure_logging(options.log_format, options.log_level)
         return asyncio.run(run(operator, options))
     try:
-        status = _show(operator, options)
+        status = _run_print_command(operator, options)
         sys.stdout.flush()
     except BrokenPipeError:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # or Python fails once more as it ends
@@ -42,34 +40,40 @@ def main(operator: Operator, arguments: Sequence[str] | None = None, programs: S
     return status
 
 
-def _show(operator: Operator, options: argparse.Namespace) -> int:
+def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
     """The commands that print something and end."""
     if options.command == "crds":
-        from common.resources.crd import crds_of
+        from common.resources.crd import build_crds
 
         yaml.dump_all(
-            crds_of((*operator.kinds, *operator.dependents)), sys.stdout, yaml.CSafeDumper, sort_keys=False, width=120
+            build_crds((*operator.kinds, *operator.dependents)),
+            sys.stdout,
+            yaml.CSafeDumper,
+            sort_keys=False,
+            width=120,
         )
         return 0
     if options.command == "plan":
-        from common.control.show import show_plan
+        from common.control.plan_command import show_plan
 
         return asyncio.run(show_plan(operator, options.files, options.output))
-    read_deep_resources()
-    from common.control.why import show_why
+    raise_recursion_limit()
+    from common.control.why_command import show_why
 
     return asyncio.run(show_why(operator, options))
 
 
-def read_deep_resources() -> None:
+def raise_recursion_limit() -> None:
     """Python gives up at 1,000 levels: one such resource would keep all others from being listed, for ever."""
     present, most = resource.getrlimit(resource.RLIMIT_STACK)
-    if present != resource.RLIM_INFINITY and present < _STACK <= (most if most != resource.RLIM_INFINITY else _STACK):
-        resource.setrlimit(resource.RLIMIT_STACK, (_STACK, most))
-    sys.setrecursionlimit(LEVELS)
+    if present != resource.RLIM_INFINITY and present < _STACK_BYTES <= (
+        most if most != resource.RLIM_INFINITY else _STACK_BYTES
+    ):
+        resource.setrlimit(resource.RLIMIT_STACK, (_STACK_BYTES, most))
+    sys.setrecursionlimit(RECURSION_LIMIT)
 
 
-def parser(operator: Operator, programs: Sequence[Program] = ()) -> argparse.ArgumentParser:
+def build_parser(operator: Operator, programs: Sequence[JobCommand] = ()) -> argparse.ArgumentParser:
     """The commands and their options."""
     top = argparse.ArgumentParser(prog=operator.name, description=f"The {operator.name} of triad.")
     top.add_argument("--version", action="version", version=f"%(prog)s {VERSION}")
@@ -125,10 +129,3 @@ def _namespaces(text: str) -> list[str]:
     if not names:
         raise argparse.ArgumentTypeError("name at least one namespace")
     return names
-
-
-def own_namespace(default: str) -> str:
-    """The namespace that the operator runs in, or the kubeconfig's where it runs outside a cluster."""
-    if name := os.environ.get("POD_NAMESPACE"):
-        return name
-    return _OWN_NAMESPACE.read_text(encoding="utf-8").strip() if _OWN_NAMESPACE.exists() else default

@@ -19,8 +19,8 @@ def epoch(time: str | None) -> float:
     return datetime.fromisoformat(time).timestamp() if time else 0.0
 
 
-def merged(
-    previous: Sequence[Mapping[str, Any]], wanted: Sequence[Condition], now: float, generation: int
+def merge_conditions(
+    previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition], now: float, generation: int
 ) -> list[dict[str, Any]]:
     """The conditions to write: lastTransitionTime moves only where the status does.
 
@@ -29,7 +29,7 @@ def merged(
     """
     before = {c.get("type"): c for c in previous}
     result = []
-    for condition in wanted:
+    for condition in desired:
         old = before.get(condition.type, {})
         kept = old.get("status") == condition.status
         since = (old.get("lastTransitionTime") if kept else None) or timestamp(now)
@@ -46,7 +46,7 @@ def merged(
     return result
 
 
-def changed(previous: Sequence[Mapping[str, Any]], wanted: Sequence[Condition]) -> list[Condition]:
+def changed_conditions(previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition]) -> list[Condition]:
     """The conditions that tell something new: another status or another reason than before."""
     before = {c.get("type"): (c.get("status"), c.get("reason")) for c in previous}
-    return [c for c in wanted if before.get(c.type) != (c.status, c.reason)]
+    return [c for c in desired if before.get(c.type) != (c.status, c.reason)]

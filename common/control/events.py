@@ -1,4 +1,4 @@
-"""Kubernetes Events: the story that `kubectl describe` tells."""
+"""Records Kubernetes Events for executed steps, changed conditions and the events of a plan."""
 
 from __future__ import annotations
 
@@ -7,27 +7,29 @@ import logging
 import socket
 import time
 from collections import OrderedDict
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import partial
 from typing import Any, Literal
 
-from common.control.condition import timestamp
+from common.control.condition import changed_conditions, timestamp
+from common.control.plan import Apply, Call, Condition, Delete, Plan, Step
+from common.control.status import plan_conditions
 from common.kube.client import Client
 from common.kube.errors import ApiError
-from common.kube.objects import Meta
+from common.kube.objects import ObjectMeta
 from common.kube.resource import EVENT, Resource
 from common.resources.kind import CustomResource
 
 log = logging.getLogger(__name__)
 
-SILENCE = 600.0  # seconds in which the same sentence about the same object is not told again
-REMEMBERED = 4096  # sentences
-LONGEST_NOTE = 1024  # bytes; the API server refuses longer ones
-MOST_IN_FLIGHT = 2  # requests: events never crowd out the writes that they tell of
+DEDUPLICATION_SECONDS = 600.0  # seconds in which the same sentence about the same object is not told again
+MAX_RECENT_EVENTS = 4096  # sentences
+MAX_NOTE_BYTES = 1024  # bytes; the API server refuses longer ones
+MAX_CONCURRENT_WRITES = 2  # requests: events never crowd out the writes that they tell of
 
 
-def event(
-    reporter: str, resource: Resource, meta: Meta, level: str, reason: str, action: str, note: str, at: float
+def event_manifest(
+    reporter: str, resource: Resource, meta: ObjectMeta, level: str, reason: str, action: str, note: str, at: float
 ) -> dict[str, Any]:
     """The manifest of an event about an object. `at` in seconds since the epoch."""
     return {
@@ -40,7 +42,7 @@ def event(
         "type": level,
         "reason": reason,
         "action": action,
-        "note": _cut(note),
+        "note": _truncate(note),
         "regarding": {
             "apiVersion": resource.api_version,
             "kind": resource.kind,
@@ -51,40 +53,48 @@ def event(
     }
 
 
-def _cut(note: str) -> str:
+def _truncate(note: str) -> str:
     encoded = note.encode()
-    if len(encoded) <= LONGEST_NOTE:
+    if len(encoded) <= MAX_NOTE_BYTES:
         return note
-    return encoded[: LONGEST_NOTE - len("…".encode())].decode(errors="ignore") + "…"
+    return encoded[: MAX_NOTE_BYTES - len("…".encode())].decode(errors="ignore") + "…"
 
 
-class Recorder:
+class EventRecorder:
     """Tells events without making anybody wait; an event that cannot be written is dropped, with a log line."""
 
     def __init__(self, client: Client, reporter: str) -> None:
         self._client = client
         self._reporter = reporter
-        self._told: OrderedDict[tuple[str, str, str], float] = OrderedDict()
-        self._slots = asyncio.Semaphore(MOST_IN_FLIGHT)
+        self._recent: OrderedDict[tuple[str, str, str], float] = OrderedDict()
+        self._slots = asyncio.Semaphore(MAX_CONCURRENT_WRITES)
         self._tasks: set[asyncio.Task[None]] = set()
 
-    def tell(
+    def record(
         self, about: CustomResource, level: Literal["Normal", "Warning"], reason: str, action: str, note: str
     ) -> None:
         """Write one event about a custom resource, unless the same was told lately."""
-        sentence = (about.metadata.uid, reason, note)
+        identity = (about.metadata.uid, reason, note)
         now = time.monotonic()
-        if now - self._told.get(sentence, -SILENCE) < SILENCE:
+        if now - self._recent.get(identity, -DEDUPLICATION_SECONDS) < DEDUPLICATION_SECONDS:
             return
-        self._told[sentence] = now
-        self._told.move_to_end(sentence)
-        while len(self._told) > REMEMBERED:
-            self._told.popitem(last=False)
+        self._recent[identity] = now
+        self._recent.move_to_end(identity)
+        while len(self._recent) > MAX_RECENT_EVENTS:
+            self._recent.popitem(last=False)
         task = asyncio.create_task(
             self._write(
                 reason,
                 partial(
-                    event, self._reporter, about.kind.resource, about.metadata, level, reason, action, note, time.time()
+                    event_manifest,
+                    self._reporter,
+                    about.kind.resource,
+                    about.metadata,
+                    level,
+                    reason,
+                    action,
+                    note,
+                    time.time(),
                 ),
             )
         )
@@ -102,3 +112,79 @@ class Recorder:
                 await self._client.create(event())
             except (ApiError, OSError, TimeoutError) as error:
                 log.warning("An event could not be written", extra={"reason": reason, "error": str(error)})
+
+
+NEGATIVE_POLARITY = frozenset(
+    {"Degraded", "AtRisk", "QuorumLost", "DataLost", "DrillFailed", "FieldsNotActedOn", "Stalled"}
+)
+"""Condition types whose True is the bad news; for all others it is False."""
+OUTAGE_CONDITIONS = ("DataLost", "QuorumLost", "Available", "Degraded")
+"""Conditions that describe the same incident, the gravest first."""
+
+
+def step_reason(step: Step) -> str:
+    """The step in two words, as it stands in an event's reason: `Applied`, `Deleted`, `RemoveMember`."""
+    match step.action:
+        case Apply():
+            return "Applied"
+        case Delete():
+            return "Deleted"
+        case Call() as call:
+            return type(call).__name__
+
+
+def step_object(step: Step) -> str:
+    """The object of a step as kind/name; empty for a call."""
+    match step.action:
+        case Apply(object=manifest):
+            return f"{manifest['kind']}/{manifest['metadata']['name']}"
+        case Delete(kind=kind, name=name):
+            return f"{kind}/{name}"
+        case _:
+            return ""
+
+
+def record_steps(recorder: EventRecorder, resource: CustomResource, group: Sequence[Step]) -> None:
+    """One event for each reason in a portion of steps, naming the objects."""
+    grouped: dict[tuple[str, str], list[str]] = {}
+    for step in group:
+        if not step.quiet:
+            grouped.setdefault((step_reason(step), step.why), []).append(step_object(step))
+    for (reason, why), objects in grouped.items():
+        named = ", ".join(o for o in objects if o)
+        recorder.record(resource, "Normal", reason, reason, f"{why}: {named}" if named else why)
+
+
+def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: Plan) -> None:
+    """One event for each condition that tells something new; that a resource was accepted goes without saying."""
+    known = resource.status.get("conditions") or []
+    before = {c.get("type"): c.get("status") for c in known}
+    events = changed_conditions(known, plan_conditions(plan))
+    worsened = {c.type for c in events if is_warning(c, before.get(c.type)) and before.get(c.type) != c.status}
+    most_severe = next((type_ for type_ in OUTAGE_CONDITIONS if type_ in worsened), None)
+    for condition in events:
+        if condition.type == "Accepted" and condition.status == "True":
+            continue
+        bad = is_warning(condition, before.get(condition.type))
+        if condition.type in OUTAGE_CONDITIONS:  # one Warning when an incident begins or gets worse
+            bad = condition.type == most_severe
+        if not known and not bad:
+            continue
+        level: Literal["Normal", "Warning"] = "Warning" if bad else "Normal"
+        note = f"{condition.type} is {condition.status}" + (f": {condition.message}" if condition.message else "")
+        recorder.record(resource, level, condition.reason, condition.type, note)
+
+
+def record_plan_events(recorder: EventRecorder, resource: CustomResource, plan: Plan) -> None:
+    """One event for each thing that happened."""
+    for events in plan.events:
+        recorder.record(resource, events.level, events.reason, events.reason, events.note)
+
+
+def is_warning(condition: Condition, before: str | None) -> bool:
+    """True for news that an administrator should see as a warning. What is not available yet, but coming, is not."""
+    if condition.type in NEGATIVE_POLARITY:
+        return condition.status == "True"
+    if condition.type == "Available":
+        return condition.status == "False" and before == "True"
+    return condition.status == "False" and condition.type != "Progressing"

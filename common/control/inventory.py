@@ -7,20 +7,23 @@ operator would generate new credentials and empty volumes in their place.
 from __future__ import annotations
 
 from collections.abc import Iterable
+from typing import TYPE_CHECKING
 
 import msgspec
 
 from common.control.condition import epoch
-from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
 from common.kube.objects import Object
-from common.kube.resource import CLAIM, CONFIG_MAP, SECRET, Resource
+from common.kube.resource import CONFIG_MAP, PVC, SECRET, Resource
 from common.resources.kind import CustomResource
+
+if TYPE_CHECKING:
+    from common.control.operator import World
 
 ANNOTATION = "triad.dev/inventory"
 IMPORT_TIMEOUT_SECONDS = 120
 POLL_SECONDS = 2.0
-_RESOURCES = {resource.kind: resource for resource in (CLAIM, CONFIG_MAP, SECRET)}
+_RESOURCES = {resource.kind: resource for resource in (PVC, CONFIG_MAP, SECRET)}
 
 
 class Inventory(msgspec.Struct, frozen=True):
@@ -80,4 +83,4 @@ def await_import(resource: CustomResource, world: World) -> Plan | None:
         Condition("Available", "Unknown", reason.code, reason.message),
         Condition("Progressing", "True", reason.code, reason.message),
     )
-    return Plan(conditions=conditions, reasons=(reason,), look_again=POLL_SECONDS, provisional=True)
+    return Plan(conditions=conditions, reasons=(reason,), requeue_after=POLL_SECONDS, provisional=True)

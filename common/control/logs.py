@@ -36,7 +36,7 @@ class KeyValueFormatter(logging.Formatter):
         return f"{head['ts']} {head['level']:<7} {head['logger']}: {head['msg']} {values}".rstrip()
 
 
-def set_up(style: Literal["json", "text"], level: str) -> None:
+def configure_logging(style: Literal["json", "text"], level: str) -> None:
     """Send everything to stderr in the chosen style. kopf tells what it does in detail only when asked for debug."""
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(KeyValueFormatter(style))
@@ -44,5 +44,5 @@ def set_up(style: Literal["json", "text"], level: str) -> None:
     root.handlers[:] = [handler]
     root.setLevel(level.upper())
     if level.upper() != "DEBUG":
-        for chatty in ("kopf", "aiohttp.access", "asyncio"):
-            logging.getLogger(chatty).setLevel(logging.WARNING)
+        for name in ("kopf", "aiohttp.access", "asyncio"):
+            logging.getLogger(name).setLevel(logging.WARNING)

@@ -26,15 +26,15 @@ QUEUE_ADDS = Counter("workqueue_adds", "Keys put on the queue.", ["name"], regis
 QUEUE_RETRIES = Counter("workqueue_retries", "Keys put on the queue after a failure.", ["name"], registry=REGISTRY)
 REQUESTS = Counter("rest_client_requests", "Requests to the API server.", ["method", "code"], registry=REGISTRY)
 IS_LEADER = Gauge("leader_election_master_status", "1 where this process holds the lease.", ["name"], registry=REGISTRY)
-CLUSTERS = Gauge("triad_resources", "Custom resources known, by kind.", ["kind"], registry=REGISTRY)
-HELD = Gauge(
+RESOURCES = Gauge("triad_resources", "Custom resources known, by kind.", ["kind"], registry=REGISTRY)
+BLOCKED = Gauge(
     "triad_cluster_held",
     "1 where a rule holds the cluster where it is, by the rule's reason.",
     ["kind", "namespace", "name", "reason"],
     registry=REGISTRY,
 )
 
-_FIGURES = {
+_CLUSTER_METRIC_HELP = {
     "snapshot_last_success_timestamp_seconds": "When the last good snapshot was taken.",
     "snapshot_age_seconds": "Age of the last good snapshot.",
     "snapshot_size_bytes": "Size of the last good snapshot.",
@@ -47,31 +47,31 @@ _AGE_OF = {"snapshot_age_seconds": "snapshot_last_success_timestamp_seconds"}
 """Ages grow while nothing happens, so they are counted when somebody asks."""
 
 
-class Figures(Collector):
+class ClusterMetrics(Collector):
     """What plans say of their clusters in numbers."""
 
     def __init__(self) -> None:
         self._known: dict[tuple[str, str, str], Mapping[str, float]] = {}
 
-    def show(self, key: tuple[str, str, str], figures: Mapping[str, float]) -> None:
+    def update(self, key: tuple[str, str, str], metrics: Mapping[str, float]) -> None:
         """The figures of a cluster from now on; none takes it out."""
-        if figures:
-            self._known[key] = figures
+        if metrics:
+            self._known[key] = metrics
         else:
             self._known.pop(key, None)
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
         """One family for each figure that some cluster has."""
         now = time.time()
-        for name, help_ in _FIGURES.items():
+        for name, help_ in _CLUSTER_METRIC_HELP.items():
             family = GaugeMetricFamily(f"triad_{name}", help_, labels=["kind", "namespace", "name"])
-            for key, figures in list(self._known.items()):
-                value = figures.get(_AGE_OF.get(name, name))
+            for key, metrics in list(self._known.items()):
+                value = metrics.get(_AGE_OF.get(name, name))
                 if value is not None:
                     family.add_metric(key, now - value if name in _AGE_OF else value)
             if family.samples:
                 yield family
 
 
-FIGURES = Figures()
-REGISTRY.register(FIGURES)
+CLUSTER_METRICS = ClusterMetrics()
+REGISTRY.register(CLUSTER_METRICS)

@@ -14,8 +14,8 @@ import msgspec
 
 from common.control.operator import World
 from common.control.plan import Condition, Plan, Reason
-from common.kube.objects import Body
-from common.kube.resource import CLAIM, CONFIG_MAP
+from common.kube.objects import RawObject
+from common.kube.resource import CONFIG_MAP, PVC
 from common.resources.kind import CustomResource, Kind
 from common.workload.names import INSTANCE
 
@@ -39,7 +39,7 @@ _TOOL_MARKERS = frozenset(
 )
 
 
-class Record(msgspec.Struct, frozen=True, omit_defaults=True):
+class RunRecord(msgspec.Struct, frozen=True, omit_defaults=True):
     """The value of the annotation."""
 
     name: str
@@ -90,7 +90,7 @@ def block(code: str, finding: str) -> Plan:
         conditions=(Condition("Succeeded", "Unknown", code, message), Condition("Accepted", "False", code, message)),
         status={"phase": "Pending", "message": message},
         reasons=(Reason(code, message),),
-        look_again=RECHECK_SECONDS,
+        requeue_after=RECHECK_SECONDS,
     )
 
 
@@ -106,7 +106,7 @@ def annotation(resource: CustomResource, status: Mapping[str, Any]) -> str | Non
     digest = identity(resource)
     if before is not None and (before.uid, before.identity, before.status is not None) == (meta.uid, digest, final):
         return None
-    record = Record(meta.name, meta.uid, digest, meta.annotations.get(RUN, ""), dict(status) if final else None)
+    record = RunRecord(meta.name, meta.uid, digest, meta.annotations.get(RUN, ""), dict(status) if final else None)
     return msgspec.json.encode(record).decode()
 
 
@@ -124,16 +124,16 @@ def history_name(kind: Kind) -> str:
 
 def history(resource: CustomResource, world: World) -> dict[str, str]:
     """Completion times by identity."""
-    found: Body | None = world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind))
+    found: RawObject | None = world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind))
     if found is None or not isinstance(found.data, msgspec.Raw):
         return {}
     return msgspec.json.decode(found.data, type=dict[str, str] | None) or {}
 
 
-def _record(resource: CustomResource) -> Record | None:
+def _record(resource: CustomResource) -> RunRecord | None:
     """A copy under another name is a new resource."""
     try:
-        record = msgspec.json.decode(resource.metadata.annotations.get(ANNOTATION, ""), type=Record)
+        record = msgspec.json.decode(resource.metadata.annotations.get(ANNOTATION, ""), type=RunRecord)
     except msgspec.MsgspecError:
         return None
     return record if record.name == resource.metadata.name else None
@@ -151,8 +151,7 @@ def _has_data(cluster: str, namespace: str, world: World) -> bool:
     """The cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
     resources = (store.get(namespace, cluster) for store in world.custom.values())
     return any(found is not None and found.kind.accepted_spec for found in resources) or any(
-        claim.metadata.namespace == namespace and claim.metadata.labels.get(INSTANCE) == cluster
-        for claim in world.store(CLAIM)
+        pvc.metadata.namespace == namespace and pvc.metadata.labels.get(INSTANCE) == cluster for pvc in world.store(PVC)
     )
 
 

@@ -1,42 +1,23 @@
-"""What an operator is: the kinds it serves, the objects it watches, and its observe, analyze and act."""
+"""The definition of an operator and its reconcilers, and the caches that they observe."""
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Sequence
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any
 
 from common.control import accepted_spec
+from common.control.key import Key
 from common.control.plan import Call, Plan
 from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.lookup import Lookup
 from common.kube.objects import Object
 from common.kube.resource import Resource
-from common.kube.secrets import SecretValues
+from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.resources.kind import CustomResource, Kind
-from common.workload import names
 from common.workload.registry import Registry
-
-
-class Key(NamedTuple):
-    """Names one cluster: what stands on the queue."""
-
-    kind: str
-    """Kind and group, as `EtcdCluster.data.triad.dev`; also the value of the label names.KIND."""
-    namespace: str
-    name: str
-
-    def __str__(self) -> str:
-        return f"{self.kind}/{self.namespace}/{self.name}"
-
-
-def owner_key(seen: Object) -> Key | None:
-    """The cluster that an owned object belongs to, read back from its labels."""
-    labels = seen.metadata.labels
-    kind, instance = labels.get(names.KIND), labels.get(names.INSTANCE)
-    return Key(kind, seen.metadata.namespace, instance) if kind and instance else None
 
 
 class World:
@@ -50,7 +31,7 @@ class World:
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of) for w in watches}
         self.offline = offline
         """True under `plan`: no application can be asked."""
-        self.secrets: SecretValues | None = None
+        self.secrets: SecretCache | None = None
         """Reads those Secrets without which the application cannot be asked; None where there is no cluster."""
         self.lookup: Lookup | None = None
         """Reads single objects that are not worth a watch; None where there is no cluster."""
@@ -80,7 +61,7 @@ class World:
         """The objects of one cluster, sorted by name."""
         return self.stores[resource].of(key)
 
-    def concerned(self, kind: str, namespace: str, name: str) -> list[Key]:
+    def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:
         """Who looks again at news of a resource: itself, and those of its name, which may wait for it to go."""
         return [
             Key(other, namespace, name)
@@ -93,13 +74,13 @@ class World:
 
         Only kinds of one family name their objects alike: a snapshot may have the name of its cluster.
         """
-        mine = self.resource(key)
-        if mine is None:
+        own = self.resource(key)
+        if own is None:
             return None
-        claims = [(mine.metadata.creation_timestamp, key)]
+        claims = [(own.metadata.creation_timestamp, key)]
         for kind, store in self.custom.items():
             other = store.get(key.namespace, key.name)
-            if kind != key.kind and other is not None and other.kind.family == mine.kind.family:
+            if kind != key.kind and other is not None and other.kind.family == own.kind.family:
                 claims.append((other.metadata.creation_timestamp, Key(kind, key.namespace, key.name)))
         oldest = min(claims)[1]
         return None if oldest == key else oldest
@@ -114,10 +95,10 @@ def nothing_affected(resource: Resource, old: Any, new: Any, world: World) -> It
     return ()
 
 
-State = Callable[[Key, World], Iterable[tuple[Resource, Object]]]
+StateObjects = Callable[[Key, World], Iterable[tuple[Resource, Object]]]
 
 
-def owned_state(*resources: Resource) -> State:
+def owned_state(*resources: Resource) -> StateObjects:
     """An `Operator.state` made of the cluster's own objects of these kinds."""
     return lambda key, world: [(resource, found) for resource in resources for found in world.owned(key, resource)]
 
@@ -146,9 +127,67 @@ class Operator:
     the last word before it is compared and written."""
     dependents: tuple[Kind, ...] = ()
     """Further types that it registers and reads by a watch (ServiceMonitor, …)."""
-    state: State = field(default=owned_state())
+    state: StateObjects = field(default=owned_state())
     """The objects of a cluster that cannot be regenerated: PVCs, credentials, membership. They are protected from
     pruning, and an imported resource waits for them."""
     on_shutdown: Callable[[World], Awaitable[None]] | None = None
     """Undoes temporary changes to the applications, since no operator may follow. The leader calls it after a signal,
     between its last reconcile and the release of the Lease. An uninstall may already have revoked its API access."""
+
+
+async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:
+    """For resources whose plans consist of objects alone."""
+    raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+
+
+@dataclass(frozen=True)
+class Reconciler:
+    """How the resources of some kinds are looked after."""
+
+    kinds: tuple[Kind, ...]
+    observe: Callable[[Key, CustomResource, World], Awaitable[Any]]
+    """Returns an observation that names its resource by an attribute `key`."""
+    analyze: Callable[[Any], Plan]
+    act: Callable[[Call, Key, World, Client], Awaitable[None]] = no_calls
+
+
+class Reconcilers:
+    """The roles of one operator as one observe, analyze and act: a table by kind."""
+
+    def __init__(self, *reconcilers: Reconciler) -> None:
+        self._by_kind = {kind.key: reconciler for reconciler in reconcilers for kind in reconciler.kinds}
+        self.kinds = tuple(kind for reconciler in reconcilers for kind in reconciler.kinds)
+
+    async def observe(self, key: Key, resource: CustomResource, world: World) -> Any:
+        """See the resource as its role does."""
+        return await self._by_kind[key.kind].observe(key, resource, world)
+
+    def analyze(self, observed: Any) -> Plan:
+        """The next steps, by the role of what was seen."""
+        return self._by_kind[observed.key.kind].analyze(observed)
+
+    async def act(self, call: Call, key: Key, world: World, client: Client) -> None:
+        """Carry one call out."""
+        await self._by_kind[key.kind].act(call, key, world, client)
+
+
+def resource_keys(world: World, kinds: Iterable[Kind]) -> Iterator[Key]:
+    """All resources of these kinds."""
+    for kind in kinds:
+        for resource in world.custom[kind.key].all():
+            yield Key(kind.key, resource.metadata.namespace, resource.metadata.name)
+
+
+def oldest_resource(
+    world: World, kinds: Iterable[Kind], namespace: str, name: str
+) -> tuple[Key, CustomResource] | None:
+    """The one that has the objects of a name: the oldest, where resources of several kinds claim it."""
+    found = [
+        (resource.metadata.creation_timestamp, Key(kind.key, namespace, name), resource)
+        for kind in kinds
+        if (resource := world.resource(Key(kind.key, namespace, name))) is not None
+    ]
+    if not found:
+        return None
+    _, key, resource = min(found, key=lambda f: f[:2])
+    return key, resource

@@ -10,6 +10,8 @@ from typing import Any, Literal
 
 import msgspec
 
+from common.compat import ALIASES
+
 Manifest = Mapping[str, Any]
 
 
@@ -78,7 +80,7 @@ class Condition(msgspec.Struct, frozen=True):
     message: str = ""
 
 
-class News(msgspec.Struct, frozen=True):
+class Event(msgspec.Struct, frozen=True):
     """Something that happened since the last look, to be told as an event; analyze knows from the status what was."""
 
     level: Literal["Normal", "Warning"]
@@ -86,7 +88,7 @@ class News(msgspec.Struct, frozen=True):
     note: str
 
 
-class Plan(msgspec.Struct, frozen=True):
+class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
     """The outcome of one look at a cluster."""
 
     steps: tuple[Step, ...] = ()
@@ -94,15 +96,25 @@ class Plan(msgspec.Struct, frozen=True):
     status: Manifest = msgspec.field(default_factory=dict)
     """The status in the resource's own version, without conditions' times."""
     reasons: tuple[Reason, ...] = ()
-    look_again: float | None = None
+    requeue_after: float | None = None
     """Seconds until the next look, if nothing happens before; None where every change arrives by a watch."""
-    news: tuple[News, ...] = ()
-    figures: Mapping[str, float] = msgspec.field(default_factory=dict)
+    events: tuple[Event, ...] = ()
+    metrics: Mapping[str, float] = msgspec.field(default_factory=dict)
     """What metrics show of this cluster, by their names without `triad_`; metrics.FIGURES has them all."""
     refused: bool = False
     """True where only a person can go on; the first reason says what to do."""
     provisional: bool = False
     """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
+    # The field names of 0.1.0. An alias is not enough for them, because msgspec.structs.replace accepts only fields.
+    look_again: Any = msgspec.UNSET
+    news: Any = msgspec.UNSET
+    figures: Any = msgspec.UNSET
+
+    def __post_init__(self) -> None:
+        for slot, name in _LEGACY_FIELDS:
+            if (value := slot.__get__(self)) is not msgspec.UNSET:
+                msgspec.structs.force_setattr(self, name, value)
+                slot.__set__(self, msgspec.UNSET)
 
     @property
     def rejects_spec(self) -> bool:
@@ -110,15 +122,18 @@ class Plan(msgspec.Struct, frozen=True):
         return self.refused or any(c.type == "Accepted" and c.status == "False" for c in self.conditions)
 
 
-def together(plans: Sequence[Plan]) -> Plan:
+_LEGACY_FIELDS = [(vars(Plan)[old], new) for old, new in ALIASES["members"][__name__]["Plan"].items()]
+
+
+def merge_plans(plans: Sequence[Plan]) -> Plan:
     """The last one, and what the others do and say beside it."""
-    *beside, last = plans
-    dues = [p.look_again for p in plans if p.look_again is not None]
+    *others, last = plans
+    delays = [p.requeue_after for p in plans if p.requeue_after is not None]
     return msgspec.structs.replace(
         last,
-        steps=tuple(s for p in beside for s in p.steps) + last.steps,
-        reasons=last.reasons + tuple(r for p in beside for r in p.reasons),
-        look_again=min(dues, default=None),
+        steps=tuple(s for p in others for s in p.steps) + last.steps,
+        reasons=last.reasons + tuple(r for p in others for r in p.reasons),
+        requeue_after=min(delays, default=None),
     )
 
 
@@ -128,13 +143,13 @@ class Refused(Exception):
     Or after `look_again` seconds, where it can be mended elsewhere and no watch would tell.
     """
 
-    def __init__(self, code: str, message: str, look_again: float | None = None) -> None:
+    def __init__(self, code: str, message: str, requeue_after: float | None = None) -> None:
         super().__init__(message)
         self.reason = Reason(code, message)
-        self.look_again = look_again
+        self.requeue_after = requeue_after
 
 
-def healing(plan: Plan) -> tuple[Step, ...]:
+def remediation_steps(plan: Plan) -> tuple[Step, ...]:
     """Its steps, to be taken also while a mistake in a podTemplate, or a policy, has the API server refuse objects."""
     return tuple(msgspec.structs.replace(step, healing=True) for step in plan.steps)
 
@@ -142,3 +157,29 @@ def healing(plan: Plan) -> tuple[Step, ...]:
 def apply_all(manifests: Iterable[Manifest], why: str) -> tuple[Step, ...]:
     """One Apply step for each manifest, side by side."""
     return tuple(Step(Apply(m), why) for m in manifests)
+
+
+def with_rejection(reason: Reason, plan: Plan, requeue_after: float | None = None) -> Plan:
+    """A plan with its own steps, conditions and status, that also reports the spec as not accepted."""
+    accepted = Condition("Accepted", "False", reason.code, reason.message)
+    return msgspec.structs.replace(
+        plan,
+        conditions=(*(c for c in plan.conditions if c.type != accepted.type), accepted),
+        reasons=(reason, *(r for r in plan.reasons if r != reason)),
+        requeue_after=min((due for due in (plan.requeue_after, requeue_after) if due is not None), default=None),
+    )
+
+
+def refused_plan(reason: Reason, requeue_after: float | None = None) -> Plan:
+    """The plan for a resource that only a person can mend."""
+    accepted = Condition("Accepted", "False", reason.code, reason.message)
+    return Plan(conditions=(accepted,), reasons=(reason,), refused=True, requeue_after=requeue_after)
+
+
+def refused_with_steps(refused: Refused, *rest: Plan | None) -> Plan:
+    """The same, where some things go on all the same: a mistake may stay for months. Raises it where nothing does."""
+    plans = [plan for plan in rest if plan is not None]
+    if not plans:
+        raise refused
+    others = merge_plans([*plans, Plan(requeue_after=refused.requeue_after)])
+    return msgspec.structs.replace(refused_plan(refused.reason), steps=others.steps, requeue_after=others.requeue_after)

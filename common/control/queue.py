@@ -11,8 +11,8 @@ from common.control.metrics import QUEUE_ADDS, QUEUE_DEPTH, QUEUE_RETRIES
 
 K = TypeVar("K", bound=Hashable)
 
-FIRST_BACKOFF = 0.005  # seconds; as client-go's DefaultControllerRateLimiter
-LONGEST_BACKOFF = 1000.0  # seconds; as there
+INITIAL_BACKOFF_SECONDS = 0.005  # seconds; as client-go's DefaultControllerRateLimiter
+MAX_BACKOFF_SECONDS = 1000.0  # seconds; as there
 
 
 class WorkQueue(Generic[K]):
@@ -25,7 +25,7 @@ class WorkQueue(Generic[K]):
         self._ready: deque[K] = deque()
         self._queued: set[K] = set()
         self._active: set[K] = set()
-        self._again: set[K] = set()
+        self._dirty: set[K] = set()
         self._due: dict[K, asyncio.TimerHandle] = {}
         self._failures: dict[K, int] = {}
         self._wakeup = asyncio.Event()
@@ -39,7 +39,7 @@ class WorkQueue(Generic[K]):
     def add(self, key: K) -> None:
         """Look at the key as soon as can be; if it is being looked at, once more afterwards."""
         if key in self._active:
-            self._again.add(key)
+            self._dirty.add(key)
         elif key not in self._queued:
             self._queued.add(key)
             self._ready.append(key)
@@ -56,18 +56,18 @@ class WorkQueue(Generic[K]):
             if timer.when() <= due:
                 return
             timer.cancel()
-        self._due[key] = loop.call_at(due, self._came_due, key)
+        self._due[key] = loop.call_at(due, self._on_timer, key)
 
-    def add_failed(self, key: K) -> float:
+    def add_rate_limited(self, key: K) -> float:
         """Look at the key again after its backoff, which doubles with each failure. Returns the backoff in seconds."""
         failures = self._failures.get(key, 0)
         self._failures[key] = failures + 1
-        backoff = min(FIRST_BACKOFF * 2.0 ** min(failures, 32), LONGEST_BACKOFF)
+        backoff = min(INITIAL_BACKOFF_SECONDS * 2.0 ** min(failures, 32), MAX_BACKOFF_SECONDS)
         self._retries.inc()
         self.add_after(key, backoff)
         return backoff
 
-    def forget_failures(self, key: K) -> None:
+    def reset_backoff(self, key: K) -> None:
         """The key was looked at without failing: its next backoff is the shortest again."""
         self._failures.pop(key, None)
 
@@ -88,8 +88,8 @@ class WorkQueue(Generic[K]):
     def done(self, key: K) -> None:
         """The look has ended."""
         self._active.discard(key)
-        if key in self._again:
-            self._again.discard(key)
+        if key in self._dirty:
+            self._dirty.discard(key)
             self.add(key)
 
     def close(self) -> None:
@@ -98,6 +98,6 @@ class WorkQueue(Generic[K]):
             timer.cancel()
         self._due.clear()
 
-    def _came_due(self, key: K) -> None:
+    def _on_timer(self, key: K) -> None:
         self._due.pop(key, None)
         self.add(key)

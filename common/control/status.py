@@ -6,52 +6,54 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.control import accepted_spec
-from common.control.condition import merged
+from common.control.condition import merge_conditions
 from common.control.operator import Operator
 from common.control.plan import Condition, Plan
 from common.resources.kind import CustomResource
 
 ACCEPTED = Condition("Accepted", "True", "Valid")
-HEALTH = frozenset({"Available", "Degraded", "Progressing"})
+HEALTH_CONDITIONS = frozenset({"Available", "Degraded", "Progressing"})
 """Conditions that are only true of the moment at which they were observed."""
 
 
-def status_of(operator: Operator, resource: CustomResource, plan: Plan, now: float) -> dict[str, Any]:
+def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: float) -> dict[str, Any]:
     """The whole status of a resource after a reconcile, in the resource's own version.
 
     A refused plan keeps the rest of the previous status, except for health that it did not observe.
     """
     before: list[dict[str, Any]] = resource.status.get("conditions") or []
     generation = resource.metadata.generation
-    conditions = merged(before, conditions_of(plan), now, generation)
+    conditions = merge_conditions(before, plan_conditions(plan), now, generation)
     kept: Mapping[str, Any] = {}
     if plan.refused:
-        kept = unobserved(resource, "The spec is not accepted; see the Accepted condition.", now)
-        told = {c["type"] for c in conditions}
-        conditions += [c for c in kept.get("conditions") or [] if c.get("type") not in told]
+        kept = unobserved_status(resource, "The spec is not accepted; see the Accepted condition.", now)
+        reported = {c["type"] for c in conditions}
+        conditions += [c for c in kept.get("conditions") or [] if c.get("type") not in reported]
     status = {**kept, **plan.status, "conditions": conditions, "observedGeneration": generation}
-    return accepted_spec.carried_over(resource, operator.shape_status(resource, status))
+    return accepted_spec.carry_over_record(resource, operator.shape_status(resource, status))
 
 
-def unobserved(resource: CustomResource, why: str, now: float) -> dict[str, Any]:
+def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[str, Any]:
     """The previous status of a cluster, without its claims about the running application."""
     if resource.kind.accepted_spec is None or not resource.status:
         return resource.status
     before: list[dict[str, Any]] = resource.status.get("conditions") or []
-    unknown = [Condition(c["type"], "Unknown", "NotObserved", why) for c in before if c.get("type") in HEALTH]
-    replaced = {c["type"]: c for c in merged(before, unknown, now, resource.metadata.generation)}
+    unknown = [
+        Condition(c["type"], "Unknown", "NotObserved", why) for c in before if c.get("type") in HEALTH_CONDITIONS
+    ]
+    replaced = {c["type"]: c for c in merge_conditions(before, unknown, now, resource.metadata.generation)}
     status = {name: value for name, value in resource.status.items() if name not in resource.kind.live_status}
     return {**status, "conditions": [replaced.get(c.get("type"), c) for c in before]}
 
 
-def not_applied(resource: CustomResource, status: Mapping[str, Any]) -> dict[str, Any]:
+def with_previous_generation(resource: CustomResource, status: Mapping[str, Any]) -> dict[str, Any]:
     """A status with the previous observedGeneration: whoever waits for an edit must not take it for applied."""
     generation = resource.status.get("observedGeneration", 0)
     conditions = [{**c, "observedGeneration": generation} for c in status.get("conditions", ())]
     return {**status, "conditions": conditions, "observedGeneration": generation}
 
 
-def conditions_of(plan: Plan) -> tuple[Condition, ...]:
+def plan_conditions(plan: Plan) -> tuple[Condition, ...]:
     """The conditions of a plan; every spec that was not rejected is accepted."""
     return plan.conditions if plan.rejects_spec else (*plan.conditions, ACCEPTED)
 

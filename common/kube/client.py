@@ -16,20 +16,20 @@ from typing import Any, Literal, Self, TypeVar
 
 import msgspec
 
-from common.kube.codec import Bookmark, Codec, Event, codec_of
-from common.kube.config import Access
-from common.kube.errors import Gone, NotFound
-from common.kube.resource import Resource, resource_of
+from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
+from common.kube.config import ClientConfig
+from common.kube.errors import Conflict, Gone, NotFound
+from common.kube.resource import POD, Resource, resource_of
 from common.kube.store import HasMeta
 from common.kube.transport import Transport
 
-PAGE = 500  # objects a page, as kubectl and client-go ask for
+PAGE_SIZE = 500  # objects a page, as kubectl and client-go ask for
 WATCH_SECONDS = (180, 300)  # a watch ends after a random time, so that all of a start do not come back at once
 
 APPLY_PATCH = "application/apply-patch+yaml"
 MERGE_PATCH = "application/merge-patch+json"
-PARTIAL = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
-PARTIAL_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
+PARTIAL_METADATA = "application/json;as=PartialObjectMetadata;g=meta.k8s.io;v=v1"
+PARTIAL_METADATA_LIST = "application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1"
 
 T = TypeVar("T", bound=HasMeta)
 X = TypeVar("X")
@@ -52,7 +52,7 @@ class Client:
     Raises the classes of common.kube.errors.
     """
 
-    def __init__(self, access: Access, on_request: Callable[[str, str], None] | None = None) -> None:
+    def __init__(self, access: ClientConfig, on_request: Callable[[str, str], None] | None = None) -> None:
         self.access = access
         self._transport = Transport(access, on_request)
 
@@ -67,7 +67,7 @@ class Client:
 
     def now(self) -> float:
         """Seconds since the epoch by the API server's clock, to compare with the times in its objects."""
-        return time.time() - self._transport.ahead
+        return time.time() - self._transport.clock_skew
 
     async def get(self, resource: Resource, namespace: str | None, name: str) -> bytes | None:
         """The object as JSON, None where it is not there."""
@@ -94,7 +94,7 @@ class Client:
         only_metadata: bool = False,
     ) -> tuple[list[T], str]:  # fmt: skip
         """All objects, as of one resourceVersion. Objects that do not fit the type are logged and left out."""
-        listing = await self.listing(resource, namespace, codec_of(type_), label_selector, only_metadata)
+        listing = await self.listing(resource, namespace, codec_for(type_), label_selector, only_metadata)
         return listing.items, listing.resource_version
 
     async def listing(
@@ -108,7 +108,7 @@ class Client:
         taken again in one piece.
         """
         try:
-            return await self._pages(resource, namespace, codec, label_selector, only_metadata, PAGE)
+            return await self._pages(resource, namespace, codec, label_selector, only_metadata, PAGE_SIZE)
         except Gone:
             return await self._pages(resource, namespace, codec, label_selector, only_metadata, 0)
 
@@ -117,12 +117,12 @@ class Client:
         limit: int,
     ) -> Listing:  # fmt: skip
         listing = Listing([], "", set())
-        query = _selected(label_selector)
+        query = _selector_query(label_selector)
         if limit:
             query["limit"] = str(limit)
         while True:
             body = await self._transport.request(
-                "GET", resource, namespace, query=query, accept=PARTIAL_LIST if only_metadata else None
+                "GET", resource, namespace, query=query, accept=PARTIAL_METADATA_LIST if only_metadata else None
             )
             items, meta, unread = codec.page(body)
             listing.items += items
@@ -135,21 +135,21 @@ class Client:
     async def watch(
         self, resource: Resource, namespace: str | None, type_: type[T], resource_version: str,
         label_selector: str = "", only_metadata: bool = False, codec: Codec[T] | None = None,
-    ) -> AsyncGenerator[Event[T] | Bookmark, None]:  # fmt: skip
+    ) -> AsyncGenerator[WatchEvent[T] | Bookmark, None]:  # fmt: skip
         """Changes after `resource_version`, until the server ends the watch, as it does every few minutes.
 
         Raises Gone where it cannot go on from there, another ApiError where the watch broke.
         """
-        reader = codec or codec_of(type_)
+        reader = codec or codec_for(type_)
         seconds = random.randint(*WATCH_SECONDS)  # noqa: S311 - spreads load
-        query = _selected(label_selector) | {
+        query = _selector_query(label_selector) | {
             "watch": "1",
             "allowWatchBookmarks": "true",
             "resourceVersion": resource_version,
             "timeoutSeconds": str(seconds),
         }
         lines = self._transport.lines(
-            resource, namespace, query=query, accept=PARTIAL if only_metadata else None, seconds=seconds
+            resource, namespace, query=query, accept=PARTIAL_METADATA if only_metadata else None, seconds=seconds
         )
         async with aclosing(lines):
             async for batch in lines:
@@ -223,5 +223,14 @@ def yaml_safe(text: bytes) -> bytes:
     return _NOT_IN_YAML.sub(lambda found: b"\\u%04x" % ord(found[0].decode()), text)
 
 
-def _selected(label_selector: str) -> dict[str, str]:
+def _selector_query(label_selector: str) -> dict[str, str]:
     return {"labelSelector": label_selector} if label_selector else {}
+
+
+async def annotate_pod(client: Client, namespace: str, name: str, uid: str, notes: Mapping[str, str]) -> None:
+    """Annotate a pod, while it is still the same one; a new pod has the new files from its start."""
+    patch = {"metadata": {"uid": uid, "annotations": dict(notes)}}
+    try:
+        await client.merge_patch(POD, namespace, name, patch)
+    except (NotFound, Conflict):
+        return

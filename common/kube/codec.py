@@ -10,7 +10,7 @@ from typing import Any, Generic, TypeVar
 import msgspec
 from msgspec import Raw, Struct, field
 
-from common.kube.errors import error_of
+from common.kube.errors import error_from_response
 from common.kube.store import HasMeta
 
 log = logging.getLogger(__name__)
@@ -33,7 +33,7 @@ class Page(Struct, Generic[X], frozen=True):
     items: list[X] | None = None
 
 
-class Event(Struct, Generic[X], frozen=True):
+class WatchEvent(Struct, Generic[X], frozen=True):
     """One line of a watch: ADDED, MODIFIED or DELETED."""
 
     type: str
@@ -46,7 +46,7 @@ class Bookmark(Struct, frozen=True):
     resource_version: str
 
 
-class Name(Struct, rename="camel", frozen=True):
+class MinimalMeta(Struct, rename="camel", frozen=True):
     """What every object's metadata has, bookmarks' too."""
 
     name: str = ""
@@ -54,15 +54,15 @@ class Name(Struct, rename="camel", frozen=True):
     resource_version: str = ""
 
 
-class Named(Struct, frozen=True):
+class MinimalObject(Struct, frozen=True):
     """An object of which only the name can be relied on."""
 
-    metadata: Name
+    metadata: MinimalMeta
 
 
-_RAW_EVENT = msgspec.json.Decoder(Event[Raw])
+_RAW_EVENT = msgspec.json.Decoder(WatchEvent[Raw])
 _RAW_PAGE = msgspec.json.Decoder(Page[Raw])
-_NAMED = msgspec.json.Decoder(Named)
+_NAMED = msgspec.json.Decoder(MinimalObject)
 
 
 class Codec(Generic[T]):
@@ -75,14 +75,14 @@ class Codec(Generic[T]):
     def __init__(self, view: type[T], decode: Callable[[Raw | bytes], T] | None = None) -> None:
         self.view = view
         self.decode: Callable[[Raw | bytes], T] = decode or msgspec.json.Decoder(view).decode
-        self._event = None if decode else msgspec.json.Decoder(_parametrized(Event, view))
+        self._event = None if decode else msgspec.json.Decoder(_parametrized(WatchEvent, view))
         self._page = None if decode else msgspec.json.Decoder(_parametrized(Page, view))
 
-    def event(self, line: bytes) -> Event[T] | Bookmark:
+    def event(self, line: bytes) -> WatchEvent[T] | Bookmark:
         """One line of a watch. Raises the ApiError that an ERROR line tells of."""
         if self._event is not None and not line.startswith((b'{"type":"BOOKMARK"', b'{"type":"ERROR"')):
             try:
-                event: Event[T] = self._event.decode(line)
+                event: WatchEvent[T] = self._event.decode(line)
             except msgspec.ValidationError:
                 pass  # looked at in two steps below
             else:
@@ -90,12 +90,12 @@ class Codec(Generic[T]):
                     return event
         raw = _RAW_EVENT.decode(line)
         if raw.type == "ERROR":
-            raise error_of(0, raw.object)
+            raise error_from_response(0, raw.object)
         named = _NAMED.decode(raw.object).metadata
         if raw.type != "BOOKMARK":
-            seen = self._try(raw.object)
-            if seen is not None:
-                return Event(raw.type, seen)
+            observed = self._try(raw.object)
+            if observed is not None:
+                return WatchEvent(raw.type, observed)
         return Bookmark(named.resource_version)
 
     def page(self, body: bytes) -> tuple[list[T], ListMeta, set[tuple[str, str]]]:
@@ -108,29 +108,29 @@ class Codec(Generic[T]):
             else:
                 return page.items or [], page.metadata, set()
         raw = _RAW_PAGE.decode(body)
-        seen, unread = self._each(raw.items or ())
-        return seen, raw.metadata, unread
+        observed, unread = self._each(raw.items or ())
+        return observed, raw.metadata, unread
 
     def _each(self, items: Iterable[Raw]) -> tuple[list[T], set[tuple[str, str]]]:
-        seen: list[T] = []
+        observed: list[T] = []
         unread: set[tuple[str, str]] = set()
         for item in items:
             decoded = self._try(item)
             if decoded is not None:
-                seen.append(decoded)
+                observed.append(decoded)
             else:
                 named = _NAMED.decode(item).metadata
                 unread.add((named.namespace, named.name))
-        return seen, unread
+        return observed, unread
 
     def _try(self, raw: Raw) -> T | None:
         try:
             return self.decode(raw)
-        except msgspec.ValidationError as wrong:
+        except msgspec.ValidationError as error:
             named = _NAMED.decode(raw).metadata
             log.warning(
                 "an object cannot be read",
-                extra={"view": self.view.__name__, "object": f"{named.namespace}/{named.name}", "error": str(wrong)},
+                extra={"view": self.view.__name__, "object": f"{named.namespace}/{named.name}", "error": str(error)},
             )
             return None
 
@@ -140,6 +140,6 @@ def _parametrized(generic: Any, view: type[Any]) -> Any:
 
 
 @functools.cache
-def codec_of(view: type[T]) -> Codec[T]:
+def codec_for(view: type[T]) -> Codec[T]:
     """The decoder of a projection, made once."""
     return Codec(view)

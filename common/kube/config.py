@@ -16,10 +16,12 @@ from common.kube.kubeconfig import Cluster, ConfigError, User, load
 from common.kube.tls import verify_like_kubectl
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-TOKEN_AGE = 60.0  # seconds between reads of a token file, as in client-go; the kubelet renews it at 80 % of its life
+TOKEN_REFRESH_SECONDS = (
+    60.0  # seconds between reads of a token file, as in client-go; the kubelet renews it at 80 % of its life
+)
 
 
-class Access(msgspec.Struct, kw_only=True):
+class ClientConfig(msgspec.Struct, kw_only=True):
     """How to reach and convince one API server."""
 
     server: str
@@ -41,7 +43,7 @@ class Access(msgspec.Struct, kw_only=True):
     groups: tuple[str, ...] = ()
     plugin: ExecPlugin | None = None
     """Provides the token or the client certificate; see authenticate()."""
-    _token_read: float = -TOKEN_AGE
+    _token_read: float = -TOKEN_REFRESH_SECONDS
 
     def __repr__(self) -> str:
         return f"Access({self.server!r})"  # its fields are credentials, and a traceback or a log may show this
@@ -49,7 +51,7 @@ class Access(msgspec.Struct, kw_only=True):
     def headers(self) -> dict[str, str]:
         """Who we are, for each request; a token file is read again from time to time, since tokens are rotated."""
         headers = {}
-        if self.token_file is not None and time.monotonic() - self._token_read >= TOKEN_AGE:
+        if self.token_file is not None and time.monotonic() - self._token_read >= TOKEN_REFRESH_SECONDS:
             self.refresh()
         if self.token:
             headers["Authorization"] = f"Bearer {self.token}"
@@ -99,9 +101,9 @@ class Access(msgspec.Struct, kw_only=True):
         return context
 
 
-def access_from(
+def load_client_config(
     kubeconfig: str | None = None, context: str | None = None, environment: Mapping[str, str] = os.environ
-) -> Access:
+) -> ClientConfig:
     """The access to use, in the order of controller-runtime.
 
     The given kubeconfig; $KUBECONFIG (several files may be named); the pod's service account; ~/.kube/config.
@@ -113,15 +115,15 @@ def access_from(
         return _from_files([Path(p) for p in named.split(os.pathsep) if p], context)
     host = environment.get("KUBERNETES_SERVICE_HOST")
     if host and not context and (SERVICE_ACCOUNT / "token").exists():
-        return in_cluster(host, environment.get("KUBERNETES_SERVICE_PORT", "443"))
+        return in_cluster_config(host, environment.get("KUBERNETES_SERVICE_PORT", "443"))
     home = Path(environment.get("HOME", "~")).expanduser() / ".kube" / "config"
     return _from_files([home], context)
 
 
-def in_cluster(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> Access:
+def in_cluster_config(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> ClientConfig:
     """The access of a pod by its service account."""
     namespace = account / "namespace"
-    return Access(
+    return ClientConfig(
         server=f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}",
         namespace=namespace.read_text().strip() if namespace.exists() else "default",
         ca_file=str(account / "ca.crt"),
@@ -129,7 +131,7 @@ def in_cluster(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> Access:
     )
 
 
-def _from_files(paths: list[Path], context: str | None) -> Access:
+def _from_files(paths: list[Path], context: str | None) -> ClientConfig:
     config = load(paths, context or "")
     chosen = config.contexts.get(context or config.current_context)
     if chosen is None:
@@ -143,10 +145,10 @@ def _from_files(paths: list[Path], context: str | None) -> Access:
     if cluster is None or not cluster.server:
         raise ConfigError(f"no cluster {chosen.cluster!r} with a server in {', '.join(map(str, paths))}")
     user = config.users.get(chosen.user, User())
-    return access_of(cluster, user, chosen.namespace or "default")
+    return client_config_for(cluster, user, chosen.namespace or "default")
 
 
-def access_of(cluster: Cluster, user: User, namespace: str) -> Access:
+def client_config_for(cluster: Cluster, user: User, namespace: str) -> ClientConfig:
     """The access that a cluster and a user of a kubeconfig describe."""
     if user.unsupported:
         raise ConfigError(
@@ -156,7 +158,7 @@ def access_of(cluster: Cluster, user: User, namespace: str) -> Access:
     if bool(user.certificate) != bool(user.key):
         raise ConfigError("the kubeconfig has a client certificate without its key, or the key alone")
     static = user.token or user.token_file or user.certificate  # kubectl prefers these to a plugin
-    return Access(
+    return ClientConfig(
         server=cluster.server.rstrip("/"),
         namespace=namespace,
         ca_data=cluster.ca,
@@ -184,3 +186,13 @@ def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
             raise ConfigError(
                 "the client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
             ) from None
+
+
+_NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace")
+
+
+def operator_namespace(default: str) -> str:
+    """The namespace that the operator runs in, or the kubeconfig's where it runs outside a cluster."""
+    if name := os.environ.get("POD_NAMESPACE"):
+        return name
+    return _NAMESPACE_FILE.read_text(encoding="utf-8").strip() if _NAMESPACE_FILE.exists() else default

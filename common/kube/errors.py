@@ -23,12 +23,12 @@ class Conflict(ApiError):
     """409: it is there already, it changed since it was read, or a precondition does not hold."""
 
 
-class Taken(ApiError):
+class NameTaken(ApiError):
     """An object of this name is there, and somebody else's."""
 
     def __init__(self, what: str, owner: str) -> None:
-        said = f"belongs to {owner}:" if owner else "was made by somebody else: delete it, or"
-        super().__init__(409, "NameTaken", f"{what} is there already and {said} take another name")
+        message = f"belongs to {owner}:" if owner else "was made by somebody else: delete it, or"
+        super().__init__(409, "NameTaken", f"{what} is there already and {message} take another name")
 
 
 class Invalid(ApiError):
@@ -89,13 +89,13 @@ class Status(msgspec.Struct, frozen=True):
 
 
 _STATUS = msgspec.json.Decoder(Status)
-MISTYPED = ("failed to create typed patch object", "failed to convert new ")
+TYPE_ERROR_PREFIXES = ("failed to create typed patch object", "failed to convert new ")
 """How the answer begins to an apply with a misspelled field, or with `4GB` for a quantity. It comes as a 500 without a
 reason, though it is the object's fault (kubernetes/kubernetes#122480)."""
-LONGEST_MESSAGE = 1000  # characters; a refused CRD can be answered with its whole schema
+MAX_MESSAGE_LENGTH = 1000  # characters; a refused CRD can be answered with its whole schema
 
 
-def error_of(code: int, body: bytes | msgspec.Raw, *, secret: bool = False) -> ApiError:
+def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = False) -> ApiError:
     """The exception for a failed answer.
 
     `secret`: the request was about a Secret. The server quotes what it refuses, so only the paths and reasons are kept.
@@ -105,12 +105,12 @@ def error_of(code: int, body: bytes | msgspec.Raw, *, secret: bool = False) -> A
     except msgspec.DecodeError:
         status = Status(message=bytes(body[:200]).decode(errors="replace").strip())
     code = status.code or code
-    if code == 500 and status.message.startswith(MISTYPED):
+    if code == 500 and status.message.startswith(TYPE_ERROR_PREFIXES):
         code = 422
     if secret:
         causes = (status.details and status.details.causes) or ()
         message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or "the answer about a Secret is withheld"
     else:
-        message = status.message[:LONGEST_MESSAGE]
+        message = status.message[:MAX_MESSAGE_LENGTH]
     of = _BY_STATUS.get(code, ApiError)
     return of(code, status.reason or of.__name__, message)

@@ -1,4 +1,4 @@
-"""Keeps a Store equal to what the API server has: list once, then watch, and list again when the thread is lost."""
+"""Informers keep a Store in sync by list and watch, or by a fallback if RBAC forbids the list."""
 
 from __future__ import annotations
 
@@ -13,21 +13,22 @@ from typing import Any, Generic, TypeVar
 import msgspec
 
 from common.kube.client import Client
-from common.kube.codec import Bookmark, Codec, Event, codec_of
+from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
 from common.kube.errors import ApiError, Forbidden, Gone, TooManyRequests, Unreachable
-from common.kube.resource import Resource
+from common.kube.objects import Object, ObjectMeta
+from common.kube.resource import NAMESPACE, Resource
 from common.kube.store import HasMeta, Store
 
 log = logging.getLogger(__name__)
 
 T = TypeVar("T", bound=HasMeta)
 
-FIRST_PAUSE = 0.2  # seconds before the first new try after a failure; doubles each time
-LONGEST_PAUSE = 30.0  # seconds, as in client-go's reflector
-HEALTHY = 5.0  # seconds that a watch must hold for its end to count as ordinary
+INITIAL_BACKOFF_SECONDS = 0.2  # seconds before the first new try after a failure; doubles each time
+MAX_BACKOFF_SECONDS = 30.0  # seconds, as in client-go's reflector
+BACKOFF_RESET_SECONDS = 5.0  # seconds that a watch must hold for its end to count as ordinary
 
 
-def no_key(seen: Any) -> Hashable | None:
+def no_key(observed: Any) -> Hashable | None:
     """For objects that are found by name only."""
     return None
 
@@ -66,7 +67,7 @@ class Informer(Generic[T]):
         """Set once everything was listed for the first time."""
         self.watch = watch
         self._client = client
-        self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_of(watch.view)
+        self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_for(watch.view)
         self.store.decode = self._codec.decode
         self._namespaces = tuple(dict.fromkeys(namespaces)) if watch.resource.namespaced else (None,)
         self._scope = [namespace for namespace in namespaces if namespace is not None]
@@ -98,10 +99,10 @@ class Informer(Generic[T]):
     async def _run_all(self) -> None:
         async with asyncio.TaskGroup() as group:
             for namespace in self._namespaces:
-                group.create_task(self._follow(namespace))
+                group.create_task(self._list_and_watch(namespace))
 
-    async def _follow(self, namespace: str | None) -> None:
-        pauses = Pauses(FIRST_PAUSE, LONGEST_PAUSE)
+    async def _list_and_watch(self, namespace: str | None) -> None:
+        backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
         clock = asyncio.get_running_loop().time
         while True:
             since = clock()
@@ -109,24 +110,24 @@ class Informer(Generic[T]):
                 if not self._position[namespace]:
                     await self._list_or_fall_back(namespace)
                 if not self._polling:
-                    await self._take_changes(namespace)
-                if clock() - since >= HEALTHY:
-                    pauses.reset()
+                    await self._watch_changes(namespace)
+                if clock() - since >= BACKOFF_RESET_SECONDS:
+                    backoff.reset()
                     continue
             except Gone:
                 self._position[namespace] = ""
-                log.info("the watch fell behind, listing again", extra=self._where(namespace))
+                log.info("the watch fell behind, listing again", extra=self._log_fields(namespace))
             except (Unreachable, TooManyRequests) as lost:
-                log.info("the watch was cut off", extra=self._where(namespace) | {"error": str(lost)})
+                log.info("the watch was cut off", extra=self._log_fields(namespace) | {"error": str(lost)})
             except ApiError as error:
                 self._position[namespace] = ""  # what was missed is not known
-                log.warning("the watch failed", extra=self._where(namespace) | {"error": str(error)})
+                log.warning("the watch failed", extra=self._log_fields(namespace) | {"error": str(error)})
             except Exception:
                 self._position[namespace] = ""
-                log.exception("the watch failed", extra=self._where(namespace))
-            if clock() - since >= HEALTHY:
-                pauses.reset()
-            await pauses.next()
+                log.exception("the watch failed", extra=self._log_fields(namespace))
+            if clock() - since >= BACKOFF_RESET_SECONDS:
+                backoff.reset()
+            await backoff.next()
 
     async def _list_or_fall_back(self, namespace: str | None) -> None:
         try:
@@ -136,7 +137,9 @@ class Informer(Generic[T]):
                 raise
             self._replace(await self.watch.fallback(self._client, self._scope))
             if not self._polling:
-                log.info("No permission to list this kind; continuing without a watch", extra=self._where(namespace))
+                log.info(
+                    "No permission to list this kind; continuing without a watch", extra=self._log_fields(namespace)
+                )
             self._polling = True
             self.synced.set()
         else:
@@ -145,9 +148,9 @@ class Informer(Generic[T]):
     def _replace(self, polled: Sequence[T] | None) -> None:
         self.store.unknown = polled is None
         by_name = {found.metadata.name: found for found in polled or ()}
-        for known in self.store.all():
-            if known.metadata.name not in by_name:
-                self.store.discard("", known.metadata.name)
+        for cached in self.store.all():
+            if cached.metadata.name not in by_name:
+                self.store.discard("", cached.metadata.name)
         for name, found in by_name.items():
             if found != self.store.get("", name):
                 self.store.put(found)
@@ -157,13 +160,13 @@ class Informer(Generic[T]):
         listing = await self._client.listing(
             watch.resource, namespace, self._codec, watch.label_selector, watch.only_metadata
         )
-        there = {(o.metadata.namespace, o.metadata.name) for o in listing.items} | listing.unread
-        for seen in listing.items:
-            self.store.put(seen)
-        for known in self.store.all():
-            meta = known.metadata
+        existing = {(o.metadata.namespace, o.metadata.name) for o in listing.items} | listing.unread
+        for observed in listing.items:
+            self.store.put(observed)
+        for cached in self.store.all():
+            meta = cached.metadata
             in_scope = namespace is None or meta.namespace == namespace
-            if in_scope and (meta.namespace, meta.name) not in there:
+            if in_scope and (meta.namespace, meta.name) not in existing:
                 # An object made after the list was taken is newer than it, and stays.
                 self.store.discard(meta.namespace, meta.name, listing.resource_version)
         self._unlisted.discard(namespace)
@@ -171,7 +174,7 @@ class Informer(Generic[T]):
             self.synced.set()
         self._position[namespace] = listing.resource_version
 
-    async def _take_changes(self, namespace: str | None) -> None:
+    async def _watch_changes(self, namespace: str | None) -> None:
         watch = self.watch
         events = self._client.watch(
             watch.resource, namespace, watch.view, self._position[namespace], watch.label_selector,
@@ -182,33 +185,48 @@ class Informer(Generic[T]):
                 if isinstance(event, Bookmark):
                     position = event.resource_version
                 else:
-                    self._take_in(event)
+                    self._handle_event(event)
                     position = event.object.metadata.resource_version
                 self._position[namespace] = position or self._position[namespace]
 
-    def _take_in(self, event: Event[T]) -> None:
+    def _handle_event(self, event: WatchEvent[T]) -> None:
         if event.type == "DELETED":
             meta = event.object.metadata
             self.store.discard(meta.namespace, meta.name, meta.resource_version)
         else:
             self.store.put(event.object)
 
-    def _where(self, namespace: str | None) -> dict[str, str]:
+    def _log_fields(self, namespace: str | None) -> dict[str, str]:
         return {"resource": self.watch.resource.plural, "namespace": namespace or "*"}
 
 
-class Pauses:
+class Backoff:
     """Waits that double, each cut at random so that many clients do not come back together."""
 
     def __init__(self, first: float, longest: float) -> None:
-        self._first = self._upcoming = first
+        self._first = self._delay = first
         self._longest = longest
 
     async def next(self) -> None:
         """Wait."""
-        await asyncio.sleep(self._upcoming * random.uniform(0.5, 1))  # noqa: S311
-        self._upcoming = min(self._longest, self._upcoming * 2)
+        await asyncio.sleep(self._delay * random.uniform(0.5, 1))  # noqa: S311
+        self._delay = min(self._longest, self._delay * 2)
 
     def reset(self) -> None:
         """All is well again."""
-        self._upcoming = self._first
+        self._delay = self._first
+
+
+async def fallback_unknown(client: Client, namespaces: Sequence[str]) -> None:
+    """For kinds that cannot be read in any other way. Readers of the store must check `Store.unknown`."""
+
+
+async def fallback_namespaces(client: Client, namespaces: Sequence[str]) -> list[Object]:
+    """Read the watched namespaces by name, which a Role in each of them can allow."""
+    found = [await client.get_as(NAMESPACE, None, name, Object) for name in namespaces]
+    return [namespace for namespace in found if namespace is not None]
+
+
+async def fallback_crds(resources: Sequence[Resource], client: Client, namespaces: Sequence[str]) -> list[Object]:
+    """The CRDs of those resources that API discovery lists. Only their names are known."""
+    return [Object(metadata=ObjectMeta(name=f"{r.plural}.{r.group}")) for r in resources if await client.serves(r)]

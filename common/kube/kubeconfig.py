@@ -99,12 +99,12 @@ def load(paths: Sequence[Path], context: str | None = None) -> Kubeconfig:
 
     With `context` ("" for the current one), only its cluster and user are read: a stale entry elsewhere is no error.
     """
-    there = [p for p in paths if p.exists()]
-    if not there:
+    existing = [p for p in paths if p.exists()]
+    if not existing:
         raise ConfigError(
             f"no kubeconfig at {', '.join(map(str, paths))}; give one by --kubeconfig or KUBECONFIG, or run in a pod"
         )
-    files = _Files(there)
+    files = _Files(existing)
     contexts = {
         name: Context(*(str(entry.get(field) or "") for field in ("cluster", "user", "namespace")))
         for name, (entry, _) in files.entries("context").items()
@@ -227,5 +227,5 @@ def _content(entry: Mapping[str, Any], field: str, path: Path) -> bytes | None:
         return None
     try:
         return (path.parent / str(named)).read_bytes()
-    except OSError as wrong:
-        raise ConfigError(f"cannot read {field} named in {path}: {wrong}") from wrong
+    except OSError as error:
+        raise ConfigError(f"cannot read {field} named in {path}: {error}") from error

@@ -50,7 +50,7 @@ class Lease(msgspec.Struct, frozen=True):
     spec: LeaseSpec = LeaseSpec()
 
 
-class Election:
+class LeaderElection:
     """Holds, or waits for, one Lease."""
 
     def __init__(
@@ -73,13 +73,13 @@ class Election:
         self._lease_seconds = lease_seconds
         self._renew_seconds = renew_seconds
         self._retry_seconds = retry_seconds
-        self._seen: Lease | None = None
-        self._seen_at = 0.0
+        self._observed: Lease | None = None
+        self._observed_at = 0.0
 
     @property
     def holder(self) -> str:
         """Who holds it, as last seen; empty: nobody."""
-        return (self._seen and self._seen.spec.holder_identity) or ""
+        return (self._observed and self._observed.spec.holder_identity) or ""
 
     async def run(self, on_started: Callable[[], object], on_lost: Callable[[], object]) -> None:
         """Wait for the lease, call `on_started`, and hold it until cancelled, which releases it.
@@ -89,13 +89,13 @@ class Election:
         """
         clock = asyncio.get_running_loop().time
         try:
-            asked = clock()
+            sent_at = clock()
             while not await self._try():
                 await self._pause()
-                asked = clock()
+                sent_at = clock()
             log.info("leading", extra={"lease": self._name, "identity": self._identity})
             on_started()
-            await self._hold(asked)
+            await self._hold(sent_at)
             log.error("the lease is lost", extra={"lease": self._name, "holder": self.holder})
             on_lost()
         finally:
@@ -108,9 +108,9 @@ class Election:
             left = renewed + self._renew_seconds - clock()
             if left <= 0:
                 return
-            asked = clock()
+            sent_at = clock()
             if await self._try(left):
-                renewed = asked  # the lease runs from when it was asked for, not from the answer
+                renewed = sent_at  # the lease runs from when it was asked for, not from the answer
             elif self.holder != self._identity:
                 return
             await self._pause(renewed + self._renew_seconds - clock())
@@ -132,9 +132,9 @@ class Election:
             return False
 
     async def _take_or_renew(self) -> bool:
-        if self._seen is not None and self.holder == self._identity:
+        if self._observed is not None and self.holder == self._identity:
             try:
-                await self._write(self._seen, taken=False)
+                await self._write(self._observed, taken=False)
             except (Conflict, NotFound):
                 pass  # somebody wrote or deleted it: look who
             else:
@@ -143,7 +143,7 @@ class Election:
         if live is None:
             await self._create()
             return True
-        if live != self._seen:
+        if live != self._observed:
             self._observe(live)
         if not self._is_free(live):
             return False
@@ -157,16 +157,16 @@ class Election:
         if not self.holder or self.holder == self._identity:
             return True
         lasts = live.spec.lease_duration_seconds or self._lease_seconds
-        return asyncio.get_running_loop().time() >= self._seen_at + lasts
+        return asyncio.get_running_loop().time() >= self._observed_at + lasts
 
     def _observe(self, live: Lease) -> None:
-        self._seen = live
-        self._seen_at = asyncio.get_running_loop().time()
+        self._observed = live
+        self._observed_at = asyncio.get_running_loop().time()
 
     async def _create(self) -> None:
         now = _micro_time()
         spec = LeaseSpec(self._identity, self._lease_seconds, now, now, 0)
-        answer = await self._client.create(
+        response = await self._client.create(
             {
                 "apiVersion": LEASE.api_version,
                 "kind": LEASE.kind,
@@ -174,7 +174,7 @@ class Election:
                 "spec": msgspec.to_builtins(spec),
             }
         )
-        self._observe(msgspec.json.decode(answer, type=Lease))
+        self._observe(msgspec.json.decode(response, type=Lease))
 
     async def _write(self, live: Lease, *, taken: bool) -> None:
         now = _micro_time()
@@ -187,20 +187,22 @@ class Election:
             "metadata": {"resourceVersion": live.metadata.resource_version},
             "spec": msgspec.to_builtins(spec),
         }
-        answer = await self._client.merge_patch(LEASE, self._namespace, self._name, patch)
-        self._observe(msgspec.json.decode(answer, type=Lease))
+        response = await self._client.merge_patch(LEASE, self._namespace, self._name, patch)
+        self._observe(msgspec.json.decode(response, type=Lease))
 
     async def _release(self) -> None:
         """Hand over at once, so that the next replica need not wait for the lease to run out."""
         try:
             async with asyncio.timeout(RELEASE_SECONDS):
-                while self._seen is not None and self.holder == self._identity:
+                while self._observed is not None and self.holder == self._identity:
                     now = _micro_time()
                     try:
-                        await self._put(self._seen, LeaseSpec("", 1, now, now, self._seen.spec.lease_transitions))
+                        await self._put(
+                            self._observed, LeaseSpec("", 1, now, now, self._observed.spec.lease_transitions)
+                        )
                     except Conflict:
                         # A renewal whose answer was not waited for, as when this was cancelled in the middle of one.
-                        self._seen = await self._client.get_as(LEASE, self._namespace, self._name, Lease)
+                        self._observed = await self._client.get_as(LEASE, self._namespace, self._name, Lease)
         except (ApiError, TimeoutError) as error:
             log.info("the lease is not released; it runs out", extra={"lease": self._name, "error": str(error)})
 

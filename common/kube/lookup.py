@@ -16,14 +16,14 @@ from common.kube.errors import Forbidden
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
-BELIEVED = 15.0  # seconds
-KEPT = 1024  # answers
+CACHE_TTL_SECONDS = 15.0  # seconds
+MAX_CACHED_OBJECTS = 1024  # answers
 
 X = TypeVar("X")
-_At = tuple[Resource, str | None, str]
+_CacheKey = tuple[Resource, str | None, str]
 
 
-class Unknown(Exception):
+class LookupForbidden(Exception):
     """The operator's role does not allow to read it."""
 
 
@@ -36,11 +36,13 @@ class Lookup:
     def __init__(self, client: Client, clock: Callable[[], float] = time.monotonic) -> None:
         self._client = client
         self._clock = clock
-        self._known: OrderedDict[_At, tuple[float, Any]] = OrderedDict()
+        self._known: OrderedDict[_CacheKey, tuple[float, Any]] = OrderedDict()
 
     async def any(self, resource: Resource, label_selector: str) -> bool:
         """Whether there is an object with these labels. Raises Unknown."""
-        return await self._ask((resource, None, label_selector), lambda: self._is_any(resource, label_selector)) is True
+        return (
+            await self._cached((resource, None, label_selector), lambda: self._is_any(resource, label_selector)) is True
+        )
 
     async def _is_any(self, resource: Resource, label_selector: str) -> bool:
         found, _ = await self._client.list_(resource, None, Object, label_selector, only_metadata=True)
@@ -48,22 +50,22 @@ class Lookup:
 
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
         """The object, as it was at most some seconds ago; None where it is not there. Raises Unknown."""
-        answer: X | None = await self._ask(
+        response: X | None = await self._cached(
             (resource, namespace, name), lambda: self._client.get_as(resource, namespace, name, type_)
         )
-        return answer
+        return response
 
-    async def _ask(self, at: _At, ask: Callable[[], Awaitable[Any]]) -> Any:
+    async def _cached(self, at: _CacheKey, ask: Callable[[], Awaitable[Any]]) -> Any:
         since, found = self._known.get(at, (float("-inf"), None))
-        if self._clock() - since > BELIEVED:
+        if self._clock() - since > CACHE_TTL_SECONDS:
             try:
                 found = await ask()
             except Forbidden:
                 found = _FORBIDDEN
             self._known[at] = (self._clock(), found)
             self._known.move_to_end(at)
-            if len(self._known) > KEPT:
+            if len(self._known) > MAX_CACHED_OBJECTS:
                 self._known.popitem(last=False)
         if found is _FORBIDDEN:
-            raise Unknown(f"{at[0].plural} {at[2]}")
+            raise LookupForbidden(f"{at[0].plural} {at[2]}")
         return found

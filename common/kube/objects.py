@@ -8,6 +8,7 @@ it was a third of all that a thousand clusters took.
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from functools import lru_cache
 from sys import intern
 from typing import Any
@@ -16,8 +17,8 @@ import msgspec
 from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
-SHARED = 4096  # different sets of labels, and owners, of which the next like it makes use
-_OF_ONE_POD = "statefulset.kubernetes.io/pod-name"
+INTERN_CACHE_SIZE = 4096  # different sets of labels, and owners, of which the next like it makes use
+_POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 """A label that no two objects have alike."""
 
 
@@ -31,7 +32,7 @@ class OwnerReference(Struct, rename="camel", frozen=True):
     controller: bool = False
 
 
-class Meta(Struct, rename="camel", frozen=True, kw_only=True):
+class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
     """The part of metadata that decisions rest on."""
 
     name: str
@@ -59,17 +60,17 @@ class Meta(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 def _shared_labels(labels: dict[str, str]) -> dict[str, str]:
-    if _OF_ONE_POD in labels:
+    if _POD_NAME_LABEL in labels:
         return {intern(key): intern(value) for key, value in labels.items()}
-    return _one_of_labels(tuple(labels.items()))
+    return _intern_labels(tuple(labels.items()))
 
 
-@lru_cache(SHARED)
-def _one_of_labels(items: tuple[tuple[str, str], ...]) -> dict[str, str]:
+@lru_cache(INTERN_CACHE_SIZE)
+def _intern_labels(items: tuple[tuple[str, str], ...]) -> dict[str, str]:
     return {intern(key): intern(value) for key, value in items}
 
 
-@lru_cache(SHARED)
+@lru_cache(INTERN_CACHE_SIZE)
 def _shared_owners(owners: tuple[OwnerReference, ...]) -> tuple[OwnerReference, ...]:
     return owners
 
@@ -77,10 +78,10 @@ def _shared_owners(owners: tuple[OwnerReference, ...]) -> tuple[OwnerReference, 
 class Object(Struct, rename="camel", kw_only=True):
     """The least that every projection has."""
 
-    metadata: Meta
+    metadata: ObjectMeta
 
 
-class Body(Object, kw_only=True):
+class RawObject(Object, kw_only=True):
     """An object that an operator applies, kept raw so that it can be compared with what is wanted.
 
     `msgspec.Raw` is a window into the whole answer: without a copy of its own, one small object would keep a page of
@@ -106,7 +107,7 @@ class Body(Object, kw_only=True):
                 setattr(self, name, value.copy())
 
 
-PAYLOAD = tuple(name for name in Body.__struct_fields__ if name != "metadata")
+PAYLOAD = tuple(name for name in RawObject.__struct_fields__ if name != "metadata")
 """The fields of a Body that are kept raw, by their Python names."""
 
 
@@ -122,7 +123,7 @@ class StatefulSetStatus(Struct, rename="camel", frozen=True):
     update_revision: str = ""
 
 
-class StatefulSet(Body, kw_only=True):
+class StatefulSet(RawObject, kw_only=True):
     """A StatefulSet with its status."""
 
     status: StatefulSetStatus = StatefulSetStatus()
@@ -140,7 +141,7 @@ class DeploymentStatus(Struct, rename="camel", frozen=True):
     ready_replicas: int = 0
 
 
-class Deployment(Body, kw_only=True):
+class Deployment(RawObject, kw_only=True):
     """A Deployment with its status."""
 
     status: DeploymentStatus = DeploymentStatus()
@@ -252,7 +253,7 @@ class JobStatus(Struct, rename="camel", frozen=True):
     conditions: tuple[JobCondition, ...] = ()
 
 
-class Job(Body, kw_only=True):
+class Job(RawObject, kw_only=True):
     """A Job with its status."""
 
     status: JobStatus = JobStatus()
@@ -260,10 +261,10 @@ class Job(Body, kw_only=True):
     @property
     def end(self) -> JobCondition | None:
         """The condition that says that it is over, Complete or Failed; None while it runs."""
-        return next((c for c in self.status.conditions if c.type in _OVER and c.status == "True"), None)
+        return next((c for c in self.status.conditions if c.type in _FINAL_JOB_CONDITIONS and c.status == "True"), None)
 
 
-_OVER = frozenset({"Complete", "Failed"})
+_FINAL_JOB_CONDITIONS = frozenset({"Complete", "Failed"})
 
 
 class Requests(Struct, frozen=True):
@@ -272,7 +273,7 @@ class Requests(Struct, frozen=True):
     requests: dict[str, str] = field(default_factory=dict)
 
 
-class ClaimSpec(Struct, rename="camel", frozen=True):
+class PVCSpec(Struct, rename="camel", frozen=True):
     """What a claim asks for."""
 
     storage_class_name: str | None = None
@@ -284,7 +285,7 @@ class ClaimSpec(Struct, rename="camel", frozen=True):
     """The same, where it may be of any kind."""
 
 
-class ClaimCondition(Struct, frozen=True):
+class PVCCondition(Struct, frozen=True):
     """What happens to a claim that grows."""
 
     type: str
@@ -292,21 +293,34 @@ class ClaimCondition(Struct, frozen=True):
     message: str = ""
 
 
-class ClaimStatus(Struct, frozen=True):
+class PVCStatus(Struct, frozen=True):
     """What a claim was given."""
 
     phase: str = ""
     capacity: dict[str, str] = field(default_factory=dict)
-    conditions: tuple[ClaimCondition, ...] = ()
+    conditions: tuple[PVCCondition, ...] = ()
 
 
-class Claim(Object, kw_only=True):
+class PersistentVolumeClaim(Object, kw_only=True):
     """A PersistentVolumeClaim."""
 
-    spec: ClaimSpec = ClaimSpec()
-    status: ClaimStatus = ClaimStatus()
+    spec: PVCSpec = PVCSpec()
+    status: PVCStatus = PVCStatus()
 
 
 def _payload(raw: Raw | UnsetType) -> dict[str, Any]:
     decoded = msgspec.json.decode(raw) if isinstance(raw, Raw) else {}
     return decoded if isinstance(decoded, dict) else {}
+
+
+Data = Mapping[str, bytes]
+
+
+class Secret(Struct, frozen=True):
+    """A Secret with its values. Its representation shows none of them."""
+
+    metadata: ObjectMeta
+    data: Data
+
+    def __repr__(self) -> str:
+        return f"Secret({self.metadata.namespace}/{self.metadata.name}, keys={sorted(self.data)})"

@@ -1,4 +1,4 @@
-"""Quantities as Kubernetes writes them: `500m`, `1Gi`, `0.5`, `2e3`."""
+"""Parses Kubernetes quantities such as `500m` and `1Gi`, and converts them to bytes and millicores."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from decimal import ROUND_CEILING, Context, Decimal
 from functools import lru_cache
 from typing import Final
 
-_FORM: Final = re.compile(
+_PATTERN: Final = re.compile(
     r"(?P<number>[+-]?(?:[0-9]+(?:\.[0-9]*)?|\.[0-9]+))(?:(?P<suffix>[KMGTPE]i|[numkMGTPE])|[eE](?P<exponent>[+-]?[0-9]{1,3}))?"
 )
 _BINARY: Final = {f"{letter}i": Decimal(1024) ** power for power, letter in enumerate("KMGTPE", start=1)}
@@ -27,8 +27,8 @@ _DECIMAL: Final = {
 }
 _SUFFIX: Final = {**_BINARY, **_DECIMAL}
 _NANO: Final = Decimal("1e-9")
-_LONGEST: Final = 64  # characters
-_WIDE: Final = Context(prec=100)  # digits; the default 28 cannot hold 8.7Ei to the nano
+_MAX_LENGTH: Final = 64  # characters
+_HIGH_PRECISION: Final = Context(prec=100)  # digits; the default 28 cannot hold 8.7Ei to the nano
 
 
 class QuantityError(ValueError):
@@ -41,18 +41,38 @@ def parse(quantity: str | int | float) -> Decimal:
     Raises QuantityError.
     """
     text = str(quantity)
-    if len(text) > _LONGEST or (value := _value(text)) is None:
-        raise QuantityError(f"{text[:_LONGEST]!r} is not a quantity, such as 500m, 2 or 10Gi")
+    if len(text) > _MAX_LENGTH or (value := _value(text)) is None:
+        raise QuantityError(f"{text[:_MAX_LENGTH]!r} is not a quantity, such as 500m, 2 or 10Gi")
     return value
 
 
 @lru_cache(maxsize=1024)  # every look reads the same few again
 def _value(text: str) -> Decimal | None:
-    if (found := _FORM.fullmatch(text)) is None:
+    if (found := _PATTERN.fullmatch(text)) is None:
         return None
     value = Decimal(found["number"])
     if found["suffix"]:
         value *= _SUFFIX[found["suffix"]]
     elif found["exponent"]:
         value = value.scaleb(int(found["exponent"]))
-    return value if value == value.to_integral_value() else value.quantize(_NANO, rounding=ROUND_CEILING, context=_WIDE)
+    return (
+        value
+        if value == value.to_integral_value()
+        else value.quantize(_NANO, rounding=ROUND_CEILING, context=_HIGH_PRECISION)
+    )
+
+
+def to_bytes(quantity: int | str) -> int:
+    """Whole bytes; a fraction is rounded up, as Kubernetes does.
+
+    Raises QuantityError for what is no quantity.
+    """
+    return int(parse(quantity).to_integral_value(ROUND_CEILING))
+
+
+def to_millis(quantity: int | str) -> int:
+    """Thousandths, the unit in which cpu is counted; rounded up.
+
+    Raises QuantityError for what is no quantity.
+    """
+    return int((parse(quantity) * 1000).to_integral_value(ROUND_CEILING))

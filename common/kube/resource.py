@@ -41,8 +41,8 @@ POD = Resource("", "v1", "Pod", "pods")
 SERVICE = Resource("", "v1", "Service", "services")
 CONFIG_MAP = Resource("", "v1", "ConfigMap", "configmaps")
 SECRET = Resource("", "v1", "Secret", "secrets")
-CLAIM = Resource("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims")
-VOLUME = Resource("", "v1", "PersistentVolume", "persistentvolumes", namespaced=False)
+PVC = Resource("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims")
+PERSISTENT_VOLUME = Resource("", "v1", "PersistentVolume", "persistentvolumes", namespaced=False)
 SERVICE_ACCOUNT = Resource("", "v1", "ServiceAccount", "serviceaccounts")
 NAMESPACE = Resource("", "v1", "Namespace", "namespaces", namespaced=False)
 NODE = Resource("", "v1", "Node", "nodes", namespaced=False)
@@ -63,7 +63,7 @@ POD_MONITOR = Resource("monitoring.coreos.com", "v1", "PodMonitor", "podmonitors
 CERTIFICATE = Resource("cert-manager.io", "v1", "Certificate", "certificates")
 
 BUILT_IN = (
-    POD, SERVICE, CONFIG_MAP, SECRET, CLAIM, SERVICE_ACCOUNT, NAMESPACE, NODE, STATEFUL_SET, DEPLOYMENT,
+    POD, SERVICE, CONFIG_MAP, SECRET, PVC, SERVICE_ACCOUNT, NAMESPACE, NODE, STATEFUL_SET, DEPLOYMENT,
     DISRUPTION_BUDGET, NETWORK_POLICY, JOB, CRON_JOB, STORAGE_CLASS, LEASE, EVENT, CRD, ROLE, ROLE_BINDING,
     SERVICE_MONITOR, POD_MONITOR, CERTIFICATE,
 )  # fmt: skip

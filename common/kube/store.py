@@ -11,25 +11,25 @@ from typing import Generic, Protocol, TypeVar
 
 import msgspec
 
-from common.kube.objects import Meta
+from common.kube.objects import ObjectMeta
 
 log = logging.getLogger(__name__)
 
-TOMBSTONES = 1024  # deletions remembered: far more than answers that can be on their way at once
+MAX_TOMBSTONES = 1024  # deletions remembered: far more than answers that can be on their way at once
 
 
 class HasMeta(Protocol):
     """All that a Store asks of an object."""
 
     @property
-    def metadata(self) -> Meta:
+    def metadata(self) -> ObjectMeta:
         """Its name, namespace and resourceVersion."""
 
 
 T = TypeVar("T", bound=HasMeta)
 
 
-def version_of(resource_version: str) -> int:
+def parse_resource_version(resource_version: str) -> int:
     """A resourceVersion as a number, 0 where it says nothing (an object from a file).
 
     Clients were long told not to compare them. All storage that the API server has counts upwards, and KEP-5504 makes
@@ -55,7 +55,7 @@ class Store(Generic[T]):
         self._key_of = key_of
         self._objects: dict[tuple[str, str], T] = {}
         self._index: dict[Hashable, dict[tuple[str, str], T]] = {}
-        self._gone: dict[tuple[str, str], int] = {}
+        self._tombstones: dict[tuple[str, str], int] = {}
 
     def get(self, namespace: str, name: str) -> T | None:
         """The object of that name."""
@@ -66,7 +66,9 @@ class Store(Generic[T]):
         found = self._index.get(key)
         if not found:
             return []
-        return [found[at] for at in sorted(found, key=lambda at: (at[1], at[0]))]
+        return [
+            found[object_key] for object_key in sorted(found, key=lambda object_key: (object_key[1], object_key[0]))
+        ]
 
     def all(self) -> list[T]:
         """Every object; a list of its own, so that a change while it is walked does no harm."""
@@ -80,54 +82,58 @@ class Store(Generic[T]):
 
     def put(self, new: T) -> bool:
         """Take in a state of an object. False where it is not newer than what is known."""
-        at = (new.metadata.namespace, new.metadata.name)
-        version = version_of(new.metadata.resource_version)
-        old = self._objects.get(at)
+        object_key = (new.metadata.namespace, new.metadata.name)
+        version = parse_resource_version(new.metadata.resource_version)
+        old = self._objects.get(object_key)
         if version:
-            known = self._gone.get(at, 0) if old is None else version_of(old.metadata.resource_version)
+            known = (
+                self._tombstones.get(object_key, 0)
+                if old is None
+                else parse_resource_version(old.metadata.resource_version)
+            )
             if version <= known:
                 return False
-        self._objects[at] = new
-        self._gone.pop(at, None)
-        self._reindex(at, old, new)
-        self._tell(old, new)
+        self._objects[object_key] = new
+        self._tombstones.pop(object_key, None)
+        self._reindex(object_key, old, new)
+        self._notify(old, new)
         return True
 
     def discard(self, namespace: str, name: str, resource_version: str = "") -> bool:
         """Take out a deleted object. False where it is not known, or known in a state newer than the deletion."""
-        at = (namespace, name)
-        version = version_of(resource_version)
-        old = self._objects.get(at)
-        if old is not None and version and version < version_of(old.metadata.resource_version):
+        object_key = (namespace, name)
+        version = parse_resource_version(resource_version)
+        old = self._objects.get(object_key)
+        if old is not None and version and version < parse_resource_version(old.metadata.resource_version):
             return False
         if version:
-            self._bury(at, version)
+            self._add_tombstone(object_key, version)
         if old is None:
             return False
-        del self._objects[at]
-        self._reindex(at, old, None)
-        self._tell(old, None)
+        del self._objects[object_key]
+        self._reindex(object_key, old, None)
+        self._notify(old, None)
         return True
 
-    def _bury(self, at: tuple[str, str], version: int) -> None:
-        self._gone[at] = max(version, self._gone.pop(at, 0))
-        if len(self._gone) > TOMBSTONES:
-            del self._gone[next(iter(self._gone))]
+    def _add_tombstone(self, object_key: tuple[str, str], version: int) -> None:
+        self._tombstones[object_key] = max(version, self._tombstones.pop(object_key, 0))
+        if len(self._tombstones) > MAX_TOMBSTONES:
+            del self._tombstones[next(iter(self._tombstones))]
 
-    def _reindex(self, at: tuple[str, str], old: T | None, new: T | None) -> None:
+    def _reindex(self, object_key: tuple[str, str], old: T | None, new: T | None) -> None:
         if self._key_of is None:
             return
         before = None if old is None else self._key_of(old)
         after = None if new is None else self._key_of(new)
         if before is not None and before != after:
             group = self._index[before]
-            del group[at]
+            del group[object_key]
             if not group:
                 del self._index[before]
         if after is not None and new is not None:
-            self._index.setdefault(after, {})[at] = new
+            self._index.setdefault(after, {})[object_key] = new
 
-    def _tell(self, old: T | None, new: T | None) -> None:
+    def _notify(self, old: T | None, new: T | None) -> None:
         for listener in self.on_change:
             try:
                 listener(old, new)

@@ -1,4 +1,4 @@
-"""HTTP to the API server: connections, time limits, credentials, and failures as exceptions."""
+"""HTTP transport to the API server: authentication, connections, timeouts, retries and errors."""
 
 from __future__ import annotations
 
@@ -16,32 +16,36 @@ import msgspec
 from aiohttp.client_exceptions import ClientConnectionError
 from yarl import URL
 
-from common.kube.config import Access
-from common.kube.errors import Invalid, Unreachable, error_of
+from common.kube.config import ClientConfig
+from common.kube.errors import Invalid, Unauthorized, Unreachable, error_from_response
+from common.kube.kubeconfig import ConfigError
 from common.kube.resource import LEASE, SECRET, Resource
-from common.kube.session import Session
 
-AT_ONCE = 32  # requests on their way; API Priority and Fairness queues far fewer a user
-CONNECT = 5.0  # seconds
-TOTAL = 30.0  # seconds a request
-WATCH_SLACK = 10.0  # seconds past the end that a watch was given, before the connection counts as dead
-ATTEMPTS = 5  # at one request that the server asks to make again later
-LONGEST_WAIT = 10.0  # seconds between two of them
-ALIVE = (("TCP_KEEPIDLE", 20), ("TCP_KEEPINTVL", 5), ("TCP_KEEPCNT", 3))  # a peer that vanished shows in 35 s
+MAX_CONCURRENT_REQUESTS = 32  # requests on their way; API Priority and Fairness queues far fewer a user
+CONNECT_TIMEOUT_SECONDS = 5.0  # seconds
+REQUEST_TIMEOUT_SECONDS = 30.0  # seconds a request
+WATCH_GRACE_SECONDS = 10.0  # seconds past the end that a watch was given, before the connection counts as dead
+MAX_ATTEMPTS = 5  # at one request that the server asks to make again later
+MAX_RETRY_AFTER_SECONDS = 10.0  # seconds between two of them
+KEEPALIVE_OPTIONS = (
+    ("TCP_KEEPIDLE", 20),
+    ("TCP_KEEPINTVL", 5),
+    ("TCP_KEEPCNT", 3),
+)  # a peer that vanished shows in 35 s
 JSON = "application/json"
 
 
 class Transport:
     """A session whose connections are not limited, since watches hold theirs; the requests on their way are."""
 
-    def __init__(self, access: Access, on_request: Callable[[str, str], None] | None) -> None:
+    def __init__(self, access: ClientConfig, on_request: Callable[[str, str], None] | None) -> None:
         self._access = access
         self._count = on_request or (lambda method, code: None)
-        self._slots = asyncio.Semaphore(AT_ONCE)
+        self._slots = asyncio.Semaphore(MAX_CONCURRENT_REQUESTS)
         # A queue of slow writes must not cost a leader its lease.
         self._lease_slots = asyncio.Semaphore(1)
         self._session: Session | None = None
-        self.ahead = 0.0
+        self.clock_skew = 0.0
         """Seconds that this machine's clock is ahead of the API server's, as far as the last answer proves it."""
 
     async def open(self) -> None:
@@ -66,11 +70,11 @@ class Transport:
         headers = {"Accept": accept} if accept else {}
         if payload is not None:
             headers["Content-Type"] = content_type
-        secret = about_secrets(resource)
+        secret = is_secret_resource(resource)
         async with self._lease_slots if resource == LEASE else self._slots:
-            for attempt in range(ATTEMPTS):
+            for attempt in range(MAX_ATTEMPTS):
                 try:
-                    status, wait, answer = await self._exchange(method, url, headers, payload)
+                    status, wait, response = await self._exchange(method, url, headers, payload)
                 except aiohttp.ServerDisconnectedError as cut:
                     # A kept connection that the server had closed. aiohttp itself sends again what is idempotent for
                     # HTTP; a patch is so for us. A create is not: its first try may have been carried out.
@@ -78,27 +82,28 @@ class Transport:
                         raise Unreachable(f"{method} {url.path}: {cut}") from cut
                     continue
                 if status < 400:
-                    return answer
-                last = attempt == ATTEMPTS - 1
+                    return response
+                last = attempt == MAX_ATTEMPTS - 1
                 if last or not (status == 429 or (status >= 500 and wait is not None)):
-                    raise error_of(status, answer, secret=secret)
-                await asyncio.sleep(min(1.0 if wait is None else wait, LONGEST_WAIT) * random.uniform(1, 1.2))  # noqa: S311
+                    raise error_from_response(status, response, secret=secret)
+                delay = min(1.0 if wait is None else wait, MAX_RETRY_AFTER_SECONDS)
+                await asyncio.sleep(delay * random.uniform(1, 1.2))  # noqa: S311
         raise AssertionError("the last attempt returns or raises")
 
     async def _exchange(
         self, method: str, url: URL, headers: Mapping[str, str], payload: bytes | None
     ) -> tuple[int, float | None, bytes]:
-        asked = time.time()
+        sent_at = time.time()
         try:
             async with await self._ready.request(method, url, data=payload, headers=headers) as response:
-                self.ahead = _ahead(response.headers.get("Date"), asked, time.time())
+                self.clock_skew = _clock_skew(response.headers.get("Date"), sent_at, time.time())
                 answer = await response.read()
         except aiohttp.ServerDisconnectedError:
             self._count(method, "<error>")
             raise
-        except (ClientConnectionError, aiohttp.ClientPayloadError, TimeoutError, OSError) as lost:
+        except (ClientConnectionError, aiohttp.ClientPayloadError, TimeoutError, OSError) as error:
             self._count(method, "<error>")
-            raise Unreachable(f"{method} {url.path}: {str(lost) or type(lost).__name__}") from lost
+            raise Unreachable(f"{method} {url.path}: {str(error) or type(error).__name__}") from error
         self._count(method, str(response.status))
         return response.status, _seconds(response.headers.get("Retry-After")), answer
 
@@ -107,20 +112,24 @@ class Transport:
     ) -> AsyncGenerator[list[bytes], None]:
         """The lines of a watch as they arrive, several at a time. A line that is cut off in the middle is left out."""
         url = self._url(resource, namespace, None, None, query)
-        limits = aiohttp.ClientTimeout(total=None, sock_connect=CONNECT, sock_read=seconds + WATCH_SLACK)
+        limits = aiohttp.ClientTimeout(
+            total=None, sock_connect=CONNECT_TIMEOUT_SECONDS, sock_read=seconds + WATCH_GRACE_SECONDS
+        )
         try:
             headers = {"Accept": accept} if accept else {}
             async with await self._ready.request("GET", url, headers=headers, timeout=limits) as response:
                 self._count("WATCH", str(response.status))
                 if response.status != 200:
-                    raise error_of(response.status, await response.read(), secret=about_secrets(resource))
+                    raise error_from_response(
+                        response.status, await response.read(), secret=is_secret_resource(resource)
+                    )
                 rest = b""
                 async for chunk in response.content.iter_any():
                     *whole, rest = (rest + chunk).split(b"\n")
                     if whole:
                         yield whole
-        except (aiohttp.ClientError, TimeoutError, OSError) as lost:
-            raise Unreachable(f"WATCH {url.path}: {str(lost) or type(lost).__name__}") from lost
+        except (aiohttp.ClientError, TimeoutError, OSError) as error:
+            raise Unreachable(f"WATCH {url.path}: {str(error) or type(error).__name__}") from error
 
     @property
     def _ready(self) -> Session:
@@ -138,23 +147,23 @@ class Transport:
         return URL(f"{self._access.server}{at}{words}", encoded=True)
 
 
-def open_session(access: Access, on_retry: Callable[[str], None] = lambda method: None) -> Session:
+def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda method: None) -> Session:
     """Create an authenticating session. The caller closes it."""
 
     def connect() -> aiohttp.ClientSession:
         # The server would compress large answers: on a cluster's network that costs both sides more than it saves.
         return aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=60, socket_factory=_socket),
-            headers=_standing_headers(access),
+            headers=_default_headers(access),
             proxy=access.proxy,
             read_bufsize=1 << 18,
-            timeout=aiohttp.ClientTimeout(total=TOTAL, sock_connect=CONNECT),
+            timeout=aiohttp.ClientTimeout(total=REQUEST_TIMEOUT_SECONDS, sock_connect=CONNECT_TIMEOUT_SECONDS),
         )
 
     return Session(access, connect, on_retry)
 
 
-def about_secrets(resource: Resource) -> bool:
+def is_secret_resource(resource: Resource) -> bool:
     """True where bodies and error messages hold what must not be shown."""
     return resource.group == SECRET.group and resource.plural == SECRET.plural
 
@@ -171,16 +180,16 @@ def _seconds(retry_after: str | None) -> float | None:
     return float(retry_after) if retry_after is not None and retry_after.isdecimal() else None
 
 
-def _ahead(date: str | None, asked: float, answered: float) -> float:
+def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
     """The answer was written between the two, in the second that its Date says."""
     try:
         written = parsedate_to_datetime(date or "").timestamp()
     except ValueError:
         return 0.0
-    return max(0.0, asked - written - 1) + min(0.0, answered - written)
+    return max(0.0, sent_at - written - 1) + min(0.0, received_at - written)
 
 
-def _standing_headers(access: Access) -> list[tuple[str, str]]:
+def _default_headers(access: ClientConfig) -> list[tuple[str, str]]:
     return [
         ("Accept", JSON),
         ("Accept-Encoding", "identity"),
@@ -192,9 +201,80 @@ def _standing_headers(access: Access) -> list[tuple[str, str]]:
 def _socket(address: aiohttp.AddrInfoType) -> socket.socket:
     """A socket that notices a peer that is gone without a word, as a watch otherwise would only at its end."""
     family, kind, protocol, _, _ = address
-    made = socket.socket(family, kind, protocol)
-    made.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
-    for option, value in ALIVE:
+    sock = socket.socket(family, kind, protocol)
+    sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)
+    for option, value in KEEPALIVE_OPTIONS:
         if hasattr(socket, option):
-            made.setsockopt(socket.IPPROTO_TCP, getattr(socket, option), value)
-    return made
+            sock.setsockopt(socket.IPPROTO_TCP, getattr(socket, option), value)
+    return sock
+
+
+class Session:
+    """Wraps an aiohttp session, and offers the part of its interface that Transport and kopf use.
+
+    `connect` creates that session. `on_retry(method)` is called for each 401 that the caller does not see.
+    """
+
+    def __init__(
+        self, access: ClientConfig, connect: Callable[[], aiohttp.ClientSession], on_retry: Callable[[str], None]
+    ) -> None:
+        self._access = access
+        self._on_retry = on_retry
+        self._ssl = access.ssl_context()
+        self._certificate = access.certificate
+        self._http = connect()
+        self.headers = self._http.headers
+
+    @property
+    def closed(self) -> bool:
+        """Whether close() has been called."""
+        return self._http.closed
+
+    async def close(self) -> None:
+        """Close all connections."""
+        await self._http.close()
+
+    async def request(
+        self, method: str, url: str | URL, *, headers: Mapping[str, str] | None = None, **options: Any
+    ) -> aiohttp.ClientResponse:
+        """Send a request, and repeat it once after a 401 if there are new credentials.
+
+        Raises Unauthorized if the exec plugin fails.
+        """
+        sent = await self._authenticate()
+        response = await self._send(method, url, headers, options)
+        if response.status != 401:
+            return response
+        await response.read()  # releases the connection; the caller can still read the body
+        if sent == self._credentials():  # otherwise a concurrent request has already replaced them
+            self._access.invalidate()
+        if sent == await self._authenticate():
+            return response
+        self._on_retry(method)
+        return await self._send(method, url, headers, options)
+
+    def _credentials(self) -> tuple[dict[str, str], bytes | None]:
+        return self._access.headers(), self._access.certificate
+
+    async def _authenticate(self) -> tuple[dict[str, str], bytes | None]:
+        try:
+            await self._access.authenticate()
+            if self._certificate != self._access.certificate:
+                # aiohttp pools connections by SSL context, so those of the previous certificate are not reused.
+                self._ssl = self._access.ssl_context()
+                self._certificate = self._access.certificate
+        except ConfigError as error:
+            raise Unauthorized(401, "Unauthorized", str(error)) from None
+        return self._credentials()
+
+    async def _send(
+        self, method: str, url: str | URL, headers: Mapping[str, str] | None, options: Mapping[str, Any]
+    ) -> aiohttp.ClientResponse:
+        return await self._http.request(
+            method,
+            url,
+            headers={**self._access.headers(), **(headers or {})},
+            ssl=self._ssl or True,
+            server_hostname=self._access.server_name,
+            **options,
+        )

@@ -6,24 +6,24 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from common.kube.resource import CRD
-from common.resources.kind import Column, Kind, Rule, Scale
+from common.resources.kind import Column, Kind, Scale, ValidationRule
 from common.resources.schema import ANYTHING, Schema, structural_schema
 
 MANAGED_BY = "app.kubernetes.io/managed-by"
-OURS = "triad"
+MANAGED_BY_TRIAD = "triad"
 """The value of MANAGED_BY on a CRD that our operators may change. One without it is somebody else's."""
 REVISION = "triad.dev/schema-revision"
 
 
-def crds_of(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
+def build_crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
     """The CRDs of all kinds of an operator, in the order of their first versions."""
     types: dict[str, list[Kind]] = {}
     for kind in kinds:
         types.setdefault(f"{kind.resource.plural}.{kind.resource.group}", []).append(kind)
-    return [crd_of(versions) for versions in types.values()]
+    return [build_crd(versions) for versions in types.values()]
 
 
-def crd_of(versions: Sequence[Kind]) -> dict[str, Any]:
+def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
     """The CRD of one type. Names are those of its first version.
 
     Its conversion strategy is None: the API server changes nothing but the apiVersion, and the operator converts.
@@ -38,7 +38,7 @@ def crd_of(versions: Sequence[Kind]) -> dict[str, Any]:
         "kind": CRD.kind,
         "metadata": {
             "name": f"{resource.plural}.{resource.group}",
-            "labels": {MANAGED_BY: OURS},
+            "labels": {MANAGED_BY: MANAGED_BY_TRIAD},
             "annotations": {REVISION: str(max(kind.revision for kind in versions))},
         },
         "spec": {
@@ -92,7 +92,7 @@ def _object_schema(kind: Kind) -> Schema:
     }
 
 
-def _rule(rule: Rule) -> dict[str, str]:
+def _rule(rule: ValidationRule) -> dict[str, str]:
     return {"rule": rule.rule, "message": rule.message}
 
 

@@ -8,18 +8,17 @@ from typing import Any
 
 import msgspec
 
-from common.kube.objects import Meta
-from common.resources.fields import IN_WORDS
-from common.resources.kind import CustomResource, Kind
-from common.resources.problem import Problem
+from common.kube.objects import ObjectMeta
+from common.resources.fields import PATTERN_DESCRIPTIONS
+from common.resources.kind import CustomResource, Kind, Problem
 
-LONGEST_MESSAGE = 300  # characters; a condition's message is read by people, and may quote what they wrote
-_PLACE = re.compile(r"^(?P<what>.*?)(?: - at (?P<key>`key` in )?`(?P<path>\$[^`]*)`)?$", re.DOTALL)
+MAX_MESSAGE_LENGTH = 300  # characters; a condition's message is read by people, and may quote what they wrote
+_ERROR_LOCATION = re.compile(r"^(?P<what>.*?)(?: - at (?P<key>`key` in )?`(?P<path>\$[^`]*)`)?$", re.DOTALL)
 _MISSING = re.compile(r"^Object missing required field `(?P<name>.+)`$")
 _PATTERN = re.compile(r"^Expected `str` matching regex (?P<regex>'.*'|\".*\")$", re.DOTALL)
 _NULL = re.compile(r", got `null`$")
-_STEP = re.compile(r"\.(?P<name>[^.\[]+)|\[(?P<index>\d+)\]")
-_WORDS = {repr(pattern): words for pattern, words in IN_WORDS.items()}
+_PATH_SEGMENT = re.compile(r"\.(?P<name>[^.\[]+)|\[(?P<index>\d+)\]")
+_DESCRIPTIONS = {repr(pattern): words for pattern, words in PATTERN_DESCRIPTIONS.items()}
 _UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]+")
 
 
@@ -36,9 +35,9 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
     """
     try:
         manifest = msgspec.json.decode(raw) if isinstance(raw, bytes) else raw
-        metadata = _converted(manifest.get("metadata"), Meta)
+        metadata = _convert(manifest.get("metadata"), ObjectMeta)
     except (msgspec.MsgspecError, AttributeError) as error:
-        raise Malformed(readable(str(error), "metadata")) from None
+        raise Malformed(format_validation_error(str(error), "metadata")) from None
     status = manifest.get("status")
     spec, problem = decode_spec(kind, manifest.get("spec"))
     return CustomResource(
@@ -54,9 +53,9 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
 def decode_spec(kind: Kind, raw: Any) -> tuple[Any, Problem | None]:
     """The spec as an instance of `kind.spec`, or None and the reason."""
     try:
-        return _converted(raw, kind.spec), None
+        return _convert(raw, kind.spec), None
     except msgspec.ValidationError as error:
-        return None, Problem("InvalidSpec", readable(str(error), "spec"))
+        return None, Problem("InvalidSpec", format_validation_error(str(error), "spec"))
 
 
 def _canonical(spec: Any) -> bytes:
@@ -66,7 +65,7 @@ def _canonical(spec: Any) -> bytes:
         return b""
 
 
-def _converted(raw: Any, type_: type[Any]) -> Any:
+def _convert(raw: Any, type_: type[Any]) -> Any:
     """Convert, with null taken for absent where the type has no null: that is what Kubernetes means by it.
 
     msgspec stops at the first null, so each round takes one field's out, and only where the type says no: inside
@@ -77,16 +76,16 @@ def _converted(raw: Any, type_: type[Any]) -> Any:
         try:
             return msgspec.convert(raw, type_)
         except msgspec.ValidationError as error:
-            place = _PLACE.match(str(error))
-            if place is None or not _NULL.search(place["what"]) or place["path"] is None:
+            location = _ERROR_LOCATION.match(str(error))
+            if location is None or not _NULL.search(location["what"]) or location["path"] is None:
                 raise
-            without = _without(raw, [*_STEP.finditer(place["path"])])
+            without = _drop_null(raw, [*_PATH_SEGMENT.finditer(location["path"])])
             if without is None:
                 raise
             raw = without
 
 
-def _without(raw: Any, steps: list[re.Match[str]]) -> Any:
+def _drop_null(raw: Any, steps: list[re.Match[str]]) -> Any:
     """A copy of `raw` that lacks the null at the end of the path; None where the path leads to none.
 
     Items of a list are of one type, so all are treated alike: thousands of nulls would take minutes one by one. So an
@@ -99,33 +98,33 @@ def _without(raw: Any, steps: list[re.Match[str]]) -> Any:
     if name is not None and isinstance(raw, Mapping) and name in raw:
         if not rest:
             return {k: v for k, v in raw.items() if k != name} if raw[name] is None else None
-        inner = _without(raw[name], rest)
+        inner = _drop_null(raw[name], rest)
         return None if inner is None else {**raw, name: inner}
     if index is not None and isinstance(raw, list) and rest:
-        items = [_without(item, rest) for item in raw]
+        items = [_drop_null(item, rest) for item in raw]
         found = any(item is not None for item in items)
         return [r if i is None else i for r, i in zip(raw, items, strict=True)] if found else None
     return None
 
 
-def readable(error: str, root: str) -> str:
+def format_validation_error(error: str, root: str) -> str:
     """msgspec's words made a line for people: the place first, then what is expected there.
 
     >>> readable("Expected `int`, got `str` - at `$.size`", "spec")
     'spec.size: Expected int, got str'
     """
-    place = _PLACE.match(error)
-    what, path, key = (place["what"], place["path"] or "$", place["key"]) if place else (error, "$", None)
+    location = _ERROR_LOCATION.match(error)
+    what, path, key = (location["what"], location["path"] or "$", location["key"]) if location else (error, "$", None)
     where = root + path[1:]
     if missing := _MISSING.match(what):
         line = f"{where}.{missing['name']}: Required, but missing"
     else:
         if pattern := _PATTERN.match(what):
-            what = "Expected " + _in_words(pattern["regex"])
+            what = "Expected " + _describe_pattern(pattern["regex"])
         line = f"{where}: {'A key here: ' if key else ''}{what.replace('`', '').replace(' | null, got', ', got')}"
     line = _UNPRINTABLE.sub(" ", line)
-    return line if len(line) <= LONGEST_MESSAGE else line[: LONGEST_MESSAGE - 1] + "…"
+    return line if len(line) <= MAX_MESSAGE_LENGTH else line[: MAX_MESSAGE_LENGTH - 1] + "…"
 
 
-def _in_words(quoted: str) -> str:
-    return _WORDS.get(quoted, f"a string that matches {quoted}")
+def _describe_pattern(quoted: str) -> str:
+    return _DESCRIPTIONS.get(quoted, f"a string that matches {quoted}")

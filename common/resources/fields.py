@@ -1,4 +1,4 @@
-r"""Words to declare fields with: descriptions, constraints, and types that Kubernetes has beyond JSON's.
+r"""Building blocks for API fields: descriptions, constraints, Kubernetes types, and checks of their values.
 
     size: Annotated[int, doc("Number of members.", defaulted=True), Meta(ge=1, le=7)] = 3
 
@@ -9,14 +9,17 @@ Write patterns with `matching`: Python's `$` also matches before a trailing newl
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping
 from typing import Annotated, Any
 
+import msgspec
 from msgspec import Meta, Struct
 
 DEFAULTED = "defaulted"
 
 
-UNLISTED = Meta(extra={"unlisted": True})
+SCHEMALESS = Meta(extra={"unlisted": True})
 """On a field whose type is a Struct: the schema names none of its fields, and keeps whatever stands there.
 
 For what stands in many places of one type, so that its CRD stays small: the API server keeps each in memory, several
@@ -48,7 +51,7 @@ def rule(cel: str, message: str) -> Meta:
     return Meta(extra_json_schema={"x-kubernetes-validations": [{"rule": cel, "message": message}]})
 
 
-OPEN = Meta(extra_json_schema={"x-kubernetes-preserve-unknown-fields": True})
+PRESERVE_UNKNOWN = Meta(extra_json_schema={"x-kubernetes-preserve-unknown-fields": True})
 """On a field whose type is a Struct: fields that the Struct does not name are kept."""
 
 QUANTITY_PATTERN = r"^(?:[+-]?(?:[0-9]+|[0-9]+\.[0-9]*|\.[0-9]+)(?:[KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?)\Z"
@@ -60,7 +63,7 @@ LABEL_PATTERN = r"^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)\Z"
 SUBDOMAIN_PATTERN = r"^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)\Z"
 IMAGE_PATTERN = r"^(?:[A-Za-z0-9][-A-Za-z0-9._/:@]*)\Z"
 
-IN_WORDS = {
+PATTERN_DESCRIPTIONS = {
     QUANTITY_PATTERN: "a quantity such as 500m, 2 or 10Gi",
     PROMETHEUS_DURATION_PATTERN: "a duration such as 30s or 1h30m",
     GO_DURATION_PATTERN: "a duration such as 30s or 1h30m",
@@ -84,7 +87,7 @@ IntOrText = Annotated[int | str, Meta(extra_json_schema=_INT_OR_STRING)]
 Quantity = Annotated[
     int | Annotated[str, Meta(pattern=QUANTITY_PATTERN, max_length=64)], Meta(extra_json_schema=_INT_OR_STRING)
 ]
-"""An amount of cpu, memory or storage. Read it with common.workload.quantity."""
+"""An amount of cpu, memory or storage. Read it with common.kube.quantity."""
 Duration = Annotated[str, Meta(pattern=PROMETHEUS_DURATION_PATTERN, max_length=64)]
 """As Prometheus writes durations: days and weeks, no fractions."""
 GoDuration = Annotated[str, Meta(pattern=GO_DURATION_PATTERN, max_length=64)]
@@ -125,3 +128,59 @@ class StatusCondition(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 Conditions = Annotated[list[StatusCondition], doc("How it is, and why."), keyed("type")]
+
+
+_DURATION_PART = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h)")
+_UNIT_SECONDS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "h": 3600.0}
+
+
+def duration_seconds(duration: str) -> float | None:
+    """Seconds of `1h30m`; None for what is no duration."""
+    if duration == "0":
+        return 0.0
+    if not duration or _DURATION_PART.sub("", duration):
+        return None
+    return sum(float(number) * _UNIT_SECONDS[unit] for number, unit in _DURATION_PART.findall(duration))
+
+
+# Embedded core objects are stored unchanged, so that fields of newer Kubernetes versions survive. The parts that an
+# operator reads are checked here: otherwise a typo would make every reconcile fail.
+
+Amount = str | int | float
+
+
+class _Resources(Struct):
+    requests: dict[str, Amount | None] | None = None
+
+
+class _PVCSpec(Struct, rename="camel"):
+    access_modes: list[str] | None = None
+    resources: _Resources | None = None
+    storage_class_name: str | None = None
+
+
+class _PVC(Struct):
+    metadata: dict[str, Any] | None = None
+    spec: _PVCSpec | None = None
+
+
+def check_pvc(pvc: Mapping[str, Any] | None, field: str) -> None:
+    """Raises ValueError where a PersistentVolumeClaim is not shaped like one; as a part of a Struct's making it becomes
+    the resource's problem, with its place.
+    """
+    _check_shape(pvc, _PVC, field)
+
+
+def check_pvc_spec(spec: Mapping[str, Any] | None, field: str) -> None:
+    """The same for the spec of one alone."""
+    _check_shape(spec, _PVCSpec, field)
+
+
+def _check_shape(given: Mapping[str, Any] | None, shape: type[Struct], field: str) -> None:
+    if given is None:
+        return
+    try:
+        msgspec.convert(given, shape)
+    except msgspec.ValidationError as error:
+        what, _, path = str(error).partition(" - at ")
+        raise ValueError(f"{field}{path.strip('`').removeprefix('$')}: {what}") from None

@@ -1,4 +1,4 @@
-"""A version of a resource type: what its CRD needs to know, and one resource of it, decoded."""
+"""The declaration of a resource kind, a decoded custom resource, and the problems that make one invalid."""
 
 from __future__ import annotations
 
@@ -6,11 +6,12 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from typing import Any, Literal
 
+import msgspec
+
 from common.kube.objects import Object
 from common.kube.resource import Resource
-from common.resources.problem import Problem
 
-LONGEST_LABEL = 63  # characters of a label's value, or of a DNS label
+MAX_LABEL_LENGTH = 63  # characters of a label's value, or of a DNS label
 
 
 @dataclass(frozen=True)
@@ -39,7 +40,7 @@ class Scale:
 
 
 @dataclass(frozen=True)
-class Rule:
+class ValidationRule:
     """A CEL rule and what to tell whoever breaks it. The API server checks it; decode cannot."""
 
     rule: str
@@ -82,7 +83,7 @@ class CustomResource(Object, kw_only=True):
         return self.kind.to_hub(self)
 
 
-def itself(resource: CustomResource) -> Any:
+def no_conversion(resource: CustomResource) -> Any:
     """The conversion of a hub type: none."""
     return resource
 
@@ -103,8 +104,8 @@ class Kind:
     served: bool = True
     storage: bool = True
     """True for one version of each type: the one that the API server keeps in its store."""
-    to_hub: Callable[[CustomResource], Any] = itself
-    spec_rules: tuple[Rule, ...] = ()
+    to_hub: Callable[[CustomResource], Any] = no_conversion
+    spec_rules: tuple[ValidationRule, ...] = ()
     preserve_unknown: bool = False
     """Keep fields that the schema does not name, at every level of the spec, and take null for absent.
 
@@ -124,10 +125,25 @@ class Kind:
     one_shot: OneShot | None = None
 
     def __post_init__(self) -> None:
-        if len(self.key) > LONGEST_LABEL:
+        if len(self.key) > MAX_LABEL_LENGTH:
             raise ValueError(f"{self.key} is too long for the label that names it on every owned object")
 
     @property
     def key(self) -> str:
         """Kind and group, as `EtcdCluster.data.triad.dev`; also a label value."""
         return f"{self.resource.kind}.{self.resource.group}"
+
+
+class Problem(msgspec.Struct, frozen=True):
+    """A CamelCase code for machines, and one line for people that names the place and says what is expected there."""
+
+    code: str
+    message: str
+
+
+class InvalidResource(Exception):
+    """A person must change something; `problem` says what. Nothing gets better by trying again."""
+
+    def __init__(self, code: str, message: str) -> None:
+        super().__init__(message)
+        self.problem = Problem(code, message)

@@ -16,12 +16,12 @@ import msgspec
 
 from common.kube.client import Client
 from common.kube.codec import Bookmark
-from common.kube.compare import differs, stamped
+from common.kube.compare import differs, with_applied_hash
 from common.kube.errors import Forbidden, Gone
-from common.kube.objects import Body
+from common.kube.objects import RawObject
 from common.kube.resource import CRD, Resource
-from common.resources.compatibility import shrinks
-from common.resources.crd import MANAGED_BY, OURS, REVISION
+from common.resources.compatibility import breaking_changes
+from common.resources.crd import MANAGED_BY, MANAGED_BY_TRIAD, REVISION
 
 log = logging.getLogger(__name__)
 
@@ -49,7 +49,7 @@ class CrdStatus(msgspec.Struct, frozen=True):
     conditions: tuple[CrdCondition, ...] | None = ()
 
 
-class LiveCrd(Body, kw_only=True):
+class LiveCrd(RawObject, kw_only=True):
     """A CRD as it is."""
 
     status: CrdStatus = CrdStatus()
@@ -82,9 +82,9 @@ async def register(client: Client, crds: Sequence[Crd], field_manager: str) -> N
     waited_for: set[str] = set()
     try:
         async with asyncio.timeout(ESTABLISH_SECONDS):
-            names = await asyncio.gather(*(_make_so(client, crd, field_manager) for crd in crds))
+            names = await asyncio.gather(*(_ensure_crd(client, crd, field_manager) for crd in crds))
             waited_for |= {name for name in names if name is not None}
-            await _wait(client, waited_for)
+            await _wait_established(client, waited_for)
     except TimeoutError:
         which = ", ".join(sorted(waited_for)) or "none was even applied"
         raise RegistrationError(f"CRDs not established within {ESTABLISH_SECONDS:.0f} s: {which}") from None
@@ -107,7 +107,7 @@ def _stored_version(crd: Crd) -> Resource:
     return Resource(spec["group"], version, spec["names"]["kind"], spec["names"]["plural"])
 
 
-async def _make_so(client: Client, crd: Crd, field_manager: str) -> str | None:
+async def _ensure_crd(client: Client, crd: Crd, field_manager: str) -> str | None:
     """Apply one CRD where that is ours to do. Its name, where it has to be waited for."""
     name: str = crd["metadata"]["name"]
     try:
@@ -116,16 +116,16 @@ async def _make_so(client: Client, crd: Crd, field_manager: str) -> str | None:
         log.warning("CRD is not ours to read, taken as installed", extra={"crd": name})
         return None
     live = None if raw is None else msgspec.json.decode(raw, type=LiveCrd)
-    if raw is not None and (why := why_left_alone(msgspec.json.decode(raw), crd)):
+    if raw is not None and (why := skip_reason(msgspec.json.decode(raw), crd)):
         log.info("CRD left as it is", extra={"crd": name, "why": why})
         return None
     if live is not None and live.metadata.deletion_timestamp is not None:
         # It and all its resources are about to go. The next start makes it anew.
         raise RegistrationError(f"CRD {name}: somebody deletes it, and that has not ended")
-    wanted = stamped(crd)
-    if live is None or differs(wanted, live):
+    desired = with_applied_hash(crd)
+    if live is None or differs(desired, live):
         try:
-            live = msgspec.json.decode(await client.apply(wanted, field_manager), type=LiveCrd)
+            live = msgspec.json.decode(await client.apply(desired, field_manager), type=LiveCrd)
         except Forbidden:
             if live is None:
                 raise
@@ -135,20 +135,20 @@ async def _make_so(client: Client, crd: Crd, field_manager: str) -> str | None:
     return None if live.established else name
 
 
-def why_left_alone(live: Crd, ours: Crd) -> str | None:
+def skip_reason(live: Crd, desired: Crd) -> str | None:
     """Why the live CRD must not be replaced by ours; None where it may.
 
     An annotation can be forgotten when a schema grows. So a CRD of the same revision that knows more than ours is a
     newer one too; only a higher revision may take something away.
     """
     metadata = live["metadata"]
-    if metadata.get("labels", {}).get(MANAGED_BY) != OURS:
-        return f"it has no label {MANAGED_BY}={OURS}, so it is somebody else's"
-    there, here = (_revision(crd) for crd in (live, ours))
-    if there > here:
-        return f"a newer operator made it: its revision is {there}, ours {here}"
-    if there == here and (lost := shrinks(live, ours)):
-        return "it takes what ours does not: " + "; ".join(lost[:3])
+    if metadata.get("labels", {}).get(MANAGED_BY) != MANAGED_BY_TRIAD:
+        return f"it has no label {MANAGED_BY}={MANAGED_BY_TRIAD}, so it is somebody else's"
+    existing, here = (_revision(crd) for crd in (live, desired))
+    if existing > here:
+        return f"a newer operator made it: its revision is {existing}, ours {here}"
+    if existing == here and (changes := breaking_changes(live, desired)):
+        return "it takes what ours does not: " + "; ".join(changes[:3])
     return None
 
 
@@ -157,10 +157,10 @@ def _revision(crd: Crd) -> int:
     return int(written) if written.isdecimal() else 0
 
 
-async def _wait(client: Client, names: set[str]) -> None:
+async def _wait_established(client: Client, names: set[str]) -> None:
     """Until all are established: told by a watch."""
     while names:
-        crds, version = await client.list_(CRD, None, LiveCrd, f"{MANAGED_BY}={OURS}")
+        crds, version = await client.list_(CRD, None, LiveCrd, f"{MANAGED_BY}={MANAGED_BY_TRIAD}")
         names -= {crd.metadata.name for crd in crds if crd.metadata.name in names and crd.established}
         if names:
             await _watch(client, names, version)
@@ -169,7 +169,7 @@ async def _wait(client: Client, names: set[str]) -> None:
 async def _watch(client: Client, names: set[str], version: str) -> None:
     """Take those that become established out of `names`; returns when none is left or the watch ended."""
     try:
-        async for event in client.watch(CRD, None, LiveCrd, version, f"{MANAGED_BY}={OURS}"):
+        async for event in client.watch(CRD, None, LiveCrd, version, f"{MANAGED_BY}={MANAGED_BY_TRIAD}"):
             if isinstance(event, Bookmark) or event.object.metadata.name not in names:
                 continue
             if event.type == "DELETED":

@@ -32,10 +32,10 @@ def structural_schema(type_: Any, *, preserve_unknown: bool = False) -> Schema:
 
     With `preserve_unknown` every object keeps fields that it does not name, and fields that may be absent may be null.
     """
-    return _Walk(preserve_unknown).schema(types.type_info(type_), ())
+    return _SchemaBuilder(preserve_unknown).schema(types.type_info(type_), ())
 
 
-class _Walk:
+class _SchemaBuilder:
     def __init__(self, preserve_unknown: bool) -> None:
         self._preserve_unknown = preserve_unknown
         self._within: list[type[Any]] = []
@@ -57,9 +57,9 @@ class _Walk:
             case types.DateTimeType():
                 return {"type": "string", "format": "date-time"}
             case types.EnumType(cls=cls):
-                return _choice([member.value for member in cls], path)
+                return _enum([member.value for member in cls], path)
             case types.LiteralType(values=values):
-                return _choice(values, path)
+                return _enum(values, path)
             case types.ListType() | types.VarTupleType() | types.SetType() | types.FrozenSetType():
                 items = self.schema(type_.item_type, (*path, "[]"))
                 return {"type": "array", "items": items, **_lengths(type_, "Items")}
@@ -72,11 +72,11 @@ class _Walk:
             case types.UnionType():
                 return self._union(type_, path)
             case _:
-                raise Unsupported(f"{_place(path)}: {type(type_).__name__} has no structural schema")
+                raise Unsupported(f"{_format_path(path)}: {type(type_).__name__} has no structural schema")
 
     def _struct(self, type_: types.StructType, path: tuple[str, ...]) -> Schema:
         if type_.cls in self._within:
-            raise Unsupported(f"{_place(path)}: {type_.cls.__name__} contains itself, a CRD cannot")
+            raise Unsupported(f"{_format_path(path)}: {type_.cls.__name__} contains itself, a CRD cannot")
         self._within.append(type_.cls)
         properties = {f.encode_name: self._field(f, (*path, f.encode_name)) for f in type_.fields}
         self._within.pop()
@@ -101,23 +101,23 @@ class _Walk:
         return schema
 
     def _union(self, type_: types.UnionType, path: tuple[str, ...]) -> Schema:
-        real = [t for t in type_.types if not isinstance(_bare(t), types.NoneType)]
+        real = [t for t in type_.types if not isinstance(_unwrap(t), types.NoneType)]
         if len(real) == 1:
             return self.schema(real[0], path)
-        if {type(_bare(t)) for t in real} == {types.IntType, types.StrType}:
+        if {type(_unwrap(t)) for t in real} == {types.IntType, types.StrType}:
             merged: Schema = {}
             for member in real:
                 merged |= self.schema(member, path)
             del merged["type"]
             return {"x-kubernetes-int-or-string": True, **merged}
-        raise Unsupported(f"{_place(path)}: of unions only int | str and T | None have a structural schema")
+        raise Unsupported(f"{_format_path(path)}: of unions only int | str and T | None have a structural schema")
 
 
-def _bare(type_: types.Type) -> types.Type:
-    return _bare(type_.type) if isinstance(type_, types.Metadata) else type_
+def _unwrap(type_: types.Type) -> types.Type:
+    return _unwrap(type_.type) if isinstance(type_, types.Metadata) else type_
 
 
-LARGEST = 2**63 - 512
+MAX_SCHEMA_INTEGER = 2**63 - 512
 """The API server keeps a maximum as a float: from here on that is 2**63, which as a whole number becomes the least one
 there is, and every value is refused. Larger values do not fit its numbers anyway."""
 
@@ -129,7 +129,7 @@ def _range(type_: types.IntType | types.FloatType) -> Schema:
     if type_.gt is not None:
         schema["exclusiveMinimum"] = True
     most = type_.le if type_.le is not None else type_.lt
-    if most is not None and most < LARGEST:
+    if most is not None and most < MAX_SCHEMA_INTEGER:
         schema["maximum"] = most
         if type_.lt is not None:
             schema["exclusiveMaximum"] = True
@@ -148,11 +148,11 @@ def _pattern(pattern: str | None) -> Schema:
     return {} if pattern is None else {"pattern": pattern.removesuffix(r"\Z") + "$" * pattern.endswith(r"\Z")}
 
 
-def _choice(values: Sequence[Any], path: tuple[str, ...]) -> Schema:
+def _enum(values: Sequence[Any], path: tuple[str, ...]) -> Schema:
     for json_type, python_type in (("string", str), ("integer", int)):
         if all(type(value) is python_type for value in values):
             return {"type": json_type, "enum": list(values)}
-    raise Unsupported(f"{_place(path)}: the values of an enum are all strings or all whole numbers")
+    raise Unsupported(f"{_format_path(path)}: the values of an enum are all strings or all whole numbers")
 
 
 def _default(field: types.Field, path: tuple[str, ...]) -> Any:
@@ -162,13 +162,13 @@ def _default(field: types.Field, path: tuple[str, ...]) -> Any:
     elif field.default is not msgspec.NODEFAULT:
         value = field.default
     else:
-        raise Unsupported(f"{_place(path)}: has no default to put into the schema")
+        raise Unsupported(f"{_format_path(path)}: has no default to put into the schema")
     if isinstance(value, msgspec.Struct):
         if value != type(value)():
-            raise Unsupported(f"{_place(path)}: give the defaults to the fields of {type(value).__name__}")
+            raise Unsupported(f"{_format_path(path)}: give the defaults to the fields of {type(value).__name__}")
         return {}
     if value is None:
-        raise Unsupported(f"{_place(path)}: None is no default, just leave the field out")
+        raise Unsupported(f"{_format_path(path)}: None is no default, just leave the field out")
     return msgspec.to_builtins(value, str_keys=True)
 
 
@@ -186,5 +186,5 @@ def _ordered(schema: Mapping[str, Any]) -> Schema:
     return {key: schema[key] for key in (*_FIRST, *(k for k in schema if k not in _FIRST)) if key in schema}
 
 
-def _place(path: tuple[str, ...]) -> str:
+def _format_path(path: tuple[str, ...]) -> str:
     return ".".join(path) or "the type"

@@ -1,1 +1,1 @@
-"""Snapshots: where they go, when they are taken, and how long they are kept."""
+"""Snapshots and restores: schedules, Jobs, S3 storage, retention, and their status."""

@@ -2,20 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from typing import Annotated
 
-import msgspec
 from msgspec import Meta, Struct
 
-from common.snapshot import failure
-from common.snapshot.failure import Failure
-from common.snapshot.s3 import Bucket, Stored
-
-SUFFIX = ".json"
-AT_ONCE = 8  # requests
+MANIFEST_SUFFIX = ".json"
 
 
 class Owner(Struct, frozen=True, rename="camel", kw_only=True):
@@ -63,56 +55,3 @@ class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
     def taken(self) -> float:
         """Seconds since the epoch."""
         return datetime.fromisoformat(self.time).timestamp()
-
-
-class Shelf(Struct, frozen=True, kw_only=True):
-    """The objects under one prefix, each with the manifest that goes with it."""
-
-    objects: dict[str, Stored]
-    manifests: tuple[Stored, ...]
-    """Newest first."""
-
-    def is_whole(self, manifest: Manifest, at: str) -> bool:
-        """The object is there in the size that it was written with, and this is its manifest."""
-        stored = self.objects.get(manifest.key)
-        return stored is not None and stored.size == manifest.size and at == manifest.key + SUFFIX
-
-
-def shelf(listed: Sequence[Stored]) -> Shelf:
-    """Sort out what is listed."""
-    objects = {o.key: o for o in listed}
-    manifests = [o for o in listed if o.key.endswith(SUFFIX) and not o.key.rpartition("/")[2].startswith(".")]
-    return Shelf(objects=objects, manifests=tuple(sorted(manifests, key=lambda o: (o.modified, o.key), reverse=True)))
-
-
-# Made before any thread reads: msgspec studies a type at its first use, and a second thread that comes meanwhile
-# crashes the interpreter on what is half made.
-_DECODER = msgspec.json.Decoder(Manifest)
-
-
-def read_manifests(bucket: Bucket, stored: Sequence[Stored]) -> Iterator[tuple[str, Manifest]]:
-    """Key and content of each that can be read, in the order given; read only as far as somebody asks."""
-    with ThreadPoolExecutor(AT_ONCE) as readers:
-        for group in _groups(stored):
-            for one, manifest in zip(group, readers.map(lambda s: _read(bucket, s), group), strict=True):
-                if manifest is not None:
-                    yield one.key, manifest
-
-
-def _groups(stored: Sequence[Stored]) -> Iterator[Sequence[Stored]]:
-    for first in range(0, len(stored), AT_ONCE):
-        yield stored[first : first + AT_ONCE]
-
-
-def _read(bucket: Bucket, stored: Stored) -> Manifest | None:
-    """None for what is no manifest of ours, or has gone since it was listed."""
-    if stored.size > 1 << 16:
-        return None
-    try:
-        return _DECODER.decode(bucket.read(stored.key))
-    except msgspec.MsgspecError:
-        return None
-    except Failure as gone:
-        if gone.reason != failure.OBJECT_MISSING:
-            raise
-        return None

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import Protocol, TypeVar
 
 
-class Timed(Protocol):
+class Timestamped(Protocol):
     """Anything that was taken at a time."""
 
     @property
@@ -14,7 +14,7 @@ class Timed(Protocol):
         """Seconds since the epoch."""
 
 
-T = TypeVar("T", bound=Timed)
+T = TypeVar("T", bound=Timestamped)
 
 
 def expired(good: Sequence[T], count: int | None, max_age: float | None, now: float) -> list[T]:
@@ -23,10 +23,10 @@ def expired(good: Sequence[T], count: int | None, max_age: float | None, now: fl
     Never the newest: however old it is, it is all that there is to restore from.
     """
     by_age = sorted(good, key=lambda s: s.taken, reverse=True)
-    gone = [
+    deleted = [
         snapshot
-        for place, snapshot in enumerate(by_age)
-        if place > 0
-        and ((count is not None and place >= count) or (max_age is not None and now - snapshot.taken > max_age))
+        for index, snapshot in enumerate(by_age)
+        if index > 0
+        and ((count is not None and index >= count) or (max_age is not None and now - snapshot.taken > max_age))
     ]
-    return gone[::-1]
+    return deleted[::-1]

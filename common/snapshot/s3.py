@@ -1,12 +1,15 @@
-"""One bucket: list, read, write and delete objects, with every refusal turned into a Failure that says what to do.
+"""An S3 bucket client with streaming uploads. Every S3 error becomes a Failure that says what to do.
 
 boto3 is imported when a bucket is opened: operators read this package for its types, and need no S3.
 """
 
 from __future__ import annotations
 
+import base64
+import hashlib
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import UTC, datetime
 from pathlib import Path
@@ -19,7 +22,7 @@ from common.snapshot.failure import Failure
 
 CONNECT_SECONDS = 5
 READ_SECONDS = 60
-TRIES = 3
+MAX_ATTEMPTS = 3
 
 _DENIED = frozenset(
     {
@@ -30,7 +33,7 @@ _DENIED = frozenset(
 _FULL = frozenset({"InsufficientStorage", "QuotaExceeded", "XMinioStorageFull", "507"})
 
 
-class Place(Struct, frozen=True, kw_only=True):
+class BucketConfig(Struct, frozen=True, kw_only=True):
     """Where a bucket is, and the folder with the files that give access to it."""
 
     bucket: str
@@ -41,7 +44,7 @@ class Place(Struct, frozen=True, kw_only=True):
     """Folder with access-key and secret-key, or the AWS files credentials and config; ca.crt beside them."""
 
 
-class Stored(Struct, frozen=True):
+class StoredObject(Struct, frozen=True):
     """An object as the bucket lists it."""
 
     key: str
@@ -54,29 +57,29 @@ class Stored(Struct, frozen=True):
 class Bucket:
     """An open bucket. Raises Failure, and nothing of boto3's."""
 
-    def __init__(self, place: Place) -> None:
-        self.name = place.bucket
-        self._where = place.endpoint or "AWS"
-        with self.told():
-            self._client = _client(place)
+    def __init__(self, config: BucketConfig) -> None:
+        self.name = config.bucket
+        self._where = config.endpoint or "AWS"
+        with self.translate_errors():
+            self._client = _client(config)
 
     @contextmanager
-    def told(self, what: str = "") -> Iterator[None]:
+    def translate_errors(self, what: str = "") -> Iterator[None]:
         """Turn what boto3 raises into a Failure."""
         from botocore import exceptions as boto
 
         try:
             yield
         except boto.ClientError as error:
-            raise self._refusal(error, what) from None
+            raise self._to_failure(error, what) from None
         except (boto.NoCredentialsError, boto.PartialCredentialsError, boto.ProfileNotFound) as error:
             raise Failure(failure.CREDENTIALS_MISSING, f"{error}; check the destination's Secret") from None
         except (boto.HTTPClientError, boto.ConnectionError) as error:
-            raise Failure(failure.ENDPOINT_UNREACHABLE, f"{self._where} does not answer: {_short(error)}") from None
+            raise Failure(failure.ENDPOINT_UNREACHABLE, f"{self._where} does not answer: {_summarize(error)}") from None
         except (boto.BotoCoreError, ValueError) as error:
-            raise Failure(failure.STORAGE_ERROR, f"{self._where}: {_short(error)}") from None
+            raise Failure(failure.STORAGE_ERROR, f"{self._where}: {_summarize(error)}") from None
 
-    def _refusal(self, error: Any, what: str) -> Failure:
+    def _to_failure(self, error: Any, what: str) -> Failure:
         code = str(error.response.get("Error", {}).get("Code", ""))
         status = str(error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", ""))
         about = f"bucket {self.name} of {self._where}"
@@ -87,23 +90,25 @@ class Bucket:
                 failure.ACCESS_DENIED, f"{about} refuses these keys ({code}); check the destination's Secret"
             )
         if code in _FULL or status == "507":
-            return Failure(failure.STORAGE_FULL, f"{about} takes no more: {_short(error)}")
+            return Failure(failure.STORAGE_FULL, f"{about} takes no more: {_summarize(error)}")
         if code in ("NoSuchKey", "404"):
             return Failure(failure.OBJECT_MISSING, f"there is no {what or 'such object'} in {about}")
-        return Failure(failure.STORAGE_ERROR, f"{about}: {_short(error)}")
+        return Failure(failure.STORAGE_ERROR, f"{about}: {_summarize(error)}")
 
-    def list_(self, prefix: str) -> list[Stored]:
+    def list_(self, prefix: str) -> list[StoredObject]:
         """All objects whose keys begin with the prefix, by key."""
-        found: list[Stored] = []
-        with self.told():
+        found: list[StoredObject] = []
+        with self.translate_errors():
             pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
             for page in pages:
-                found += [Stored(o["Key"], o["Size"], o["LastModified"].timestamp()) for o in page.get("Contents", ())]
+                found += [
+                    StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp()) for o in page.get("Contents", ())
+                ]
         return found
 
     def folders(self, prefix: str) -> list[str]:
         """What lies right below a prefix that ends with a slash, each with its own slash."""
-        with self.told():
+        with self.translate_errors():
             pages = self._client.get_paginator("list_objects_v2").paginate(
                 Bucket=self.name, Prefix=prefix, Delimiter="/"
             )
@@ -112,7 +117,7 @@ class Bucket:
     def size(self, key: str) -> int | None:
         """Bytes of an object; None where it is not there."""
         try:
-            with self.told(key):
+            with self.translate_errors(key):
                 return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
         except Failure as missing:
             if missing.reason != failure.OBJECT_MISSING:
@@ -122,20 +127,20 @@ class Bucket:
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
         """The whole of an object, or a part of it."""
         extent = {} if first is None else {"Range": f"bytes={first}-{first + length - 1}"}
-        with self.told(key):
+        with self.translate_errors(key):
             body: bytes = self._client.get_object(Bucket=self.name, Key=key, **extent)["Body"].read()
         return body
 
     def stream(self, key: str, chunk: int = 1 << 20) -> Iterator[bytes]:
         """An object piece by piece."""
-        with self.told(key):
+        with self.translate_errors(key):
             yield from self._client.get_object(Bucket=self.name, Key=key)["Body"].iter_chunks(chunk)
 
     def write(self, key: str, body: bytes, *, only_new: bool = False) -> bool:
         """Write a small object. With `only_new`, False where there is one already."""
         condition = {"IfNoneMatch": "*"} if only_new else {}
         try:
-            with self.told(key):
+            with self.translate_errors(key):
                 self._client.put_object(
                     Bucket=self.name, Key=key, Body=body, ContentType="application/json", **condition
                 )
@@ -149,44 +154,44 @@ class Bucket:
 
     def delete(self, key: str) -> None:
         """Delete an object; one that is gone already is no failure."""
-        with self.told(key):
+        with self.translate_errors(key):
             self._client.delete_object(Bucket=self.name, Key=key)
 
     def begin(self, key: str) -> str:
         """Begin an upload in parts; nothing shows under the key before it is completed."""
-        with self.told(key):
+        with self.translate_errors(key):
             return str(self._client.create_multipart_upload(Bucket=self.name, Key=key)["UploadId"])
 
     def put_part(self, key: str, upload: str, number: int, body: bytes | bytearray, md5: str) -> dict[str, Any]:
         """Send one part; the server compares its MD5. Returns what `complete` needs of it."""
-        with self.told(key):
-            answer = self._client.upload_part(
+        with self.translate_errors(key):
+            response = self._client.upload_part(
                 Bucket=self.name, Key=key, UploadId=upload, PartNumber=number, Body=body, ContentMD5=md5
             )
-        return {"PartNumber": number, "ETag": answer["ETag"]}
+        return {"PartNumber": number, "ETag": response["ETag"]}
 
     def complete(self, key: str, upload: str, parts: list[dict[str, Any]]) -> None:
         """Make the parts an object, all at once."""
-        with self.told(key):
+        with self.translate_errors(key):
             self._client.complete_multipart_upload(
                 Bucket=self.name, Key=key, UploadId=upload, MultipartUpload={"Parts": parts}
             )
 
     def abort(self, key: str, upload: str) -> None:
         """Forget an upload and its parts."""
-        with self.told(key):
+        with self.translate_errors(key):
             self._client.abort_multipart_upload(Bucket=self.name, Key=key, UploadId=upload)
 
     def unfinished(self, prefix: str, before: float) -> list[tuple[str, str]]:
         """Uploads under the prefix that were begun before a time and never ended, as key and ID."""
         moment = datetime.fromtimestamp(before, UTC)
-        with self.told():
+        with self.translate_errors():
             pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
             found = [u for page in pages for u in page.get("Uploads", ())]
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
 
 
-def _client(place: Place) -> Any:
+def _client(place: BucketConfig) -> Any:
     import boto3
     from botocore.config import Config
 
@@ -194,33 +199,33 @@ def _client(place: Place) -> Any:
     config = Config(
         connect_timeout=CONNECT_SECONDS,
         read_timeout=READ_SECONDS,
-        retries={"mode": "standard", "total_max_attempts": TRIES},
+        retries={"mode": "standard", "total_max_attempts": MAX_ATTEMPTS},
         s3={"addressing_style": "path" if place.path_style else "auto"},
         # Many servers know no other checksums than MD5, which is sent with every part.
         request_checksum_calculation="when_required",
         response_checksum_validation="when_required",
         max_pool_connections=8,
     )
-    _point_to_files(folder)
-    authority = folder / "ca.crt" if folder is not None else None
-    session = boto3.session.Session(**_keys(folder))
+    _use_credential_files(folder)
+    ca = folder / "ca.crt" if folder is not None else None
+    session = boto3.session.Session(**_access_keys(folder))
     return session.client(
         "s3",
         endpoint_url=place.endpoint or None,
         region_name=place.region or session.region_name or "us-east-1",
-        verify=str(authority) if authority is not None and authority.exists() else None,
+        verify=str(ca) if ca is not None and ca.exists() else None,
         config=config,
     )
 
 
-def _point_to_files(folder: Path | None) -> None:
+def _use_credential_files(folder: Path | None) -> None:
     """The AWS files of the Secret, and never those of some home folder."""
     for variable, name in (("AWS_SHARED_CREDENTIALS_FILE", "credentials"), ("AWS_CONFIG_FILE", "config")):
         if folder is not None:
             os.environ[variable] = str(folder / name)
 
 
-def _keys(folder: Path | None) -> dict[str, str]:
+def _access_keys(folder: Path | None) -> dict[str, str]:
     names = {
         "access-key": "aws_access_key_id",
         "secret-key": "aws_secret_access_key",
@@ -233,5 +238,66 @@ def _keys(folder: Path | None) -> dict[str, str]:
     }
 
 
-def _short(error: BaseException) -> str:
+def _summarize(error: BaseException) -> str:
     return " ".join(str(error).split())[:300]
+
+
+PART_BYTES = 8 << 20
+"""S3 takes 10,000 parts at most, of at least 5 MiB: this allows for 78 GiB, ten times what etcd is made for."""
+
+
+def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
+    """Write what comes under the key; returns its bytes.
+
+    While one part is sent the next one is read. Whatever goes wrong, also a signal, the upload is given up: the object
+    is there wholly, or what stood there before is left as it was.
+    """
+    number = bucket.begin(key)
+    try:
+        parts: list[dict[str, Any]] = []
+        size = 0
+        buffers = bytearray(part_bytes), bytearray(part_bytes)
+        with ThreadPoolExecutor(1) as sender:
+            in_flight: Future[dict[str, Any]] | None = None
+            for count, body in enumerate(_split_parts(chunks, buffers), 1):
+                size += len(body)
+                if in_flight is not None:
+                    parts.append(in_flight.result())
+                in_flight = sender.submit(_upload_part, bucket, key, number, count, body)
+            if in_flight is not None:
+                parts.append(in_flight.result())
+        bucket.complete(key, number, parts)
+    except BaseException:
+        _abort_upload(bucket, key, number)
+        raise
+    return size
+
+
+def _split_parts(chunks: Iterable[bytes], buffers: tuple[bytearray, bytearray]) -> Iterator[bytes | bytearray]:
+    """The two buffers, filled in turn: each is filled anew only after its part was sent."""
+    turn = filled = 0
+    for chunk in chunks:
+        rest = memoryview(chunk)
+        while rest:
+            buffer = buffers[turn]
+            taken = min(len(rest), len(buffer) - filled)
+            buffer[filled : filled + taken] = rest[:taken]
+            rest, filled = rest[taken:], filled + taken
+            if filled == len(buffer):
+                yield buffer
+                turn, filled = 1 - turn, 0
+    if filled:
+        yield bytes(memoryview(buffers[turn])[:filled])
+
+
+def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: bytes | bytearray) -> dict[str, Any]:
+    md5 = base64.b64encode(hashlib.md5(body, usedforsecurity=False).digest()).decode()
+    return bucket.put_part(key, number, count, body, md5)
+
+
+def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
+    """What cannot be given up now (the server is gone) is found by a later run, by its age."""
+    try:
+        bucket.abort(key, number)
+    except Failure:
+        return

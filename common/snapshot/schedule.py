@@ -1,4 +1,4 @@
-"""Schedules as a CronJob takes them, checked before one is made.
+"""Validates CronJob schedules, and computes when they are due. Pure.
 
 The API server parses them with robfig/cron (ParseStandard). Libraries for Python speak other dialects: most take 7 for
 Sunday, `L` or `#`, or a sixth field, all of which it refuses, and none takes `@every`. So its grammar is spelled out
@@ -8,12 +8,13 @@ here; it has not changed since 2018.
 from __future__ import annotations
 
 import re
+from datetime import UTC, datetime
 from typing import NamedTuple
 
-from common.resources.duration import seconds
+from common.resources.fields import duration_seconds
 
-_MOST = 2**63 - 1  # Go's largest number
-_LONGEST = _MOST / 1e9  # seconds; Go counts durations in nanoseconds
+_MAX_INT64 = 2**63 - 1  # Go's largest number
+_MAX_PERIOD_SECONDS = _MAX_INT64 / 1e9  # seconds; Go counts durations in nanoseconds
 _NAMED = frozenset({"@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"})
 _MONTHS = {
     "jan": 1, "feb": 2, "mar": 3, "apr": 4, "may": 5, "jun": 6,
@@ -22,7 +23,7 @@ _MONTHS = {
 _DAYS = {"sun": 0, "mon": 1, "tue": 2, "wed": 3, "thu": 4, "fri": 5, "sat": 6}
 
 
-class Field(NamedTuple):
+class CronField(NamedTuple):
     """One of the five, and what may stand in it."""
 
     what: str
@@ -31,64 +32,64 @@ class Field(NamedTuple):
     names: dict[str, int]
 
 
-FIELDS = (
-    Field("minute", 0, 59, {}),
-    Field("hour", 0, 23, {}),
-    Field("day of the month", 1, 31, {}),
-    Field("month", 1, 12, _MONTHS),
-    Field("day of the week", 0, 6, _DAYS),
+CRON_FIELDS = (
+    CronField("minute", 0, 59, {}),
+    CronField("hour", 0, 23, {}),
+    CronField("day of the month", 1, 31, {}),
+    CronField("month", 1, 12, _MONTHS),
+    CronField("day of the week", 0, 6, _DAYS),
 )
 RANGE = re.compile(r"(?P<first>\*|\?|\w+)(?:-(?P<last>\w+))?(?:/(?P<step>\w+))?")
 
 
-def complaint(schedule: str) -> str:
+def schedule_error(schedule: str) -> str:
     """What is wrong with a schedule, to follow its name; empty for a good one."""
     if schedule.startswith("@"):
-        return _complaint_of_descriptor(schedule)
+        return _descriptor_error(schedule)
     if "TZ=" in schedule:
         return "a time zone cannot be given; schedules are in UTC"
     fields = schedule.split()
-    if len(fields) != len(FIELDS):
+    if len(fields) != len(CRON_FIELDS):
         return (
-            f"{len(fields)} fields instead of {len(FIELDS)}: minute, hour, day of the month, month, day of the week; "
-            "or write @daily, or @every 2m"
+            f"{len(fields)} fields instead of {len(CRON_FIELDS)}: minute, hour, day of the month, month, "
+            "day of the week; or write @daily, or @every 2m"
         )
-    for text, field in zip(fields, FIELDS, strict=True):
+    for text, field in zip(fields, CRON_FIELDS, strict=True):
         for part in text.split(","):
-            if wrong := _complaint_of_range(part, field):
-                return f"{field.what}: {wrong}"
+            if problem := _range_error(part, field):
+                return f"{field.what}: {problem}"
     return ""
 
 
 def every_seconds(schedule: str) -> float | None:
     """The period of `@every 2m`; None for any other schedule."""
-    return seconds(schedule.removeprefix("@every ")) if schedule.startswith("@every ") else None
+    return duration_seconds(schedule.removeprefix("@every ")) if schedule.startswith("@every ") else None
 
 
-def _complaint_of_descriptor(schedule: str) -> str:
+def _descriptor_error(schedule: str) -> str:
     if schedule in _NAMED:
         return ""
     period = every_seconds(schedule)
     if schedule.startswith("@every "):
         if period is None:
             return f"{schedule.removeprefix('@every ')!r} is no duration such as 2m or 1h30m"
-        if period > _LONGEST:
+        if period > _MAX_PERIOD_SECONDS:
             return "longer than 292 years"
         return "" if period >= 1 else "less than a second"
     return f"{schedule.split()[0]} is none of {', '.join(sorted(_NAMED))} and @every"
 
 
-def _complaint_of_range(part: str, field: Field) -> str:
+def _range_error(part: str, field: CronField) -> str:
     found = RANGE.fullmatch(part)
     if found is None:
         return f"{part!r} is no number, range or list of them"
     step = found["step"]
-    if step is not None and not (step.isascii() and step.isdecimal() and 0 < int(step) <= _MOST):
+    if step is not None and not (step.isascii() and step.isdecimal() and 0 < int(step) <= _MAX_INT64):
         return f"the step of {part!r} is no number above 0"
     if found["first"] in ("*", "?"):
         return f"{part!r} is no range" if found["last"] is not None else ""
-    first = number_of(found["first"], field)
-    last = first if found["last"] is None else number_of(found["last"], field)
+    first = parse_field_value(found["first"], field)
+    last = first if found["last"] is None else parse_field_value(found["last"], field)
     for text, number in ((found["first"], first), (found["last"], last)):
         if number is None:
             return f"{text!r} is not between {field.least} and {field.most}"
@@ -96,9 +97,67 @@ def _complaint_of_range(part: str, field: Field) -> str:
     return f"{part!r} ends before it begins" if last < first else ""
 
 
-def number_of(text: str, field: Field) -> int | None:
+def parse_field_value(text: str, field: CronField) -> int | None:
     """The number that a word stands for; None where it may not stand there."""
     number = field.names.get(text.lower())
     if number is None and text.isascii() and text.isdecimal():
         number = int(text)
     return number if number is not None and field.least <= number <= field.most else None
+
+
+MINUTE_SECONDS = 60
+_DESCRIPTORS = {
+    "@yearly": "0 0 1 1 *", "@annually": "0 0 1 1 *", "@monthly": "0 0 1 * *", "@weekly": "0 0 * * 0",
+    "@daily": "0 0 * * *", "@midnight": "0 0 * * *", "@hourly": "0 * * * *",
+}  # fmt: skip
+
+
+def is_due(schedule: str, now: float, last: float, within: float) -> bool:
+    """Whether it was due after `last` (seconds since the epoch), and no longer ago than `within` seconds.
+
+    What was missed for longer is left out, as a CronJob does with its startingDeadlineSeconds. The schedule is a good
+    one (see schedule.complaint).
+    """
+    period = every_seconds(schedule)
+    if period is not None:
+        return now - last >= period
+    fields = _DESCRIPTORS.get(schedule, schedule).split()
+    sets = [_expand_field(text, field) for text, field in zip(fields, CRON_FIELDS, strict=True)]
+    either_day = not (_is_any(fields[2]) or _is_any(fields[4]))
+    minute = now // MINUTE_SECONDS * MINUTE_SECONDS
+    while minute > max(last, now - within):
+        if _matches(sets, minute, either_day=either_day):
+            return True
+        minute -= MINUTE_SECONDS
+    return False
+
+
+def _is_any(days: str) -> bool:
+    """Says nothing of the day. `*/2` does, to the CronJob controller (robfig/cron v3), unlike to cron itself."""
+    return any(part in ("*", "?", "*/1", "?/1") for part in days.split(","))
+
+
+def _matches(sets: list[frozenset[int]], at: float, *, either_day: bool) -> bool:
+    """Cron's oldest rule: where both days are given, one of them is enough."""
+    when = datetime.fromtimestamp(at, UTC)
+    minutes, hours, days, months, weekdays = sets
+    if when.minute not in minutes or when.hour not in hours or when.month not in months:
+        return False
+    of_month, of_week = when.day in days, when.isoweekday() % 7 in weekdays
+    return of_month or of_week if either_day else of_month and of_week
+
+
+def _expand_field(text: str, field: CronField) -> frozenset[int]:
+    found: set[int] = set()
+    for part in text.split(","):
+        match = RANGE.fullmatch(part)
+        if match is None:
+            continue
+        step = int(match["step"] or 1)
+        first, last = field.least, field.most
+        if match["first"] not in ("*", "?"):
+            first = parse_field_value(match["first"], field) or 0
+            alone = match["last"] is None and match["step"] is None
+            last = first if alone else parse_field_value(match["last"] or str(field.most), field) or 0
+        found.update(range(first, last + 1, step))
+    return frozenset(found)

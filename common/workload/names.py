@@ -4,14 +4,14 @@ from __future__ import annotations
 
 import re
 
-from common.resources.problem import Unacceptable
+from common.resources.kind import InvalidResource
 
 MANAGED_BY = "app.kubernetes.io/managed-by"
 INSTANCE = "app.kubernetes.io/instance"
 APPLICATION = "app.kubernetes.io/name"
 KIND = "triad.dev/kind"
 
-LONGEST_NAME = 52
+MAX_NAME_LENGTH = 52
 """A StatefulSet's pods carry the label controller-revision-hash: its name, a dash and ten characters, 63 at most.
 
 A longer name is accepted by the API server and then no pod ever comes (kubernetes/kubernetes #64023).
@@ -29,20 +29,20 @@ def selector(application: str, kind_key: str, instance: str) -> dict[str, str]:
     return {APPLICATION: application, INSTANCE: instance, KIND: kind_key}
 
 
-def check_name(name: str, longest: int = LONGEST_NAME) -> None:
+def check_name(name: str, max_length: int = MAX_NAME_LENGTH) -> None:
     """Refuse a resource whose name its Services and pods could not carry, before anything is created.
 
     The API server lets a custom resource be named `3.etcd`, or with 253 characters. A caller whose objects are named
     with a suffix passes a smaller `longest`.
     """
-    if len(name) > longest:
-        raise Unacceptable(
+    if len(name) > max_length:
+        raise InvalidResource(
             "NameTooLong",
-            f"metadata.name has {len(name)} characters, and its pods' labels leave room for {longest}: "
+            f"metadata.name has {len(name)} characters, and its pods' labels leave room for {max_length}: "
             "create it anew with a shorter name",
         )
     if not _SERVICE_NAME.fullmatch(name):
-        raise Unacceptable(
+        raise InvalidResource(
             "NameNotUsable",
             f"metadata.name {name!r} cannot name a Service: create it anew with lower-case letters, digits and '-', "
             "a letter first",

@@ -1,4 +1,4 @@
-"""Applies a registry mirror and pull secrets to pod templates. Pure."""
+"""The operator image, and the registry mirror and pull secrets that apply to pod templates. Pure."""
 
 from __future__ import annotations
 
@@ -9,7 +9,6 @@ from typing import Any
 from msgspec import Struct
 
 from common.resources.fields import SUBDOMAIN_PATTERN
-from common.workload import image as operator_image
 
 MIRROR_VARIABLE = "TRIAD_REGISTRY_MIRROR"
 PULL_SECRETS_VARIABLE = "TRIAD_IMAGE_PULL_SECRETS"
@@ -45,7 +44,7 @@ class Registry(Struct, frozen=True, kw_only=True):
         names = environment.get(PULL_SECRETS_VARIABLE, "").replace(",", " ").split()
         if not all(re.match(SUBDOMAIN_PATTERN, name) for name in names):
             raise ValueError(f"{PULL_SECRETS_VARIABLE} must list names of Secrets, such as registry-login,mirror-login")
-        own = environment.get(operator_image.VARIABLE) or operator_image.DEFAULT
+        own = environment.get(IMAGE_VARIABLE) or DEFAULT_OPERATOR_IMAGE
         return cls(mirror=mirror, pull_secrets=tuple(dict.fromkeys(names)), operator_image=own)
 
     def image(self, image: str) -> str:
@@ -105,3 +104,8 @@ def _is_host(component: str) -> bool:
 
 def _has_image(container: object) -> bool:
     return isinstance(container, Mapping) and isinstance(container.get("image"), str) and bool(container["image"])
+
+
+IMAGE_VARIABLE = "TRIAD_IMAGE"
+"""Set in each operator's Deployment to the image of that Deployment."""
+DEFAULT_OPERATOR_IMAGE = "ghcr.io/triad-dev/triad:0.1.0"

@@ -23,21 +23,21 @@ from typing import Any, NamedTuple
 import jinja2
 import yaml
 
-from common.workload.plain import plain
+from common.workload.manifests import to_unstructured
 
 SUFFIX = ".yaml.j2"
-SKELETONS_KEPT = 512  # texts per process; a loop of another length makes another text
+MAX_CACHED_SKELETONS = 512  # texts per process; a loop of another length makes another text
 _VALUES = "_values"
-_HOLE = re.compile(r"hole_(\d+)_eloh")
+_PLACEHOLDER = re.compile(r"hole_(\d+)_eloh")
 
 
-class Hole(NamedTuple):
+class Placeholder(NamedTuple):
     """The place of one whole value."""
 
     number: int
 
 
-class Pieces(NamedTuple):
+class Interpolation(NamedTuple):
     """A string with values in it: literal, number of a value, literal, …"""
 
     parts: tuple[str | int, ...]
@@ -57,7 +57,7 @@ class Templates:
         environment = jinja2.Environment(
             loader=jinja2.DictLoader(sources),
             undefined=jinja2.StrictUndefined,
-            finalize=_hole,
+            finalize=_placeholder,
             autoescape=False,  # noqa: S701 - no text is made: values go into the parsed object
             trim_blocks=True,
             lstrip_blocks=True,
@@ -80,18 +80,18 @@ class Templates:
         given: list[Any] = []
         text = template.render({**values, _VALUES: given})
         try:
-            return [_filled(document, given) for document in _skeletons(text)]
+            return [_substitute(document, given) for document in _skeletons(text)]
         except (yaml.YAMLError, TypeError) as error:
             raise TemplateError(f"{self._package}: template {name}: {error}") from error
 
 
 @jinja2.pass_context
-def _hole(context: jinja2.runtime.Context, value: Any) -> str:
+def _placeholder(context: jinja2.runtime.Context, value: Any) -> str:
     """What `{{ value }}` writes. The value itself is kept aside, as plain JSON types."""
     if isinstance(value, jinja2.Undefined):
         str(value)  # StrictUndefined raises, and names what is missing
     given: list[Any] = context[_VALUES]
-    given.append(plain(value))
+    given.append(to_unstructured(value))
     return f"hole_{len(given) - 1}_eloh"
 
 
@@ -107,61 +107,61 @@ class _Loader(yaml.CSafeLoader):
         return super().construct_mapping(node, deep=deep)
 
 
-def _construct_hole(loader: _Loader, node: yaml.ScalarNode) -> Hole:
-    found = _HOLE.fullmatch(node.value)
+def _construct_placeholder(loader: _Loader, node: yaml.ScalarNode) -> Placeholder:
+    found = _PLACEHOLDER.fullmatch(node.value)
     if found is None:
         raise yaml.constructor.ConstructorError(None, None, "not a hole", node.start_mark)
-    return Hole(int(found[1]))
+    return Placeholder(int(found[1]))
 
 
-_Loader.add_implicit_resolver("!hole", re.compile(rf"^{_HOLE.pattern}$"), ["h"])
-_Loader.add_constructor("!hole", _construct_hole)
+_Loader.add_implicit_resolver("!hole", re.compile(rf"^{_PLACEHOLDER.pattern}$"), ["h"])
+_Loader.add_constructor("!hole", _construct_placeholder)
 
 
-@lru_cache(maxsize=SKELETONS_KEPT)
+@lru_cache(maxsize=MAX_CACHED_SKELETONS)
 def _skeletons(text: str) -> tuple[dict[Any, Any], ...]:
-    documents = tuple(_cut(d) for d in yaml.load_all(text, _Loader) if d is not None)
+    documents = tuple(_split_strings(d) for d in yaml.load_all(text, _Loader) if d is not None)
     for document in documents:
         if not isinstance(document, dict):
             raise TypeError(f"an object is a mapping, not {type(document).__name__}")
     return documents
 
 
-def _cut(node: Any) -> Any:
+def _split_strings(node: Any) -> Any:
     """Cut strings at their holes."""
     if isinstance(node, dict):
-        return {_cut(key): _cut(value) for key, value in node.items()}
+        return {_split_strings(key): _split_strings(value) for key, value in node.items()}
     if isinstance(node, list):
-        return [_cut(value) for value in node]
-    if isinstance(node, str) and _HOLE.search(node):
-        literal_or_number = _HOLE.split(node)
-        return Pieces(tuple(int(p) if i % 2 else p for i, p in enumerate(literal_or_number)))
+        return [_split_strings(value) for value in node]
+    if isinstance(node, str) and _PLACEHOLDER.search(node):
+        literal_or_number = _PLACEHOLDER.split(node)
+        return Interpolation(tuple(int(p) if i % 2 else p for i, p in enumerate(literal_or_number)))
     return node
 
 
-def _filled(node: Any, given: list[Any]) -> Any:
+def _substitute(node: Any, given: list[Any]) -> Any:
     kind = type(node)
     if kind is dict:
         return {
-            key if type(key) is str else _key(key, given): _filled(value, given)
-            if type(value) in _WITH_HOLES
+            key if type(key) is str else _key(key, given): _substitute(value, given)
+            if type(value) in _WITH_PLACEHOLDERS
             else value
             for key, value in node.items()
         }
     if kind is list:
-        return [_filled(value, given) for value in node]
-    if kind is Hole:
+        return [_substitute(value, given) for value in node]
+    if kind is Placeholder:
         return given[node.number]
-    if kind is Pieces:
+    if kind is Interpolation:
         return "".join(part if type(part) is str else _text(given[part]) for part in node.parts)
     return node
 
 
-_WITH_HOLES = frozenset({dict, list, Hole, Pieces})
+_WITH_PLACEHOLDERS = frozenset({dict, list, Placeholder, Interpolation})
 
 
 def _key(key: Any, given: list[Any]) -> str:
-    name = _filled(key, given)
+    name = _substitute(key, given)
     if not isinstance(name, str):
         raise TypeError(f"a key is a string, not {type(name).__name__}")
     return name

@@ -8,7 +8,7 @@ from typing import Any
 
 import yaml
 
-_OTHERS = frozenset({"tag:yaml.org,2002:timestamp", "tag:yaml.org,2002:value"})
+_IGNORED_TAGS = frozenset({"tag:yaml.org,2002:timestamp", "tag:yaml.org,2002:value"})
 _NUMBERS = {
     "tag:yaml.org,2002:int": re.compile(r"[-+]?(?:0b[01_]+|0x[0-9a-fA-F_]+|0[0-7_]*|[1-9][0-9_]*)$"),
     "tag:yaml.org,2002:float": re.compile(
@@ -22,12 +22,12 @@ class Loader(yaml.CSafeLoader):
     """Leaves dates, times such as 17:30, and a plain `=`, as the strings they are."""
 
 
-def _known(resolvers: list[tuple[str, Any]]) -> Iterator[tuple[str, Any]]:
+def _go_resolvers(resolvers: list[tuple[str, Any]]) -> Iterator[tuple[str, Any]]:
     for tag, pattern in resolvers:
-        if tag not in _OTHERS:
+        if tag not in _IGNORED_TAGS:
             yield tag, _NUMBERS.get(tag, pattern)
 
 
 Loader.yaml_implicit_resolvers = {
-    first: list(_known(resolvers)) for first, resolvers in yaml.CSafeLoader.yaml_implicit_resolvers.items()
+    first: list(_go_resolvers(resolvers)) for first, resolvers in yaml.CSafeLoader.yaml_implicit_resolvers.items()
 }

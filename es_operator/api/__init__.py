@@ -1,1 +1,1 @@
-"""The resource types: v1 is the hub, enterprises_v1 converts to it."""
+"""Resource types and versions. data.triad.dev/v1 is the hub, and enterprises.upmc.com/v1 converts to it."""

@@ -1,4 +1,4 @@
-"""enterprises.upmc.com/v1 ElasticsearchCluster (2017), as its users wrote it.
+"""The enterprises.upmc.com/v1 ElasticsearchCluster kind and its conversion to the hub type.
 
 It never had a schema: nothing was ever refused, so unknown fields stay and missing ones have a default. Three roles
 over zones; the image's tag is the only version. `Scheduler` and the top-level `type` are internals of that operator
@@ -7,188 +7,180 @@ which leaked into the objects: they stay in the object and mean nothing.
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Any
 
-from msgspec import Meta, Struct, field
-
-from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Embedded, EmbeddedList, Text, doc, matching
-from common.resources.kind import AGE, Column, Kind
-from common.snapshot.spec import ENDPOINT_PATTERN
-from es_operator.api.convert import hub_of
-from es_operator.api.snapshots import SnapshotTaken
+from common.resources import fields
+from common.resources.kind import AGE, Column, CustomResource, Kind
+from common.snapshot.api import Destination
+from es_operator.api.enterprises_v1_types import ClusterSpec, ClusterStatus, MemoryAndCpu, Resources
+from es_operator.api.security import TLS
+from es_operator.api.snapshots import IndexSchedule
+from es_operator.api.v1 import ElasticsearchClusterSpec, HttpService, NodeSet, PullPolicy
+from es_operator.api.v1 import Storage as HubStorage
+from es_operator.api.versions import image_tag
 
-Amount = Annotated[
-    int | Annotated[str, Meta(max_length=64)], Meta(extra_json_schema={"x-kubernetes-int-or-string": True})
-]
-"""A quantity, or empty: clients written in Go send empty strings for what was left out."""
-Count = Annotated[int, Meta(ge=0, le=1000)]
-
-
-class PullSecret(Struct):
-    """A Secret to pull images with."""
-
-    name: Annotated[str, doc("Name of the Secret.")] = ""
-
-
-class Authentication(Struct):
-    """Credentials for snapshot requests."""
-
-    username: Annotated[str, doc("User.")] = ""
-    password: Annotated[str, doc("Password, in plain text: better kept in a Secret.")] = ""
+SCHEDULE_NAME = "snapshot"
+DEFAULT_SCHEDULE = "@daily"
+"""Where none is given."""
+DEFAULT_IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:6.8.23"
+"""For resources that name none: their volumes hold what 6.1 wrote, which 6.8 reads and anything newer does not."""
+DEFAULT_SIZE = "10Gi"
+CLIENT, MASTER, DATA = "client", "master", "data"
+_PULL_POLICIES: dict[str, PullPolicy] = {"Always": "Always", "IfNotPresent": "IfNotPresent", "Never": "Never"}
 
 
-class RepositoryAuthentication(Struct, rename="kebab"):
-    """Keys of the store."""
-
-    access_key: Annotated[str, doc("Access key, in plain text: better kept in a Secret.")] = ""
-    secret_key: Annotated[str, doc("Secret key, in plain text: better kept in a Secret.")] = ""
-
-
-class Snapshot(Struct, rename="kebab", kw_only=True):
-    """Scheduled snapshots."""
-
-    scheduler_enabled: Annotated[bool, doc("Whether snapshots are taken.")] = False
-    type: Annotated[str, doc("s3, gcs or azure.")] = "s3"
-    bucket_name: Annotated[str, doc("Bucket, also the repository's name.")] = ""
-    cron_schedule: Annotated[str, doc("Such as @every 2m.")] = ""
-    authentication: Annotated[Authentication, doc("Credentials for snapshot requests.")] = field(
-        default_factory=Authentication
+def snapshot_schedules(name: str, legacy: ClusterSpec) -> list[IndexSchedule]:
+    """None unless it is switched on; the keys are those of a Secret that the operator makes of them."""
+    if not snapshots_enabled(legacy):
+        return []
+    spec = legacy.snapshot
+    place = Destination(
+        bucket=spec.bucket_name,
+        region=spec.repo_region or None,
+        endpoint=spec.repo_endpoint or None,
+        path_style=bool(spec.repo_endpoint),  # few stores but AWS's have a name for each bucket
+        secret_name=s3_secret_name(name) if has_s3_keys(legacy) else None,
     )
-    image: Annotated[str, doc("Image that takes the snapshots.")] = ""
-    repo_region: Annotated[str, doc("Region of the bucket.")] = ""
-    repo_endpoint: Annotated[
-        str,
-        doc("URL of an S3 server that is not AWS's, such as http://minio:9000."),
-        matching(f"({ENDPOINT_PATTERN})?"),
-    ] = ""
-    repo_authentication: Annotated[RepositoryAuthentication, doc("Keys of the store.")] = field(
-        default_factory=RepositoryAuthentication
+    return [IndexSchedule(name=SCHEDULE_NAME, schedule=spec.cron_schedule or DEFAULT_SCHEDULE, destination=place)]
+
+
+def snapshots_enabled(legacy: ClusterSpec) -> bool:
+    """Whether snapshots are asked for, and of a sort that is taken."""
+    return (
+        legacy.snapshot.scheduler_enabled and legacy.snapshot.type in ("", "s3") and bool(legacy.snapshot.bucket_name)
     )
 
 
-class Storage(Struct, rename="kebab", kw_only=True):
-    """How volumes are provisioned; left out: by the default class."""
-
-    type: Annotated[str, doc("Parameter `type` of the classes made for the zones, such as gp2.")] = ""
-    storage_class_provisioner: Annotated[str, doc("Provisioner; given: one StorageClass is made for each zone.")] = ""
-    storage_class: Annotated[str, doc("An existing StorageClass.")] = ""
-    volume_reclaim_policy: Annotated[str, doc("Reclaim policy of the classes made for the zones.")] = ""
-    encrypted: Annotated[str, doc("Parameter `encrypted` of the classes made for the zones.")] = "true"
+def has_s3_keys(legacy: ClusterSpec) -> bool:
+    """Without keys the nodes' own identity is used, as then."""
+    keys = legacy.snapshot.repo_authentication
+    return bool(keys.access_key and keys.secret_key)
 
 
-class MemoryAndCpu(Struct):
-    """An amount of both."""
-
-    memory: Annotated[Amount, doc("Memory.")] = ""
-    cpu: Annotated[Amount, doc("CPU.")] = ""
+def s3_secret_name(cluster: str) -> str:
+    """The Secret that takes the keys out of the resource."""
+    return f"elastic-{cluster}-snapshot"
 
 
-class Resources(Struct):
-    """CPU and memory of every node."""
-
-    requests: Annotated[MemoryAndCpu, doc("What the scheduler sets aside.")] = field(default_factory=MemoryAndCpu)
-    limits: Annotated[MemoryAndCpu, doc("What a node may use.")] = field(default_factory=MemoryAndCpu)
-
-
-class Scaling(Struct, rename="kebab"):
-    """Virtual scaling of data nodes, of one early release."""
-
-    java_options: Annotated[Text, doc("Options of the JVM.")] = ""
-    resources: Annotated[Resources, doc("CPU and memory.")] = field(default_factory=Resources)
-
-
-class Instrumentation(Struct, rename="kebab"):
-    """Metrics to statsd."""
-
-    statsd_host: Annotated[str, doc("Host of the statsd server.")] = ""
-
-
-class Kibana(Struct, kw_only=True):
-    """A Kibana beside the cluster."""
-
-    image: Annotated[str, doc("Image.")] = ""
-    image_pull_policy: Annotated[str, doc("When the image is pulled.")] = field(default="", name="image-pull-policy")
-    service_account_name: Annotated[str, doc("Service account.")] = field(default="", name="serviceAccountName")
-
-
-class Cerebro(Struct, kw_only=True):
-    """A Cerebro beside the cluster."""
-
-    image: Annotated[str, doc("Image.")] = ""
-    image_pull_policy: Annotated[str, doc("When the image is pulled.")] = field(default="", name="image-pull-policy")
-    configuration: Annotated[str, doc("Name of a ConfigMap.")] = ""
-    service_account_name: Annotated[str, doc("Service account.")] = field(default="", name="serviceAccountName")
-
-
-class ClusterSpec(Struct, rename="kebab", kw_only=True):
-    """What a cluster shall be, by three roles."""
-
-    client_node_replicas: Annotated[Count, doc("Nodes that only pass requests on (a Deployment).")] = 0
-    master_node_replicas: Annotated[Count, doc("Nodes that may be elected master.")] = 0
-    data_node_replicas: Annotated[Count, doc("Nodes that hold shards.")] = 0
-    zones: Annotated[list[str], doc("Masters and data nodes are spread over them."), Meta(max_length=30)] = field(
-        default_factory=list
-    )
-    data_volume_size: Annotated[Amount, doc("Volume of each data node.")] = ""
-    master_volume_size: Annotated[Amount, doc("Volume of each master; default: as the data nodes'.")] = ""
-    elastic_search_image: Annotated[str, doc("Image; its tag says the version."), Meta(max_length=512)] = ""
-    image_pull_policy: Annotated[str, doc("When images are pulled.")] = ""
-    image_pull_secrets: Annotated[list[PullSecret], doc("Secrets to pull images with.")] = field(default_factory=list)
-    java_options: Annotated[Text, doc("Options of the JVM for every node.")] = ""
-    client_java_options: Annotated[Text, doc("The same for clients, instead.")] = ""
-    data_java_options: Annotated[Text, doc("The same for data nodes, instead.")] = ""
-    master_java_options: Annotated[Text, doc("The same for masters, instead.")] = ""
-    snapshot: Annotated[Snapshot, doc("Scheduled snapshots.")] = field(default_factory=Snapshot)
-    scaling: Annotated[Scaling | None, doc("Virtual scaling of data nodes.")] = None
-    storage: Annotated[Storage, doc("How volumes are provisioned.")] = field(default_factory=Storage)
-    resources: Annotated[Resources, doc("CPU and memory of every node.")] = field(default_factory=Resources)
-    instrumentation: Annotated[Instrumentation, doc("Metrics to statsd.")] = field(default_factory=Instrumentation)
-    network_host: Annotated[str, doc("Setting network.host.")] = ""
-    node_port: Annotated[int, doc("Port of the client Service on every machine."), Meta(ge=0, le=65535)] = field(
-        default=0, name="nodePort"
-    )
-    node_selector: Annotated[dict[str, str], doc("Machines for masters and data nodes.")] = field(
-        default_factory=dict, name="nodeSelector"
-    )
-    tolerations: Annotated[EmbeddedList, doc("Taints that masters and data nodes put up with.")] = field(
-        default_factory=list
-    )
-    affinity: Annotated[Embedded, doc("Affinity of clients.")] = field(default_factory=dict)
-    annotations: Annotated[dict[str, str], doc("Annotations of the pods.")] = field(default_factory=dict)
-    kibana: Annotated[Kibana | None, doc("A Kibana beside the cluster.")] = None
-    cerebro: Annotated[Cerebro | None, doc("A Cerebro beside the cluster.")] = None
-    keep_secrets_on_delete: Annotated[bool, doc("Whether certificates outlive the cluster.")] = False
-    use_ssl: Annotated[bool | None, doc("Whether connections are encrypted.")] = None
-    service_account_name: Annotated[str, doc("Service account of the pods.")] = field(
-        default="", name="serviceAccountName"
+def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
+    """The same wish as node sets."""
+    legacy: ClusterSpec = resource.spec
+    image = legacy.elastic_search_image or DEFAULT_IMAGE
+    return ElasticsearchClusterSpec(
+        version=image_tag(image),
+        image=image,
+        image_pull_policy=_PULL_POLICIES.get(legacy.image_pull_policy),
+        image_pull_secrets=[s.name for s in legacy.image_pull_secrets if s.name],
+        node_sets=[_master_node_set(legacy), _data_node_set(legacy), _client_node_set(legacy)],
+        config={"network.host": legacy.network_host} if legacy.network_host else {},
+        service=HttpService(type="NodePort" if legacy.node_port else "ClusterIP", node_port=legacy.node_port),
+        service_account_name=legacy.service_account_name or None,
+        tls=TLS(mode="Off" if legacy.use_ssl is False else None),
+        snapshots=snapshot_schedules(resource.metadata.name, legacy),
     )
 
 
-class ClusterStatus(Struct, kw_only=True):
-    """How a cluster is."""
+def _master_node_set(legacy: ClusterSpec) -> NodeSet:
+    return NodeSet(
+        name=MASTER,
+        count=legacy.master_node_replicas,
+        roles=["master"],
+        zones=legacy.zones,
+        zone_placement="Preferred",
+        java_options=legacy.master_java_options or legacy.java_options,
+        resources=_resources(legacy.resources),
+        storage=_storage(legacy, legacy.master_volume_size or legacy.data_volume_size),
+        pod_template=_scheduled_pod_template(legacy),
+    )
 
-    state: Annotated[str, doc("One word.")] = ""
-    message: Annotated[str, doc("A sentence.")] = ""
-    health: Annotated[str, doc("green, yellow, red or unknown.")] = ""
-    nodes: Annotated[int, doc("Number of nodes that have joined.")] = 0
-    ready: Annotated[str, doc("Ready pods of wanted nodes.")] = ""
-    conditions: Conditions = field(default_factory=list)
-    observed_generation: Annotated[int, doc("The generation that this status speaks of.")] = field(
-        default=0, name="observedGeneration"
+
+def _data_node_set(legacy: ClusterSpec) -> NodeSet:
+    return NodeSet(
+        name=DATA,
+        count=legacy.data_node_replicas,
+        roles=["data", "ingest"],
+        zones=legacy.zones,
+        zone_placement="Preferred",
+        java_options=(legacy.scaling and legacy.scaling.java_options)
+        or legacy.data_java_options
+        or legacy.java_options,
+        resources=_resources(legacy.scaling.resources if legacy.scaling else legacy.resources),
+        storage=_storage(legacy, legacy.data_volume_size),
+        pod_template=_scheduled_pod_template(legacy),
     )
-    certificates_expire: Annotated[str, doc("When the first of the certificates expires.")] = field(
-        default="", name="certificatesExpire"
+
+
+def _client_node_set(legacy: ClusterSpec) -> NodeSet:
+    spec: dict[str, Any] = {"affinity": legacy.affinity} if legacy.affinity else {}
+    return NodeSet(
+        name=CLIENT,
+        count=legacy.client_node_replicas,
+        roles=[],
+        java_options=legacy.client_java_options or legacy.java_options,
+        resources=_resources(legacy.resources),
+        pod_template=_pod_template(legacy, spec),
     )
-    cluster_uuid: Annotated[str, doc("Elasticsearch's own identity of the cluster.")] = field(
-        default="", name="clusterUUID"
-    )
-    snapshots: Annotated[list[SnapshotTaken], doc("The newest good ones that are there.")] = field(default_factory=list)
-    last_snapshot_time: Annotated[str, doc("When the last good snapshot was taken.")] = field(
-        default="", name="lastSnapshotTime"
-    )
-    last_accepted_spec: LastAcceptedSpec = field(default="", name="lastAcceptedSpec")
+
+
+def _scheduled_pod_template(legacy: ClusterSpec) -> dict[str, Any]:
+    spec: dict[str, Any] = {}
+    if legacy.node_selector:
+        spec["nodeSelector"] = legacy.node_selector
+    if legacy.tolerations:
+        spec["tolerations"] = legacy.tolerations
+    return _pod_template(legacy, spec)
+
+
+def _pod_template(legacy: ClusterSpec, spec: dict[str, Any]) -> dict[str, Any]:
+    template: dict[str, Any] = {"spec": spec} if spec else {}
+    if legacy.annotations:
+        template["metadata"] = {"annotations": legacy.annotations}
+    if legacy.instrumentation.statsd_host:
+        variable = {"name": "STATSD_HOST", "value": legacy.instrumentation.statsd_host}
+        template["spec"] = {**spec, "containers": [{"name": "elasticsearch", "env": [variable]}]}
+    return template
+
+
+def _storage(legacy: ClusterSpec, size: int | str) -> HubStorage:
+    return HubStorage(size=size or DEFAULT_SIZE, storage_class_name=legacy.storage.storage_class or None)
+
+
+def _resources(legacy: Resources) -> fields.Resources:
+    return fields.Resources(requests=_quantities(legacy.requests), limits=_quantities(legacy.limits))
+
+
+def _quantities(amounts: MemoryAndCpu) -> dict[str, int | str]:
+    given = {"memory": amounts.memory, "cpu": amounts.cpu}
+    return {name: amount for name, amount in given.items() if amount != ""}
+
+
+def ignored_fields(legacy: ClusterSpec) -> tuple[str, ...]:
+    """Fields that are set and that this release does nothing about, by the names that users know."""
+    set_here = {
+        "snapshot.scheduler-enabled": legacy.snapshot.scheduler_enabled and not snapshots_enabled(legacy),
+        "instrumentation.statsd-host (Elasticsearch's own images have nothing that would read it)": (
+            bool(legacy.instrumentation.statsd_host) and _is_official_image(legacy.elastic_search_image)
+        ),
+        "kibana (without an image there is none)": legacy.kibana is not None and not legacy.kibana.image,
+        "cerebro (without an image there is none)": legacy.cerebro is not None and not legacy.cerebro.image,
+        "image-pull-policy": bool(legacy.image_pull_policy) and legacy.image_pull_policy not in _PULL_POLICIES,
+    }
+    return tuple(name for name, given in set_here.items() if given)
+
+
+def _is_official_image(image: str) -> bool:
+    return not image or image.startswith(("docker.elastic.co/", "elasticsearch:"))
+
+
+def plaintext_credential_fields(legacy: ClusterSpec) -> tuple[str, ...]:
+    """Fields that hold a credential in plain text: whoever may read the resource can read it."""
+    held = {
+        "snapshot.authentication.password": legacy.snapshot.authentication.password,
+        "snapshot.repo-authentication.access-key": legacy.snapshot.repo_authentication.access_key,
+        "snapshot.repo-authentication.secret-key": legacy.snapshot.repo_authentication.secret_key,
+    }
+    return tuple(name for name, value in held.items() if value)
 
 
 KIND = Kind(

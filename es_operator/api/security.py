@@ -6,16 +6,7 @@ from typing import Annotated, Literal
 
 from msgspec import Meta, Struct
 
-from common.resources.fields import (
-    EmbeddedList,
-    GoDuration,
-    ObjectName,
-    PasswordSource,
-    Text,
-    doc,
-    keyed,
-    matching,
-)  # fmt: skip
+from common.resources.fields import EmbeddedList, GoDuration, ObjectName, PasswordSource, Text, doc, keyed, matching
 
 UserName = Annotated[str, matching("[A-Za-z0-9_](?:[-A-Za-z0-9_.@ ]*[-A-Za-z0-9_.@])?"), Meta(max_length=128)]
 """What Elasticsearch's file of users can hold: no colon, comma or line end."""

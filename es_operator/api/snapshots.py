@@ -7,7 +7,7 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.resources.fields import Label, ObjectName, doc, matching
-from common.snapshot.spec import CronSchedule, Destination, DrilledSchedule
+from common.snapshot.api import CronSchedule, Destination, ScheduleWithDrill
 
 TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
 IndexPattern = Annotated[str, Meta(min_length=1, max_length=255)]
@@ -18,7 +18,7 @@ Indices = Annotated[
 ]
 
 
-class IndexSchedule(DrilledSchedule, rename="camel", frozen=True, kw_only=True):
+class IndexSchedule(ScheduleWithDrill, rename="camel", frozen=True, kw_only=True):
     """Snapshots of some or all indices at set times, and proofs that they restore."""
 
     indices: Indices = field(default_factory=list)
@@ -28,7 +28,7 @@ class IndexSchedule(DrilledSchedule, rename="camel", frozen=True, kw_only=True):
     ] = None
 
 
-class SnapshotTaken(Struct, rename="camel", frozen=True, kw_only=True):
+class SnapshotSummary(Struct, rename="camel", frozen=True, kw_only=True):
     """One snapshot in its repository."""
 
     key: Annotated[str, doc("The snapshot's name in its repository.")]

@@ -19,12 +19,12 @@ from common.resources.fields import (
     doc,
     keyed,
     matching,
-)  # fmt: skip
-from common.resources.kind import AGE, Column, CustomResource, Kind, Rule
-from common.snapshot.drill import DrillStatus
+)
+from common.resources.kind import AGE, Column, CustomResource, Kind, ValidationRule
+from common.snapshot.api import DrillStatus
+from es_operator.api.distribution import DistributionName
 from es_operator.api.security import TLS, Auth, NetworkPolicy
-from es_operator.api.snapshots import IndexSchedule, RestoreFrom, SnapshotTaken
-from es_operator.distribution import Name
+from es_operator.api.snapshots import IndexSchedule, RestoreFrom, SnapshotSummary
 
 Role = Literal[
     "master", "data", "data_content", "data_hot", "data_warm", "data_cold", "data_frozen", "ingest", "ml",
@@ -113,7 +113,9 @@ class HttpService(Struct, rename="camel", kw_only=True):
 class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     """What a cluster shall be."""
 
-    distribution: Annotated[Name, doc("Whose nodes they are. A cluster keeps what it was made with.")] = "elasticsearch"
+    distribution: Annotated[DistributionName, doc("Whose nodes they are. A cluster keeps what it was made with.")] = (
+        "elasticsearch"
+    )
     version: Annotated[str, doc("Version of the distribution, such as 8.19.0."), Meta(max_length=64)]
     image: Annotated[
         Image | None, doc("Default: upstream's, docker.elastic.co/elasticsearch/elasticsearch:<version> or its like.")
@@ -187,7 +189,9 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     nodes: Annotated[int, doc("Number of nodes that have joined.")] = 0
     ready: Annotated[str, doc("Ready nodes of wanted nodes.")] = ""
     node_sets: Annotated[list[NodeSetStatus], doc("The same, by StatefulSet.")] = field(default_factory=list)
-    snapshots: Annotated[list[SnapshotTaken], doc("The newest good ones that are there.")] = field(default_factory=list)
+    snapshots: Annotated[list[SnapshotSummary], doc("The newest good ones that are there.")] = field(
+        default_factory=list
+    )
     last_snapshot_time: Annotated[str, doc("When the last good snapshot was taken.")] = ""
     drill: Annotated[DrillStatus | None, doc("The last restore drill.")] = None
     pending_nodes: Annotated[
@@ -228,11 +232,11 @@ KIND = Kind(
     accepted_spec="status",
     live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes"),
     spec_rules=(
-        Rule(
+        ValidationRule(
             "self.nodeSets.exists(s, (!has(s.roles) || 'master' in s.roles) && (!has(s.count) || s.count > 0))",
             "at least one node must have the role master",
         ),
-        Rule(
+        ValidationRule(
             "(has(self.distribution) ? self.distribution : 'elasticsearch')"
             " == (has(oldSelf.distribution) ? oldSelf.distribution : 'elasticsearch')",
             "a cluster keeps its distribution: restore a snapshot into a new one",

@@ -1,1 +1,1 @@
-"""One lesson of an administrator a function, one subject a file."""
+"""Pure rules that turn an observation into a plan. analyze.py defines their order."""

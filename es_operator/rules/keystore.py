@@ -1,58 +1,132 @@
-"""The keystore: there before the first node, and with the keys that snapshots need."""
+"""Decides when the keystore is written, and whether it may hold S3 keys.
+
+A node without repository-s3 exits at startup with "unknown secure setting", and a running one does not notice the keys.
+So they are written only after every node has reported the plugin. Only the nodes know what their image contains.
+"""
 
 from __future__ import annotations
 
 from common.control.plan import Plan, Reason, Step
-from es_operator.keystore.calls import KeepKeys, MoveKeys
-from es_operator.keystore.file import format_of
-from es_operator.keystore.s3_plugin import keys_withheld
-from es_operator.observation import Observation
+from common.snapshot.api import Destination
+from common.snapshot.on_demand import pending_plan
+from es_operator.objects.keystore import keystore_format
+from es_operator.observation.calls import KeepKeys, MoveKeys
+from es_operator.observation.cluster import Observation
+from es_operator.observation.state import KeystoreState
 
-AT_ONCE = 0.1  # seconds; what the operator wrote itself brings no look
+IMMEDIATE_REQUEUE_SECONDS = 0.1  # what the operator wrote itself brings no look
+S3_PLUGIN = "repository-s3"
+PLUGIN_MISSING, PLUGIN_UNCONFIRMED = "PluginMissing", "PluginUnconfirmed"
+_UNKNOWN_S3_SETTING_ERROR = "unknown secure setting [s3.client."
 
 
-def plain_text_step(seen: Observation) -> Step | None:
+def legacy_s3_secret_step(observed: Observation) -> Step | None:
     """Keys that an old resource holds in plain text go into a Secret, after each edit; a condition warns of them."""
-    if seen.keys_to_move is None:
+    if observed.keys_to_move is None:
         return None
-    return Step(MoveKeys(seen.keys_to_move), "S3 keys of the resource go into a Secret", alone=True)
+    return Step(MoveKeys(observed.keys_to_move), "S3 keys of the resource go into a Secret", alone=True)
 
 
-def secure_settings_first(seen: Observation) -> Plan | None:
+def sync_secure_settings(observed: Observation) -> Plan | None:
     """Nodes read most secure settings only as they start, so their template has a digest of them.
 
     That is known once the keystore is written: a template that was applied before would cost each node a restart more.
     Source: Elasticsearch, "Secure settings": reloadable secure settings.
     """
-    read = seen.keystore.settings.secrets if seen.keystore is not None else ()
-    if seen.around.offline or read == seen.around.secure_settings:
+    read = observed.keystore.settings.secrets if observed.keystore is not None else ()
+    if observed.around.offline or read == observed.around.secure_settings:
         return None
     why = "secure settings go into the nodes' keystore"
-    return Plan((Step(_keep_keys(seen), why),), reasons=(Reason("SecureSettingsChanged", why),), look_again=AT_ONCE)
+    return Plan(
+        (Step(_keystore_call(observed), why),),
+        reasons=(Reason("SecureSettingsChanged", why),),
+        requeue_after=IMMEDIATE_REQUEUE_SECONDS,
+    )
 
 
-def keystore_step(seen: Observation) -> Step | None:
+def keystore_step(observed: Observation) -> Step | None:
     """Write it anew when a Secret's keys changed, or when nodes of another version want another format.
 
     A node that finds no keystore when it starts writes one of its own, and would never read ours: so it is there from
     the beginning, also without any keys.
     """
-    call, known = _keep_keys(seen), seen.keystore
+    call, known = _keystore_call(observed), observed.keystore
     if known is not None:
         origins = known.origins
         if call.remove_s3_keys and any(origin.client for origin in origins.values()):
             return Step(call, "Removing the S3 keys from the keystore: a node lacks the plugin repository-s3")
-        unread = [n for n in call.secrets if n not in origins or origins[n].version != seen.s3_secrets[n]]
+        unread = [n for n in call.secrets if n not in origins or origins[n].version != observed.s3_secrets[n]]
         if not unread and known.formats.issuperset(call.formats):
             return None
     why = "keys for snapshots go into the nodes' keystore" if call.secrets else "nodes get a keystore"
     return Step(call, why, alone=True)
 
 
-def _keep_keys(seen: Observation) -> KeepKeys:
-    record = seen.surviving_record
-    versions = [v for v in (seen.version, record.version if record else None) if v is not None]
-    formats = tuple(sorted({format_of(version) for version in versions}))
-    if keys_withheld(seen) is not None:
+def _keystore_call(observed: Observation) -> KeepKeys:
+    record = observed.surviving_record
+    versions = [v for v in (observed.version, record.version if record else None) if v is not None]
+    formats = tuple(sorted({keystore_format(version) for version in versions}))
+    if s3_keys_blocker(observed) is not None:
         return KeepKeys((), formats, remove_s3_keys=True)
-    return KeepKeys(tuple(sorted(seen.s3_secrets)), formats)
+    return KeepKeys(tuple(sorted(observed.s3_secrets)), formats)
+
+
+def s3_plugin_is_bundled(observed: Observation) -> bool:
+    """Whether every version that runs or may start has the plugin built in."""
+    versions = (
+        observed.version,
+        observed.newest_started_version,
+        *observed.running_versions,
+        *(w.version for w in observed.workloads),
+    )
+    behind = (pod.version for pod in observed.stale_pods)
+    return all(version.bundles_s3 for version in (*versions, *behind) if version is not None)
+
+
+def s3_keys_blocker(observed: Observation) -> Reason | None:
+    """Why the keystore must hold no S3 keys; None if it may. Keys that it has stay until a node lacks the plugin."""
+    if s3_plugin_is_bundled(observed):
+        return None
+    reported = observed.cluster.s3_plugin if observed.cluster is not None else {}
+    lacking = [name for name, installed in sorted(reported.items()) if not installed]
+    lacking += [pod.name for pod in observed.pods if _UNKNOWN_S3_SETTING_ERROR in pod.said]
+    if lacking:
+        return Reason(
+            PLUGIN_MISSING,
+            f"{lacking[0]} does not have the plugin {S3_PLUGIN} and would not start with S3 keys. "
+            f"{_plugin_advice(observed)}",
+        )
+    has_keys = observed.keystore is not None and any(origin.client for origin in observed.keystore.origins.values())
+    confirmed = bool(reported) and not observed.missing and all(pod.name in reported for pod in observed.pods)
+    if has_keys or confirmed:
+        return None
+    return Reason(
+        PLUGIN_UNCONFIRMED,
+        f"S3 keys are added once every node has joined and has the plugin {S3_PLUGIN}. {_plugin_advice(observed)}",
+    )
+
+
+def _plugin_advice(observed: Observation) -> str:
+    if observed.layout.role_label:
+        return "Set elastic-search-image to an image that contains it."
+    if S3_PLUGIN in observed.hub.plugins:
+        return "Each pod installs it when it starts."
+    return "Add it to spec.plugins, unless spec.image contains it."
+
+
+def await_s3_keys(
+    keystore: KeystoreState | None, destination: Destination, withheld: Reason | None = None
+) -> Plan | None:
+    """Wait until the nodes' keystore has the destination's keys; None where it does."""
+    secret = destination.secret_name
+    if keystore is None:
+        return pending_plan("ClusterStarts", "the cluster has no keystore yet")
+    if secret is None or keystore.client(secret) is not None:
+        return None
+    origin = keystore.origins.get(secret)
+    if origin is not None:
+        return pending_plan("SecretIncomplete", origin.complaint)
+    if withheld is not None:
+        return pending_plan(withheld.code, withheld.message)
+    step = Step(KeepKeys((secret,), ()), "keys for the snapshot go into the nodes' keystore")
+    return pending_plan("KeysMissing", f"the keys of {secret} go into the nodes' keystore", step)

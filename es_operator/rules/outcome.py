@@ -7,24 +7,26 @@ from collections.abc import Sequence
 from common.control.plan import Action, Plan, Reason, Step
 
 
-def wait(code: str, message: str, look_again: float | None) -> Plan:
+def wait(code: str, message: str, requeue_after: float | None) -> Plan:
     """Do nothing now, and say why."""
-    return Plan(reasons=(Reason(code, message),), look_again=look_again)
+    return Plan(reasons=(Reason(code, message),), requeue_after=requeue_after)
 
 
-def step(*actions: Action, why: str, look_again: float | None = None, quiet: bool = False) -> Plan:
+def step(*actions: Action, why: str, requeue_after: float | None = None, quiet: bool = False) -> Plan:
     """Take these actions, one after the other."""
-    return Plan(steps=tuple(Step(action, why, alone=True, quiet=quiet) for action in actions), look_again=look_again)
+    return Plan(
+        steps=tuple(Step(action, why, alone=True, quiet=quiet) for action in actions), requeue_after=requeue_after
+    )
 
 
-def said_beside(plan: Plan, why: Reason, look_again: float) -> Plan:
+def with_reason(plan: Plan, why: Reason, requeue_after: float) -> Plan:
     """The same plan, which also says why something else is held back, and looks at that again."""
-    dues = [look_again, *([plan.look_again] if plan.look_again is not None else [])]
+    dues = [requeue_after, *([plan.requeue_after] if plan.requeue_after is not None else [])]
     reasons = plan.reasons if why in plan.reasons else (*plan.reasons, why)
-    return Plan(plan.steps, reasons=reasons, look_again=min(dues))
+    return Plan(plan.steps, reasons=reasons, requeue_after=min(dues))
 
 
-def listed(names: Sequence[str], most: int = 5) -> str:
+def format_names(names: Sequence[str], most: int = 5) -> str:
     """Names for a sentence; a long list is cut."""
     shown = ", ".join(names[:most])
     return shown if len(names) <= most else f"{shown} and {len(names) - most} more"

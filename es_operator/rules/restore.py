@@ -1,4 +1,4 @@
-"""A cluster that begins with a snapshot."""
+"""Restores a new cluster from spec.restoreFrom, and schedules restore drills."""
 
 from __future__ import annotations
 
@@ -6,50 +6,77 @@ import json
 
 import msgspec
 
-from common.control.create import without_nulls
-from common.control.plan import Refused, Step
-from common.workload.owner import owner_reference
-from common.workload.plain import plain
+from common.control.plan import Apply, Refused, Step
+from common.snapshot.restore import without_nulls
+from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
+from common.workload.manifests import owner_reference, to_unstructured
 from es_operator.api.snapshots import RestoreFrom
 from es_operator.api.v1_restore import KIND
-from es_operator.calls import AskForRestore
-from es_operator.observation import Observation
-from es_operator.snapshots.of_cluster import default_destination
+from es_operator.objects.backup import cron_job_prefix, default_destination
+from es_operator.objects.restore import drill_cron_job
+from es_operator.observation.calls import AskForRestore
+from es_operator.observation.cluster import Observation
+from es_operator.observation.upgrade import Release
+from es_operator.rules.backup import usable_schedules
 
 
-def restore_at_birth(seen: Observation) -> tuple[Step, ...]:
+def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     """Ask for the restore before anything else is there: an ElasticsearchRestore, which waits for the first master.
 
     Once there is any trace of the cluster it is never asked for again: what people wrote since would be overwritten.
     So it must be the very first step; an operator that ends right after it finds the request there, and goes on.
     Raises Refused where nobody could know which snapshot is meant: the cluster would start, and stay, empty.
     """
-    asked = seen.hub.restore_from
-    if asked is None or seen.workloads or seen.claims or seen.record is not None or seen.cluster_uuid:
+    requested = observed.hub.restore_from
+    if (
+        requested is None
+        or observed.workloads
+        or observed.claims
+        or observed.record is not None
+        or observed.cluster_uuid
+    ):
         return ()
-    name = f"{seen.key.name}-{seen.meta.uid[:8]}"  # another cluster of this name has another restore
+    name = f"{observed.key.name}-{observed.meta.uid[:8]}"  # another cluster of this name has another restore
     manifest = {
         "apiVersion": KIND.resource.api_version,
         "kind": KIND.resource.kind,
         "metadata": {
             "name": name,
-            "namespace": seen.key.namespace,
-            "ownerReferences": [owner_reference(seen.resource, seen.meta)],
+            "namespace": observed.key.namespace,
+            "ownerReferences": [owner_reference(observed.resource, observed.meta)],
         },
-        "spec": {"clusterName": seen.key.name, "source": without_nulls(plain(_source(seen, asked)))},
+        "spec": {
+            "clusterName": observed.key.name,
+            "source": without_nulls(to_unstructured(_resolve_source(observed, requested))),
+        },
     }
     call = AskForRestore(name, json.dumps(manifest, sort_keys=True))
     return (Step(call, f"it begins with a snapshot: ElasticsearchRestore {name}"),)
 
 
-def _source(seen: Observation, asked: RestoreFrom) -> RestoreFrom:
+def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFrom:
     """What is left unsaid, said: the new cluster has a repository too, and must not be restored from that one."""
-    before = asked.before or (None if asked.key else seen.meta.creation_timestamp or None)
-    if asked.snapshot_name is not None:
-        return asked
-    if asked.destination is not None or asked.cluster_name not in (None, seen.key.name):
-        return msgspec.structs.replace(asked, before=before)
-    destination = default_destination(seen.hub.snapshots)
+    before = requested.before or (None if requested.key else observed.meta.creation_timestamp or None)
+    if requested.snapshot_name is not None:
+        return requested
+    if requested.destination is not None or requested.cluster_name not in (None, observed.key.name):
+        return msgspec.structs.replace(requested, before=before)
+    destination = default_destination(observed.hub.snapshots)
     if destination is None:
         raise Refused("InvalidSpec", "spec.restoreFrom: say where the snapshots are, in destination")
-    return msgspec.structs.replace(asked, destination=destination, before=before)
+    return msgspec.structs.replace(requested, destination=destination, before=before)
+
+
+def drill_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
+    """A CronJob for each schedule that asks for drills and whose keys are in the keystore, and none for others."""
+    requested = schedules_with_drills(observed.hub.snapshots)
+    return (
+        *(
+            Step(Apply(drill_cron_job(observed, schedule, client, release)), f"drills of the schedule {schedule.name}")
+            for schedule, client in usable_schedules(observed)
+            if schedule in requested
+        ),
+        *delete_obsolete_drills(
+            observed.drills, observed.key.namespace, cron_job_prefix(observed.key), observed.hub.snapshots
+        ),
+    )

@@ -1,61 +1,246 @@
-"""Which StorageClass volumes are of, and what this Kubernetes cannot give."""
+"""Expands volumes, recreates StatefulSets for a new volume size, and protects and deletes PVCs."""
 
 from __future__ import annotations
 
-from es_operator.layout import Group
-from es_operator.observation import Observation
+from collections.abc import Iterable, Iterator
 
-DRIVER_OF_RETIRED_PROVISIONER = {
-    "kubernetes.io/aws-ebs": "ebs.csi.aws.com",
-    "kubernetes.io/gce-pd": "pd.csi.storage.gke.io",
-    "kubernetes.io/azure-disk": "disk.csi.azure.com",
-    "kubernetes.io/cinder": "cinder.csi.openstack.org",
-    "kubernetes.io/vsphere-volume": "csi.vsphere.vmware.com",
-}
-"""Kubernetes took these provisioners out and hands their claims to CSI drivers, where those are installed.
+import msgspec
 
-Source: Kubernetes, "Kubernetes 1.31: completion of in-tree cloud provider removal", and the CSI migration page.
-"""
+from common.control.plan import Plan, Reason, Step
+from common.kube.quantity import to_bytes
+from es_operator.objects.storage import group_pvcs, volume_bytes
+from es_operator.observation.calls import (
+    DeleteDrainedClaim,
+    GrowClaim,
+    KeepClaim,
+    KeepVolumes,
+    LowerReplicas,
+    RecordOnClaims,
+    RenewStatefulSet,
+)
+from es_operator.observation.cluster import Observation
+from es_operator.observation.workloads import Pod, Pvc, Workload
+from es_operator.rules.outcome import format_names, step, wait
+from es_operator.rules.scaling import desired_workloads
+from es_operator.rules.upgrade import target_release
+
+EXPANSION_POLL_SECONDS = 15.0  # a claim that has grown brings a look at once
+_RESIZE_ERROR = "ResizeError"
+"""Ends the type of a claim's condition where its driver, or the machine, failed. Others come with each growth."""
+GROWTH_FACTOR = 1.5  # times; some clouds let a volume grow only a few times a day
+MIN_FILESYSTEM_RATIO = 0.8  # of a volume; a file system that is smaller has yet to follow its last growth
+MIB = 1 << 20
+PVC_TERMINATING = "PVCTerminating"
 
 
-def missing_driver(seen: Observation) -> str | None:
-    """The CSI driver without which the provisioner that the resource names makes no volume here."""
-    driver = DRIVER_OF_RETIRED_PROVISIONER.get(seen.notes.provisioner)
-    if driver is None or seen.around.offline or seen.around.csi_drivers is None or driver in seen.around.csi_drivers:
-        return None
-    return driver
+def expand_volumes(observed: Observation) -> Plan | None:
+    """Ask for more for one claim, and for all others when it has what it asked for.
 
-
-def class_of(seen: Observation, group: Group) -> str | None:
-    """The class of a group's volumes; None is the default class.
-
-    A class whose volumes can never be made here would keep the cluster from ever starting. The default class gives the
-    data a place, and a condition says that it is not the one that was asked for.
+    So a class that promises to grow volumes and does not is found out with one of them. It waits for nothing else: a
+    full disk may be what keeps the cluster red. Nor is one waited for that hangs, once its size was set back.
+    Source: Kubernetes, "Expanding Persistent Volumes Claims".
     """
-    if seen.layout.zone_classes and group.zone and missing_driver(seen):
+    claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in group_pvcs(observed, group))
+    growing = [c for c, desired in claims if c.growing and c.capacity < desired]
+    if growing:
+        errors = "; ".join(f"{c.name}: {c.complaint}" for c in growing if c.complaint)
+        message = f"{format_names([c.name for c in growing])} grows{'; ' * bool(errors)}{errors}"
+        return wait(
+            "VolumesDoNotGrow" if _RESIZE_ERROR in errors else "GrowingVolumes", message, EXPANSION_POLL_SECONDS
+        )
+    steps: list[Step] = []
+    for group in observed.layout.groups:
+        desired = volume_bytes(group)
+        small = [c for c in group_pvcs(observed, group) if c.may_grow(desired)]
+        if not small or small[0].storage_class in observed.around.unexpandable_classes:
+            continue
+        proven = any(c.capacity >= desired for c in group_pvcs(observed, group))
+        size = str(group.node_set.storage.size)
+        for claim in small if proven else small[:1]:
+            steps.append(Step(GrowClaim(claim.name, claim.uid, size), f"{claim.name} is to have {size}", alone=True))
+    return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
+
+
+def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ...]:
+    """Reset the `whenScaled: Delete` that 0.1.0 set during a scale-down, once the drained nodes have gone.
+
+    Whether they have gone is asked of the API server: after a start the cache may not know of the pod that is going,
+    and Kubernetes leaves its volume where the policy changes under it. `after`: a plan that removes the next node
+    resets the policy itself.
+    """
+    goes_on = {s.action.workload for s in after.steps if isinstance(s.action, LowerReplicas)}
+    return tuple(
+        Step(
+            KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), "the drained nodes have gone",
+            quiet=True, healing=True,
+        )
+        for w in observed.workloads
+        if w.parting and w.replicas and not w.leaving and w.name not in goes_on
+        and not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)
+    )  # fmt: skip
+
+
+def scale_down_in_progress(workload: str, replicas: int, pods: Iterable[Pod], claims: Iterable[Pvc]) -> bool:
+    """Whether a node of a StatefulSet is still going, or its volume is."""
+    return any(p.group == workload and p.ordinal >= replicas for p in pods) or any(
+        c.group == workload and c.of_pod for c in claims
+    )
+
+
+def recreate_stateful_set(observed: Observation) -> Plan | None:
+    """The claim template of a StatefulSet can never be changed: it is deleted without its pods, and made anew.
+
+    Or the next node would start on a small volume. Only when every claim that is there asks for the new size, and when
+    nothing else is under way: meanwhile nobody would make a pod anew.
+    Source: Kubernetes, "Delete a StatefulSet": --cascade=orphan.
+    """
+    if observed.leaving or observed.outdated or observed.missing or any(not p.ready for p in observed.pods):
         return None
-    if seen.layout.zone_classes and seen.around.csi_drivers is None:
-        # An operator that could list the drivers may have chosen the default class. Keep the class that is in use.
-        in_use = (claim.storage_class for claim in seen.claims if claim.group == group.name and claim.storage_class)
-        return next(in_use, group.storage_class)
-    return group.storage_class
+    if any(claim.drained for claim in observed.claims):
+        return None  # the next StatefulSet would start a node for each PVC that it finds
+    for group in observed.layout.groups:
+        existing, desired = observed.workload_for(group), volume_bytes(group)
+        if (
+            existing is None
+            or existing.leaving
+            or not existing.storage_size
+            or to_bytes(existing.storage_size) >= desired
+            or not existing.update_revision
+        ):
+            continue
+        if existing.replicas == group.count and all(c.requested >= desired for c in group_pvcs(observed, group)):
+            renew = RenewStatefulSet(
+                existing.name, existing.uid, existing.resource_version, _replacement_manifest(observed, existing)
+            )
+            return step(renew, why=f"{existing.name} is made anew, without its pods, for the new size of volumes")
+    return None
 
 
-def storage_unknown(seen: Observation) -> bool:
-    """Whether the operator lacks the permission to list StorageClasses or CSIDrivers."""
-    return seen.around.storage_classes is None or seen.around.csi_drivers is None
+def _replacement_manifest(observed: Observation, existing: Workload) -> str:
+    """What will be applied when it has gone."""
+    after = msgspec.structs.replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
+    manifest = next(
+        m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
+    )
+    return msgspec.json.encode(observed.around.registry.manifest(manifest), order="sorted").decode()
 
 
-def zone_classes(seen: Observation) -> list[tuple[str, str]]:
-    """Zones and the names of the classes to make for them. An existing class is left as it is: it may be shared."""
-    if not seen.layout.zone_classes or storage_unknown(seen) or missing_driver(seen):
-        return []
-    named = {g.zone: g.storage_class for g in seen.layout.groups if g.zone and g.storage_class}
-    return [(zone, name) for zone, name in named.items() if name not in (seen.around.storage_classes or ())]
+def unexpandable_pvc(observed: Observation) -> Pvc | None:
+    """The first claim that is too small and whose class does not let it grow."""
+    return next(
+        (
+            claim
+            for group in observed.layout.groups
+            for claim in group_pvcs(observed, group)
+            if claim.may_grow(volume_bytes(group)) and claim.storage_class in observed.around.unexpandable_classes
+        ),
+        None,
+    )
 
 
-def missing_zones(seen: Observation) -> list[str]:
-    """Zones that no machine is labelled with."""
-    if seen.around.offline or seen.around.zones is None:
-        return []
-    return [z for z in seen.layout.zones if z not in seen.around.zones]
+def expand_full_volumes(observed: Observation) -> Plan | None:
+    """A disk above the low watermark gets no further shard, and ten points later its indices take no writes.
+
+    Source: Elasticsearch, "Disk-based shard allocation settings".
+    """
+    steps = tuple(
+        Step(GrowClaim(claim.name, claim.uid, f"{size // MIB}Mi"), f"{claim.name} is nearly full: it grows", alone=True)
+        for claim, size in nearly_full_pvcs(observed)
+        if _can_expand(observed, claim, size) and not claim.growing
+    )
+    return Plan(steps, requeue_after=EXPANSION_POLL_SECONDS) if steps else None
+
+
+def pvcs_at_max_size(observed: Observation) -> list[str]:
+    """Claims that are nearly full and do not grow any further."""
+    return [
+        claim.name
+        for claim, size in nearly_full_pvcs(observed)
+        if not claim.growing and not _can_expand(observed, claim, size)
+    ]
+
+
+def nearly_full_pvcs(observed: Observation) -> Iterator[tuple[Pvc, int]]:
+    """Claims with a `maxSize` whose disks are above the low watermark, each with its next size in bytes."""
+    if observed.cluster is None:
+        return
+    full = {
+        d.node: d.total for d in observed.cluster.disks if not observed.cluster.watermark.free_bytes(d.used, d.total)
+    }
+    for group in observed.layout.groups:
+        most = group.node_set.storage.max_size
+        if most is None:
+            continue
+        for claim in group_pvcs(observed, group):
+            if full.get(claim.node, 0) > MIN_FILESYSTEM_RATIO * claim.capacity and claim.requested >= volume_bytes(
+                group
+            ):
+                yield claim, min(int(claim.capacity * GROWTH_FACTOR), to_bytes(most)) // MIB * MIB
+
+
+def _can_expand(observed: Observation, claim: Pvc, size: int) -> bool:
+    return (
+        size > claim.capacity
+        and claim.may_grow(size)
+        and claim.storage_class not in observed.around.unexpandable_classes
+    )
+
+
+def terminating_pvc_blocker(observed: Observation) -> Reason | None:
+    """Block restarts and scale-downs while a node that stays has a terminating PVC.
+
+    Its volume goes as soon as its pod stops. So it must not restart, and it is no place for another node's last copy
+    of a shard or of the cluster state.
+    """
+    names = [claim.name for claim in observed.terminating_claims if claim.node not in observed.leaving]
+    if not names:
+        return None
+    return Reason(
+        PVC_TERMINATING,
+        f"No node is restarted or removed while PVC {format_names(names)} is being deleted. See the AtRisk condition.",
+    )
+
+
+def record_cluster_on_pvcs(observed: Observation) -> Plan | None:
+    """Keep the cluster's identity and version with its data.
+
+    After the CRD was deleted, nothing else says which version wrote the volumes, and a version in Git that was refused
+    until then would be started on them.
+    """
+    known = observed.record
+    if known is None or not (known.cluster_uuid and known.version and known.image):
+        return None
+    record = f"{known.cluster_uuid} {known.version} {known.image}"
+    outdated = tuple(
+        (c.name, c.uid) for c in observed.claims if c.record != record and not (c.terminating or c.drained)
+    )
+    why = "Recording the cluster UUID and version on the PVCs"
+    return Plan((Step(RecordOnClaims(outdated, record), why, quiet=True),)) if outdated else None
+
+
+def delete_drained_pvcs(observed: Observation) -> Plan | None:
+    """Delete the PVC of a node that was drained and removed, and unmark one whose node is wanted again.
+
+    The StatefulSet's `whenScaled: Delete` is not used: if it is left behind, a manual scale-down deletes volumes that
+    were never drained.
+    """
+    steps: list[Step] = []
+    for claim in (claim for claim in observed.claims if claim.drained and not claim.terminating):
+        if claim.node in observed.layout.nodes:
+            steps.append(Step(KeepClaim(claim.name, claim.uid), f"Keeping PVC {claim.name}: its node is wanted again"))
+        elif (
+            claim.node not in observed.leaving
+            and observed.pod(claim.node) is None
+            and _is_redundant(observed, claim.node)
+        ):
+            why = f"Deleting PVC {claim.name}: its node was drained and removed"
+            steps.append(Step(DeleteDrainedClaim(claim.name, claim.uid, claim.node), why))
+    return Plan(tuple(steps)) if steps else None
+
+
+def _is_redundant(observed: Observation, node: str) -> bool:
+    return (
+        observed.cluster is not None
+        and observed.cluster.is_complete_without(node)
+        and terminating_pvc_blocker(observed) is None
+    )

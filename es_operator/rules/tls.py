@@ -1,74 +1,97 @@
-"""Wishes for TLS, users and passwords that only a person can mend."""
+"""Issues and renews certificates, and rotates the CA without a restart or a failed request.
+
+What is done when stands in common/certificates. Elasticsearch reads all of them anew within seconds of a change, those
+whom it trusts too: so nothing about them restarts a node.
+Source: Elasticsearch, "Update certificates with the same CA", "… with a different CA"; seen with 6.8 to 9.2.
+"""
 
 from __future__ import annotations
 
-import re
+from common.certificates import rules, secret_annotations
+from common.certificates.observation import RotationContext
+from common.certificates.spec import BACKDATE_SECONDS
+from common.control.plan import Plan, Refused, Step
+from es_operator.objects.tls import desired_certificates
+from es_operator.observation.calls import CopyCertificate
+from es_operator.observation.cluster import Observation
+from es_operator.observation.tls import HTTP, TRANSPORT
+from es_operator.rules.outcome import format_names, wait
+from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
+from es_operator.rules.validation_security import SECURITY_CHECKS
 
-from common.control.plan import Refused
-from common.pki.certify import is_address
-from common.resources.duration import seconds
-from common.resources.fields import SUBDOMAIN_PATTERN
-from es_operator.auth.wish import ELASTIC, KIBANA, SELF
-from es_operator.observation import Observation
-from es_operator.tls.terms import why_not
-
-LEAST_VALIDITY = 3600.0
-"""Seconds. A shorter life leaves no time to notice that renewing fails."""
-
-
-def tls_possible(seen: Observation) -> None:
-    """A version or image that has none of it would not start with the settings for it."""
-    asked = seen.hub.tls.mode in ("Own", "Secrets") or seen.hub.auth is not None
-    why = why_not(seen.version, seen.hub.image)
-    if asked and why and not seen.workloads:
-        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}; ask for another version, or for mode Off")
-    if seen.hub.auth is not None and not seen.tls.terms.secured:
-        raise Refused(
-            "AuthNotPossible", "spec.auth: a cluster without TLS asks nobody for a password; see spec.tls.mode"
-        )
+ROTATION_POLL_SECONDS = 5.0  # what a node has read changes no object
+CLIENT_TRUST_DELAY_SECONDS = rules.CA_OVERLAP_SECONDS
+"""Seconds for which a new authority is trusted before clients are shown a certificate of it. Nodes follow within
+seconds, while many clients read whom they trust only when they start."""
 
 
-def tls_consistent(seen: Observation) -> None:
-    """A wish that contradicts itself, or that lacks something."""
-    tls = seen.hub.tls
-    if tls.mode == "Secrets" and not (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: mode Secrets needs httpSecret or transportSecret")
-    if tls.mode != "Secrets" and (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret are for mode Secrets; set it")
-    for name in tls.names:
-        if not is_address(name) and not re.match(SUBDOMAIN_PATTERN, name.removeprefix("*.")):
-            raise Refused(
-                "InvalidSpec", f"spec.tls.names: {name[:80]!r} is no name or address that a client connects by"
-            )
-    if (seconds(tls.validity) or 0.0) < LEAST_VALIDITY:
-        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is less than 1h; ask for more")
+def certificate_steps(observed: Observation) -> tuple[Step, ...]:
+    """What has to be done about them now."""
+    if not observed.tls.config.secured:
+        return ()
+    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
+    return (*rules.certificate_steps(needed, observed.tls, _rotation_state(observed)), *_copy_steps(observed))
 
 
-def certificates_usable(seen: Observation) -> None:
-    """Secrets that are somebody else's; and for a new cluster, those that are not there or cannot be used.
+def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
+    """The same for a resource with a mistake in it; None where that is what they are made of, or there are none.
 
-    A running one keeps the certificate that it has, and a condition says what is wrong with the new one.
+    After some weeks nodes would no longer let each other in.
     """
-    if seen.tls.taken:
-        raise Refused(
-            "SecretTaken", f"the Secret {seen.tls.taken[0]} is needed and not the operator's: delete or rename it"
-        )
-    if seen.tls.wrong and not seen.workloads:
-        raise Refused("CertificateUnusable", f"spec.tls: {seen.tls.wrong[0]}")
+    if not observed.workloads or not observed.tls.config.secured:
+        return None
+    try:
+        for check in (check_name_syntax, check_name_lengths, check_unique_node_sets, *SECURITY_CHECKS):
+            check(observed)
+    except Refused:
+        return None
+    return Plan(steps=certificate_steps(observed), requeue_after=rules.RENEWAL_CHECK_SECONDS)
 
 
-def users_told_apart(seen: Observation) -> None:
-    """Users and roles that the operator makes itself."""
-    auth = seen.hub.auth
-    if auth is None:
-        return
-    for user in auth.users:
-        if user.name in (ELASTIC, SELF, KIBANA):
-            more = "; see spec.auth.elasticPasswordSecret" if user.name == ELASTIC else ""
-            raise Refused("InvalidSpec", f"spec.auth.users: {user.name} is there by itself{more}")
-    for role in auth.roles:
-        if role.name in (SELF, "superuser"):
-            raise Refused("InvalidSpec", f"spec.auth.roles: {role.name} is there by itself; choose another name")
+def can_remove_previous_ca(observed: Observation) -> bool:
+    """Nobody needs the former authority any more, as far as the nodes themselves say."""
+    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
+    return rules.may_remove_previous_ca(needed, observed.tls, _rotation_state(observed))
 
 
-SECURITY_CHECKS = (tls_possible, tls_consistent, users_told_apart, certificates_usable)
+def await_ca_rotation(observed: Observation) -> Plan | None:
+    """One authority takes over from another, and nodes have yet to follow."""
+    if not observed.tls.rotating:
+        return None
+    if observed.tls.untrusting_pods:
+        message = f"{format_names(observed.tls.untrusting_pods)} has yet to trust the new authority"
+        return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
+    if observed.tls.stale:
+        message = f"{format_names(observed.tls.stale)} has yet to show its new certificate"
+        return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
+    return None
+
+
+def _copy_steps(observed: Observation) -> tuple[Step, ...]:
+    sources = {HTTP: (observed.tls.config.http, observed.layout.secrets.http),
+               TRANSPORT: (observed.tls.config.transport, observed.layout.secrets.transport)}  # fmt: skip
+    return tuple(
+        Step(CopyCertificate(part, *sources[part], state), f"the Secret {sources[part][0]} holds another certificate")
+        for part, state in observed.tls.user_secrets.items()
+        if part not in observed.tls.leaves or observed.tls.leaves[part].subject != state
+    )
+
+
+def _rotation_state(observed: Observation) -> RotationContext:
+    authority = observed.tls.authority
+    told = (
+        authority is not None
+        and observed.meta.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == authority.rotation != ""
+    )
+    began = authority.not_before + BACKDATE_SECONDS if authority is not None else 0.0
+    formed = observed.cluster is not None and observed.cluster.formed
+    trusts = [leaf.trust for leaf in observed.tls.leaves.values() if leaf.trust.isdecimal()]
+    return RotationContext(
+        now=observed.now,
+        notes=observed.meta.annotations,
+        all_trust=formed
+        and not observed.tls.untrusting_pods
+        and (told or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS),
+        at_rest=formed and not observed.outdated and not observed.leaving and not observed.missing,
+        trust_before=max(trusts, key=int, default=""),
+    )

@@ -19,8 +19,8 @@ class Hub(Struct, frozen=True):
 
 def hub_of(resource: CustomResource) -> Hub:
     """The wish of a resource. Raises Refused for what cannot be served."""
-    wish = resource.hub
-    return wish if isinstance(wish, Hub) else Hub(resource.spec)
+    desired = resource.hub
+    return desired if isinstance(desired, Hub) else Hub(resource.spec)
 
 
 def spec_of(resource: CustomResource) -> EtcdClusterSpec | None:

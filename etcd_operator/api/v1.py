@@ -8,7 +8,6 @@ from msgspec import Meta, Struct
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
-from common.resources.embedded import check_claim_spec
 from common.resources.fields import (
     SUBDOMAIN_PATTERN,
     Conditions,
@@ -18,23 +17,30 @@ from common.resources.fields import (
     ObjectName,
     Quantity,
     Resources,
+    check_pvc_spec,
     doc,
     keyed,
     matching,
 )  # fmt: skip
 from common.resources.kind import AGE, Column, Kind, Scale
-from common.snapshot.drill import DrillStatus
-from common.snapshot.spec import DrilledSchedule
-from etcd_operator.api.care import Maintenance, Recovery
-from etcd_operator.api.restore import RestoreFrom
-from etcd_operator.api.security import TLS, Auth
-from etcd_operator.api.status import RecoveryStatus, SnapshotTaken
+from common.snapshot.api import CronSchedule, Destination, DrillStatus, ScheduleWithDrill
+from etcd_operator.api.v1_security import TLS, Auth
 
 DEFAULT_REPOSITORY = "quay.io/coreos/etcd"
 VERSION_PATTERN = r"v?[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}(-[0-9A-Za-z.-]{1,40})?"
 Version = Annotated[str, matching(VERSION_PATTERN), Meta(max_length=64)]
 ClusterDomain = Annotated[str, Meta(pattern=SUBDOMAIN_PATTERN, max_length=120)]
 Size = Annotated[int, Meta(ge=1, le=7)]
+TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
+COLUMNS = (
+    Column("Size", ".spec.size", "integer", "Members wanted"),
+    Column("Ready", ".status.readyMembers", "integer", "Members that answer"),
+    Column("Version", ".status.currentVersion", description="Lowest version of the members"),
+    Column("Phase", ".status.phase"),
+    Column("Available", '.status.conditions[?(@.type=="Available")].status'),
+    Column("Reason", '.status.conditions[?(@.type=="Progressing")].reason', priority=1),
+    AGE,
+)
 
 
 class Storage(Struct, rename="camel", frozen=True):
@@ -59,7 +65,7 @@ class Storage(Struct, rename="camel", frozen=True):
     ] = "Retain"  # fmt: skip
 
     def __post_init__(self) -> None:
-        check_claim_spec(self.claim_spec, "claimSpec")
+        check_pvc_spec(self.claim_spec, "claimSpec")
 
 
 class EtcdOptions(Struct, rename="camel", frozen=True):
@@ -83,6 +89,85 @@ class EtcdOptions(Struct, rename="camel", frozen=True):
     corruption_check: Annotated[
         bool, doc("Compare with the other members before a started member serves (3.4 and later).")
     ] = True
+
+
+class Recovery(Struct, rename="camel", frozen=True, kw_only=True):
+    """What the operator may do by itself when it cannot be done without forgetting writes."""
+
+    quorum_loss: Annotated[
+        Literal["Report", "Rebuild"],
+        doc(
+            "When the data of a majority is gone for good: Report it and wait for a person, or Rebuild the cluster "
+            "from the survivor with the highest revision, else from the last snapshot. What was lost is reported."
+        ),
+    ] = "Report"
+
+
+class Defragmentation(Struct, rename="camel", frozen=True, kw_only=True):
+    """Giving space back that compaction freed. A member does not answer while it runs."""
+
+    mode: Annotated[
+        Literal["WhenItPays", "Schedule", "Never"],
+        doc("WhenItPays: as soon as a member could give back as much as the two limits say."),
+    ] = "WhenItPays"
+    schedule: Annotated[CronSchedule | None, doc("When, for mode Schedule.")] = None
+    min_free_percent: Annotated[int, doc("Least part of the database that is free."), Meta(ge=10, le=90)] = 50
+    min_free_mebibytes: Annotated[int, doc("Least amount that is free."), Meta(ge=1)] = 100
+
+
+class Maintenance(Struct, rename="camel", frozen=True, kw_only=True):
+    """Space that is given back, and alarms that are cleared."""
+
+    defragmentation: Annotated[Defragmentation, doc("Giving space back that compaction freed.")] = Defragmentation()
+    heal_no_space: Annotated[
+        bool, doc("On the alarm NOSPACE: compact, defragment member by member, then clear it.")
+    ] = True
+
+
+class SnapshotTaken(Struct, rename="camel", frozen=True, kw_only=True):
+    """One snapshot in the bucket."""
+
+    key: Annotated[str, doc("The object's key in its bucket.")]
+    schedule: Annotated[str, doc("The schedule that it belongs to; empty for one by hand.")] = ""
+    time: Annotated[str, doc("When it was taken.")] = ""
+    revision: int = 0
+    size: Annotated[int, doc("Bytes.")] = 0
+    version: Annotated[str, doc("Version of etcd that it was taken from.")] = ""
+    hash: Annotated[str, doc("SHA-256 of the object.")] = ""
+    verified: Annotated[bool, doc("Its checksum was right when it was written.")] = False
+
+
+class RecoveryStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """A cluster that was put back."""
+
+    time: str = ""
+    source: Annotated[str, doc("The survivor's pod, or the snapshot's key.")] = ""
+    revision_before: Annotated[int, doc("Highest revision that was known before.")] = 0
+    revision_after: Annotated[int, doc("Revision that the cluster went on from.")] = 0
+
+
+class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
+    """A snapshot: a named one, or the newest that fits."""
+
+    snapshot_name: Annotated[ObjectName | None, doc("An EtcdSnapshot of this namespace.")] = None
+    destination: Annotated[
+        Destination | None, doc("Where to look, with the prefix of the cluster that was snapshotted.")
+    ] = None
+    key: Annotated[
+        Annotated[str, Meta(min_length=1, max_length=1024)] | None,
+        doc("This very object of the bucket; the newest good one under the prefix if not set."),
+    ] = None
+    before: Annotated[
+        Annotated[str, matching(TIME_PATTERN)] | None, doc("The last one that was taken before this time (RFC 3339).")
+    ] = None
+    before_revision: Annotated[
+        Annotated[int, Meta(ge=1)] | None, doc("The last one whose revision is no higher than this.")
+    ] = None
+    bump_revision: Annotated[
+        Annotated[int, Meta(ge=0)] | None,
+        doc("By how much revisions go up, so that watchers never see them go back; 1000000000 if not set, where the "
+            "version can do that."),
+    ] = None  # fmt: skip
 
 
 class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -109,7 +194,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     tls: Annotated[TLS, doc("Encryption between members and with clients.")] = TLS()
     auth: Annotated[Auth | None, doc("Users and roles; without it everybody who can connect may do everything.")] = None
     snapshots: Annotated[
-        list[DrilledSchedule], doc("Snapshots to S3 at set times."), keyed("name"), Meta(max_length=16)
+        list[ScheduleWithDrill], doc("Snapshots to S3 at set times."), keyed("name"), Meta(max_length=16)
     ] = []
     restore_from: Annotated[
         RestoreFrom | None, doc("The snapshot that a new cluster starts from. It counts at the first start only.")
@@ -155,16 +240,6 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     conditions: Conditions = []
     observed_generation: int = 0
 
-
-COLUMNS = (
-    Column("Size", ".spec.size", "integer", "Members wanted"),
-    Column("Ready", ".status.readyMembers", "integer", "Members that answer"),
-    Column("Version", ".status.currentVersion", description="Lowest version of the members"),
-    Column("Phase", ".status.phase"),
-    Column("Available", '.status.conditions[?(@.type=="Available")].status'),
-    Column("Reason", '.status.conditions[?(@.type=="Progressing")].reason', priority=1),
-    AGE,
-)
 
 KIND = Kind(
     resource=Resource("data.triad.dev", "v1", "EtcdCluster", "etcdclusters"),

@@ -9,8 +9,7 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
-from etcd_operator.api.restore import RestoreFrom
-from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
 class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -9,7 +9,7 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Label, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.spec import Destination
+from common.snapshot.api import Destination
 
 
 class EtcdSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):

@@ -12,202 +12,225 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
-from etcd_operator.api.restore import RestoreFrom
-from etcd_operator.evidence import lost_voters, releases_data, unexamined_claims
-from etcd_operator.membership import (
-    left_voters,
+from etcd_operator.api.v1 import RestoreFrom
+from etcd_operator.objects.cluster import members_config_map
+from etcd_operator.objects.restore import ensure_job, rebuild_job
+from etcd_operator.observation.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data, lost_voters, unverified_pvcs
+from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery, RecoveryState
+from etcd_operator.observation.restore import Survivor, build_request, make_restore_id, resolve_source
+from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, steps, wait
+from etcd_operator.rules.quorum import (
+    count_lost_voters,
     loss_is_certain,
-    lost_for_good,
-    next_record,
     quorum_is_lost,
-    silent_voters,
-)  # fmt: skip
-from etcd_operator.objects import members
-from etcd_operator.observation import Observation
-from etcd_operator.restore.asked import id_of, source_of, wish_of
-from etcd_operator.restore.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
-from etcd_operator.restore.course import quorum_is_back
-from etcd_operator.restore.jobs import begin, rebuilding_job
-from etcd_operator.restore.progress import Finished, Progress, Rebuild
-from etcd_operator.restore.seen import Survivor
-from etcd_operator.restore.stopping import members_stopped
-from etcd_operator.rules.outcome import SOON, UNWELL, named, steps, wait
-from etcd_operator.rules.restore import account, choose_for, with_loss_event
+    remaining_voters,
+    unresponsive_voters,
+)
+from etcd_operator.rules.restore import describe_recovery, restore_after_loss, with_loss_event
+from etcd_operator.rules.restore_progress import members_stopped, quorum_is_back
+from etcd_operator.rules.state import next_record
 
-CONFIRM_SECONDS = 10.0
+CONFIRM_LOSS_SECONDS = 10.0
 """Between the first sight of a loss and the live look that it is acted on."""
 ELECTION_SECONDS = 30.0
 """The same where members that answer may yet find that they are a quorum."""
-PATIENCE_SECONDS = 120.0
+SURVIVOR_TIMEOUT_SECONDS = 120.0
 """For survivors that do not answer yet: one of them may know more than those that do."""
 
 
-def rebuild(seen: Observation) -> Plan | None:
+def recover_quorum(observed: Observation) -> Plan | None:
     """What is under way goes on; a loss that is proven, and seen twice, is mended where that is allowed."""
-    one = seen.progress.rebuild
-    if one is not None:
-        if quorum_is_back(seen):
-            now = msgspec.structs.replace(seen.progress, rebuild=None, doubted_since=0.0)
-            return _write(seen, now, Reason("QuorumBack", "a quorum answers again: nothing is rebuilt"))
-        match one.stage:
+    rebuild = observed.recovery_state.rebuild
+    if rebuild is not None:
+        if quorum_is_back(observed):
+            state = msgspec.structs.replace(observed.recovery_state, rebuild=None, doubted_since=0.0)
+            return _save_state(observed, state, Reason("QuorumBack", "a quorum answers again: nothing is rebuilt"))
+        match rebuild.stage:
             case "Stopping":
-                return _stop(seen, one)
+                return _await_stop(observed, rebuild)
             case "Forcing":
-                return _force(seen, one)
+                return _force_new_cluster(observed, rebuild)
             case "Starting":
-                return _start(seen, one)
-    if seen.known or seen.spec.recovery.quorum_loss != "Rebuild":
+                return _await_start(observed, rebuild)
+    if observed.has_quorum or observed.spec.recovery.quorum_loss != "Rebuild":
         return None
-    if not quorum_is_lost(seen):
+    if not quorum_is_lost(observed):
         return None
-    lost, voters = lost_for_good(seen)
-    return _mend(seen, lost == voters)
+    lost, voters = count_lost_voters(observed)
+    return _start_recovery(observed, lost == voters)
 
 
-def _mend(seen: Observation, all_lost: bool) -> Plan | None:
-    gone = lost_voters(seen)
-    since = seen.progress.doubted_since
-    said = f"the data of {named(gone)} is gone"
+def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
+    gone = lost_voters(observed)
+    since = observed.recovery_state.doubted_since
+    message = f"the data of {join_names(gone)} is gone"
     if not since:
-        doubted = msgspec.structs.replace(seen.progress, doubted_since=seen.now)
-        return _write(seen, doubted, Reason("QuorumLost", f"{said}; looked at once more before the cluster is rebuilt"))
-    if seen.now - since < (CONFIRM_SECONDS if loss_is_certain(seen) else ELECTION_SECONDS):
-        return wait("QuorumLost", f"{said}; looked at once more before the cluster is rebuilt", SOON)
-    if pinned := [pod.name for pod in seen.pods if releases_data(seen, pod.name)]:
+        doubted = msgspec.structs.replace(observed.recovery_state, doubted_since=observed.now)
+        return _save_state(
+            observed, doubted, Reason("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt")
+        )
+    if observed.now - since < (CONFIRM_LOSS_SECONDS if loss_is_certain(observed) else ELECTION_SECONDS):
+        return wait("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt", REQUEUE_SOON_SECONDS)
+    if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
         return wait(
             "QuorumLost",
-            f"{said}. Not rebuilding: the PVC of {named(pinned)} is being deleted and would go with the pod. "
+            f"{message}. Not rebuilding: the PVC of {join_names(pinned)} is being deleted and would go with the pod. "
             "The AtRisk condition says how to keep the data",
         )
-    if all_lost and (unexamined := unexamined_claims(seen)):
+    if all_lost and (unexamined := unverified_pvcs(observed)):
         return wait(
             "QuorumLost",
-            f"{said}. Not restoring a snapshot: PVC {named(unexamined)} may hold newer data. Delete ConfigMap "
-            f"{seen.key.name}-members if it is outdated, or create an EtcdRestore",
+            f"{message}. Not restoring a snapshot: PVC {join_names(unexamined)} may hold newer data. Delete ConfigMap "
+            f"{observed.key.name}-members if it is outdated, or create an EtcdRestore",
         )
     if all_lost:
-        return _from_snapshot(seen, gone)
-    if seen.ephemeral:
+        return _restore_from_snapshot(observed, gone)
+    if observed.ephemeral:
         return wait(
             "QuorumLost",
-            f"{said}, and what is left lives in emptyDirs, which go with their pods: none can be rebuilt from it; "
+            f"{message}, and what is left lives in emptyDirs, which go with their pods: none can be rebuilt from it; "
             "take a snapshot of a member that answers, and restore that",
         )
-    return _from_survivor(seen, gone, said)
+    return _rebuild_from_survivor(observed, gone, message)
 
 
-def _from_survivor(seen: Observation, gone: tuple[str, ...], said: str) -> Plan:
-    left = left_voters(seen)
-    answering = [s for s in seen.restores.survivors if left.get(s.pod) == s.id]
-    silent = silent_voters(seen)
+def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message: str) -> Plan:
+    left = remaining_voters(observed)
+    answering = [s for s in observed.restores.survivors if left.get(s.pod) == s.id]
+    unresponsive = unresponsive_voters(observed)
     if not answering:
-        return wait("QuorumLost", f"{said}, and {named(silent) or 'another'} has to answer first{seen.complaints}")
-    if silent and seen.now - seen.progress.doubted_since < PATIENCE_SECONDS:
-        return wait("QuorumLost", f"{said}; {named(silent)} may know more than those that answer{seen.complaints}")
-    best = max(answering, key=_knowledge)
-    known = [s.revision for s in answering] + [s.revision for s in seen.snapshots.catalogue]
-    one = Rebuild(
-        id=id_of(seen.meta.uid, "rebuild", str(seen.progress.doubted_since)),
+        return wait(
+            "QuorumLost",
+            f"{message}, and {join_names(unresponsive) or 'another'} has to answer first{observed.pod_problems}",
+        )
+    if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
+        return wait(
+            "QuorumLost",
+            f"{message}; {join_names(unresponsive)} may know more than those that answer{observed.pod_problems}",
+        )
+    best = max(answering, key=_log_position)
+    known = [s.revision for s in answering] + [s.revision for s in observed.snapshots.catalogue]
+    rebuild = ActiveRebuild(
+        id=make_restore_id(observed.meta.uid, "rebuild", str(observed.recovery_state.doubted_since)),
         stage="Stopping",
         survivor=best.pod,
         member=best.id,
-        volume=seen.volume_uid(best.pod),
+        volume=observed.volume_uid(best.pod),
         before=max(known),
         lost=gone,
     )
-    why = f"{said}: the cluster is rebuilt from {best.pod}, which is at revision {best.revision}; all members stop"
-    now = msgspec.structs.replace(seen.progress, rebuild=one, doubted_since=0.0)
-    return _write(seen, now, Reason("Rebuilding", why), ConfirmLoss(gone))
+    why = f"{message}: the cluster is rebuilt from {best.pod}, which is at revision {best.revision}; all members stop"
+    state = msgspec.structs.replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
+    return _save_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
 
 
-def _from_snapshot(seen: Observation, gone: tuple[str, ...]) -> Plan | None:
+def _restore_from_snapshot(observed: Observation, gone: tuple[str, ...]) -> Plan | None:
     """None where no schedule says where snapshots are: then a person is told."""
-    prefix = f"{seen.key.namespace}/{seen.key.name}"
-    source = source_of(RestoreFrom(), prefix, seen.spec.snapshots, {})
+    prefix = f"{observed.key.namespace}/{observed.key.name}"
+    source = resolve_source(RestoreFrom(), prefix, observed.spec.snapshots, {})
     if isinstance(source, str):
         return None
-    id_ = id_of(seen.meta.uid, "snapshot", str(seen.progress.doubted_since))
-    return choose_for(seen, wish_of(id_, f"the data of {named(gone)} is gone", source), ConfirmLoss(gone))
+    id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
+    return restore_after_loss(
+        observed, build_request(id_, f"the data of {join_names(gone)} is gone", source), ConfirmLoss(gone)
+    )
 
 
-def _stop(seen: Observation, one: Rebuild) -> Plan:
+def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     """Its volume can be mounted once, and no other survivor may meet the new cluster with the old one's members."""
-    if not members_stopped(seen) or not seen.restores.stopped:
-        who = named([p.name for p in seen.pods]) or "every member"
-        return wait("Rebuilding", f"{who} stops{seen.complaints}", SOON)
-    return _next(seen, one, "Forcing", f"a cluster of one is made of {one.survivor}", ConfirmStopped(one.id))
+    if not members_stopped(observed) or not observed.restores.stopped:
+        who = join_names([p.name for p in observed.pods]) or "every member"
+        return wait("Rebuilding", f"{who} stops{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    return _advance(
+        observed, rebuild, "Forcing", f"a cluster of one is made of {rebuild.survivor}", ConfirmStopped(rebuild.id)
+    )
 
 
-def _force(seen: Observation, one: Rebuild) -> Plan:
+def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     """A Job starts etcd on the survivor's volume with --force-new-cluster; again is harmless before anybody joins."""
-    if seen.volume_uid(one.survivor) != one.volume:
-        return _cancel(seen, one)
-    run = seen.restores.run(one.id, "rebuild")
+    if observed.volume_uid(rebuild.survivor) != rebuild.volume:
+        return _cancel(observed, rebuild)
+    run = observed.restores.run(rebuild.id, "rebuild")
     if run is not None and run.succeeded:
-        after = msgspec.structs.replace(one, after=run.outcome.revision)
-        return _next(
-            seen, after, "Starting", f"{one.survivor} is a cluster of one", ConfirmVolume(one.survivor, one.volume)
+        after = msgspec.structs.replace(rebuild, after=run.outcome.revision)
+        return _advance(
+            observed,
+            after,
+            "Starting",
+            f"{rebuild.survivor} is a cluster of one",
+            ConfirmVolume(rebuild.survivor, rebuild.volume),
         )
     if run is not None and run.ended:
-        kept = f"what its data was before is in before-{one.id} on its volume, where there was room for it"
-        return wait("RebuildFailed", f"{one.survivor}: {run.why}; {kept}")
-    why = f"a cluster of one is made of {one.survivor}"
+        kept = f"what its data was before is in before-{rebuild.id} on its volume, where there was room for it"
+        return wait("RebuildFailed", f"{rebuild.survivor}: {run.why}; {kept}")
+    message = f"a cluster of one is made of {rebuild.survivor}"
     note = f"; {run.complaint}" if run is not None and run.complaint else ""
     return Plan(
-        steps=begin(rebuilding_job(seen, one), run, why), reasons=(Reason("Rebuilding", why + note),), look_again=UNWELL
+        steps=ensure_job(rebuild_job(observed, rebuild), run, message),
+        reasons=(Reason("Rebuilding", message + note),),
+        requeue_after=REQUEUE_WAIT_SECONDS,
     )
 
 
-def _cancel(seen: Observation, one: Rebuild) -> Plan:
+def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     """Start the members again, because only a pod can report what the survivor's new PVC holds."""
-    why = f"Cancelling the rebuild: the PVC of {one.survivor} was deleted or recreated"
-    run = seen.restores.run(one.id, "rebuild")
+    message = f"Cancelling the rebuild: the PVC of {rebuild.survivor} was deleted or recreated"
+    run = observed.restores.run(rebuild.id, "rebuild")
     if run is None:
-        return _write(seen, msgspec.structs.replace(seen.progress, rebuild=None), Reason("Rebuilding", why))
-    if run.ending:
-        return wait("Rebuilding", why, SOON)
-    job = Delete("batch/v1", "Job", seen.key.namespace, run.name, run.uid, propagation="Foreground")
-    return steps("Rebuilding", why, job)
+        return _save_state(
+            observed, msgspec.structs.replace(observed.recovery_state, rebuild=None), Reason("Rebuilding", message)
+        )
+    if run.terminating:
+        return wait("Rebuilding", message, REQUEUE_SOON_SECONDS)
+    job = Delete("batch/v1", "Job", observed.key.namespace, run.name, run.uid, propagation="Foreground")
+    return steps("Rebuilding", message, job)
 
 
-def _start(seen: Observation, one: Rebuild) -> Plan:
+def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     """From here on it is a small healthy cluster, and the usual rules add members, on cleared volumes."""
-    alive = any(m.pod == one.survivor and m.alive for m in seen.members)
+    alive = any(m.pod == rebuild.survivor and m.alive for m in observed.members)
     if not alive:
-        return wait("Rebuilding", f"{one.survivor} starts{seen.complaints}", SOON)
-    after = max(one.after, max(m.revision for m in seen.members))
-    done = Finished(
-        id=one.id,
+        return wait("Rebuilding", f"{rebuild.survivor} starts{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+    after = max(rebuild.after, max(m.revision for m in observed.members))
+    done = FinishedRecovery(
+        id=rebuild.id,
         asked_by="spec.recovery",
-        time=timestamp(seen.now),
-        source=one.survivor,
-        before=one.before,
+        time=timestamp(observed.now),
+        source=rebuild.survivor,
+        before=rebuild.before,
         after=after,
     )
-    now = msgspec.structs.replace(
-        seen.progress,
+    state = msgspec.structs.replace(
+        observed.recovery_state,
         rebuild=None,
-        leftovers=(one.survivor,),
-        last_id=one.id,
-        finished=seen.progress.with_finished(done),
+        leftovers=(rebuild.survivor,),
+        last_id=rebuild.id,
+        finished=observed.recovery_state.with_finished(done),
     )
-    return with_loss_event(_write(seen, now, Reason("Rebuilding", account(done))), done)
+    return with_loss_event(_save_state(observed, state, Reason("Rebuilding", describe_recovery(done))), done)
 
 
-def _next(seen: Observation, one: Rebuild, stage: str, why: str, *looks: Action) -> Plan:
-    moved = msgspec.structs.replace(one, stage=stage)
-    return _write(seen, msgspec.structs.replace(seen.progress, rebuild=moved), Reason("Rebuilding", why), *looks)
+def _advance(observed: Observation, rebuild: ActiveRebuild, stage: str, message: str, *confirmations: Action) -> Plan:
+    moved = msgspec.structs.replace(rebuild, stage=stage)
+    return _save_state(
+        observed,
+        msgspec.structs.replace(observed.recovery_state, rebuild=moved),
+        Reason("Rebuilding", message),
+        *confirmations,
+    )
 
 
-def _write(seen: Observation, now: Progress, reason: Reason, *looks: Action) -> Plan:
-    record = msgspec.structs.replace(next_record(seen), recovery=now)
+def _save_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:
+    record = msgspec.structs.replace(next_record(observed), recovery=state)
     written = (
-        *(Step(look, reason.message, quiet=True) for look in looks),
-        Step(Apply(members(seen, record)), reason.message),
+        *(Step(confirmation, reason.message, quiet=True) for confirmation in confirmations),
+        Step(Apply(members_config_map(observed, record)), reason.message),
     )
-    return Plan(steps=written, reasons=(reason,), look_again=SOON)
+    return Plan(steps=written, reasons=(reason,), requeue_after=REQUEUE_SOON_SECONDS)
 
 
-def _knowledge(survivor: Survivor) -> tuple[int, int]:
+def _log_position(survivor: Survivor) -> tuple[int, int]:
     """What is known to be committed is one history, so the longer is the whole of it."""
     return survivor.raft_index, survivor.revision

@@ -10,219 +10,272 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.plan import Action, Apply, News, Plan, Reason, Step
-from common.snapshot.spec import Where
-from common.workload.owner import owner_reference
-from etcd_operator.auth import notes
-from etcd_operator.evidence import releases_data
-from etcd_operator.membership import next_record
-from etcd_operator.objects import auth_notes, members, peer_url
-from etcd_operator.observation import Observation
-from etcd_operator.record import Record
-from etcd_operator.restore.asked import FIELD, id_of_field, source_of, wish_of
-from etcd_operator.restore.calls import ConfirmRestore, ConfirmStopped
-from etcd_operator.restore.course import awaits_restore, rebuild_at_work, tidies_at_start
-from etcd_operator.restore.jobs import begin, choosing_job, tidying_job
-from etcd_operator.restore.outcome import Chosen
-from etcd_operator.restore.progress import Finished, Progress, Restoration, Safety
-from etcd_operator.restore.room import lacking
-from etcd_operator.restore.safety import safety_snapshot, undo_advice
-from etcd_operator.restore.seen import Source, Wish
-from etcd_operator.restore.stopping import can_restore_without, members_stopped, stuck_pods
-from etcd_operator.rules.outcome import SOON, UNWELL, named, wait
+from common.control.plan import Action, Apply, Event, Plan, Reason, Step
+from common.snapshot.api import S3Location
+from common.workload.manifests import owner_reference
+from etcd_operator.objects.cluster import auth_config_map, members_config_map
+from etcd_operator.objects.names import peer_url
+from etcd_operator.objects.restore import cleanup_job, cluster_selection_job, ensure_job
+from etcd_operator.objects.restore_containers import cleans_up_at_start
+from etcd_operator.observation.auth import auth_config_map_name, encode_managed_auth, managed_auth_after_restore
+from etcd_operator.observation.calls import ConfirmRestore, ConfirmStopped
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.recovery import ActiveRestore, FinishedRecovery, RecoveryState, SafetySnapshot
+from etcd_operator.observation.restore import (
+    RESTORE_FROM_FIELD,
+    RestoreRequest,
+    RestoreSource,
+    build_request,
+    resolve_source,
+    restore_from_id,
+)
+from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.rules.backup import safety_snapshot, undo_advice
+from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
+from etcd_operator.rules.restore_progress import (
+    awaits_restore,
+    can_restore_without,
+    insufficient_space,
+    members_stopped,
+    rebuild_is_running,
+    stuck_pods,
+)
+from etcd_operator.rules.state import next_record
 
-LATE = 300.0
+LATE_MEMBER_TIMEOUT_SECONDS = 300.0
 """Seconds that members which do not come up are waited for once a quorum of the restored cluster serves."""
 
 
-def restore(seen: Observation) -> Plan | None:
+def restore(observed: Observation) -> Plan | None:
     """What is under way goes on; else what is asked for begins."""
-    now = seen.progress
-    if now.restoring is not None:
-        one = now.restoring
-        return _stop(seen, one) if one.stage == "Stopping" else _start(seen, one)
-    if rebuild_at_work(seen):
+    state = observed.recovery_state
+    if state.restoring is not None:
+        active = state.restoring
+        return _await_stop(observed, active) if active.stage == "Stopping" else _await_start(observed, active)
+    if rebuild_is_running(observed):
         return None
-    if awaits_restore(seen):
-        return _first_start(seen)
-    return _begin(seen)
+    if awaits_restore(observed):
+        return _restore_new_cluster(observed)
+    return _restore_in_place(observed)
 
 
-def _first_start(seen: Observation) -> Plan:
+def _restore_new_cluster(observed: Observation) -> Plan:
     """A new cluster: no member starts before the snapshot is chosen."""
-    asked = seen.spec.restore_from
-    assert asked is not None  # noqa: S101 - awaits_restore
-    prefix = f"{seen.key.namespace}/{seen.key.name}"
-    source = source_of(asked, prefix, seen.spec.snapshots, seen.restores.taken)
-    wish = wish_of(id_of_field(seen.meta.uid, asked), FIELD, source)
-    return _choose(seen, wish)
+    requested = observed.spec.restore_from
+    assert requested is not None  # noqa: S101 - awaits_restore
+    prefix = f"{observed.key.namespace}/{observed.key.name}"
+    source = resolve_source(requested, prefix, observed.spec.snapshots, observed.restores.taken)
+    request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
+    return _select_snapshot(observed, request)
 
 
-def _begin(seen: Observation) -> Plan | None:
+def _restore_in_place(observed: Observation) -> Plan | None:
     """An EtcdRestore whose snapshot was chosen and read through. Its own looks say how it went until then.
 
     All members stop before any starts from it. If too many are stuck on dead nodes for that, the others keep serving.
     """
-    wish = next((one for one in seen.restores.wishes if not seen.progress.is_finished(one.id)), None)
-    if wish is None or seen.record is None or not can_restore_without(stuck_pods(seen), seen.record, seen.spec.size):
+    request = next(
+        (active for active in observed.restores.requests if not observed.recovery_state.is_finished(active.id)), None
+    )
+    if (
+        request is None
+        or observed.record is None
+        or not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size)
+    ):
         return None
-    if any(releases_data(seen, pod.name) for pod in seen.pods):
+    if any(deletion_releases_data(observed, pod.name) for pod in observed.pods):
         return None
-    run = seen.restores.run(wish.id, "choose")
+    run = observed.restores.run(request.id, "choose")
     if run is None or not run.succeeded or run.outcome.chosen is None:
         return None
-    if not seen.ephemeral and lacking(run.outcome.chosen.size, [c.requested for c in seen.claims]):
+    if not observed.ephemeral and insufficient_space(run.outcome.chosen.size, [c.requested for c in observed.claims]):
         return None
-    if wish.source is None:
-        return wait("RestoreFailed", f"{wish.asked_by}: {wish.complaint}")
-    safety = safety_snapshot(seen, wish.id, wish.source.destination)
+    if request.source is None:
+        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    safety = safety_snapshot(observed, request.id, request.source.destination)
     if isinstance(safety, Plan):
         return safety
-    return _write(seen, _began(seen, wish, wish.source, run.outcome.chosen, safety), ConfirmRestore(wish.id))
+    return _save_state(
+        observed,
+        _initial_state(observed, request, request.source, run.outcome.chosen, safety),
+        ConfirmRestore(request.id),
+    )
 
 
-def choose_for(seen: Observation, wish: Wish, look: Action) -> Plan:
+def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:
     """Choose a snapshot for what the operator itself decided to restore, and rest that on a live look."""
-    return _choose(seen, wish, look)
+    return _select_snapshot(observed, request, confirmation)
 
 
-def _choose(seen: Observation, wish: Wish, *looks: Action) -> Plan:
-    if wish.source is None:
-        return wait("RestoreFailed", f"{wish.asked_by}: {wish.complaint}")
-    run = seen.restores.run(wish.id, "choose")
+def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmations: Action) -> Plan:
+    if request.source is None:
+        return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
+    run = observed.restores.run(request.id, "choose")
     if run is not None and run.ended and not run.succeeded:
-        return wait("RestoreFailed", f"{wish.asked_by}: {run.why}")
+        return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
     if run is None or run.outcome.chosen is None:
-        steps = begin(choosing_job(seen, wish, wish.source), run, f"{wish.asked_by} asks for a snapshot")
+        steps = ensure_job(
+            cluster_selection_job(observed, request, request.source), run, f"{request.asked_by} asks for a snapshot"
+        )
         note = f"; {run.complaint}" if run is not None and run.complaint else ""
-        said = Reason("Verifying", f"the snapshot is chosen and read through{note}")
-        return Plan(steps=steps, reasons=(said,), look_again=UNWELL)
-    return _write(seen, _began(seen, wish, wish.source, run.outcome.chosen), ConfirmRestore(wish.id), *looks)
+        message = Reason("Verifying", f"the snapshot is chosen and read through{note}")
+        return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
+    return _save_state(
+        observed,
+        _initial_state(observed, request, request.source, run.outcome.chosen),
+        ConfirmRestore(request.id),
+        *confirmations,
+    )
 
 
-def _began(
-    seen: Observation, wish: Wish, source: Source, chosen: Chosen, safety: Safety | None = None
-) -> tuple[Progress, str]:
-    now = seen.progress
-    running = seen.stateful_set is not None and (seen.stateful_set.replicas > 0 or bool(seen.pods))
-    one = Restoration(
-        id=wish.id,
-        asked_by=wish.asked_by,
+def _initial_state(
+    observed: Observation,
+    request: RestoreRequest,
+    source: RestoreSource,
+    selected: SelectedSnapshot,
+    safety: SafetySnapshot | None = None,
+) -> tuple[RecoveryState, str]:
+    state = observed.recovery_state
+    running = observed.stateful_set is not None and (observed.stateful_set.replicas > 0 or bool(observed.pods))
+    active = ActiveRestore(
+        id=request.id,
+        asked_by=request.asked_by,
         stage="Stopping",
-        chosen=chosen,
-        destination=Where(**msgspec.structs.asdict(source.destination)),
-        members=tuple(seen.pod_name(i) for i in range(seen.spec.size)),
+        chosen=selected,
+        destination=S3Location(**msgspec.structs.asdict(source.destination)),
+        members=tuple(observed.pod_name(i) for i in range(observed.spec.size)),
         bump=source.bump,
         safety=safety,
-        before=max((m.revision for m in seen.members), default=0),
-        old_cluster=seen.cluster_id or (seen.record.cluster_id if seen.record else 0),
+        before=max((m.revision for m in observed.members), default=0),
+        old_cluster=observed.cluster_id or (observed.record.cluster_id if observed.record else 0),
     )
-    why = f"{wish.asked_by}: {chosen.key} of revision {chosen.revision} is put back"
-    why += "; all members stop" if running else ""
-    return msgspec.structs.replace(now, awaits=False, restoring=one, rebuild=None, lasting=None, doubted_since=0.0), why
+    message = f"{request.asked_by}: {selected.key} of revision {selected.revision} is put back"
+    message += "; all members stop" if running else ""
+    return msgspec.structs.replace(
+        state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
+    ), message
 
 
-def _stop(seen: Observation, one: Restoration) -> Plan:
+def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     """No member may take writes that the restore would then forget, and none may start on old data beside new."""
-    if not members_stopped(seen) or not seen.restores.stopped:
-        return wait("Stopping", f"{named([p.name for p in seen.pods]) or 'every member'} stops{seen.complaints}", SOON)
-    going = msgspec.structs.replace(one, stage="Restoring", pending=one.members)
-    now = msgspec.structs.replace(seen.progress, restoring=going, last_id=one.id)
-    why = f"all members have stopped; they start from {one.chosen.key}"
-    return _write(seen, (now, why), ConfirmStopped(one.id), restarted=one)
+    if not members_stopped(observed) or not observed.restores.stopped:
+        return wait(
+            "Stopping",
+            f"{join_names([p.name for p in observed.pods]) or 'every member'} stops{observed.pod_problems}",
+            REQUEUE_SOON_SECONDS,
+        )
+    going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
+    state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
+    message = f"all members have stopped; they start from {active.chosen.key}"
+    return _save_state(observed, (state, message), ConfirmStopped(active.id), restarted=active)
 
 
-def _start(seen: Observation, one: Restoration) -> Plan:
+def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     """The members come up on the restored data. The old is kept until all of them have."""
-    if not seen.known:
-        who = named(one.pending) or "every member"
-        return wait("Restoring", f"{who} starts from {one.chosen.key}{seen.complaints}")
-    silent = [m.pod for m in seen.members if not m.alive]
-    if silent and seen.now - (one.served_since or seen.now) < LATE:
-        return wait("Restoring", f"{named(silent)} starts from {one.chosen.key}{seen.complaints}", SOON)
-    after = max((m.revision for m in seen.members), default=0)
-    done = Finished(
-        id=one.id,
-        asked_by=one.asked_by,
-        time=timestamp(seen.now),
-        source=one.chosen.key,
-        before=one.before,
+    if not observed.has_quorum:
+        who = join_names(active.pending) or "every member"
+        return wait("Restoring", f"{who} starts from {active.chosen.key}{observed.pod_problems}")
+    unresponsive = [m.pod for m in observed.members if not m.alive]
+    if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
+        return wait(
+            "Restoring",
+            f"{join_names(unresponsive)} starts from {active.chosen.key}{observed.pod_problems}",
+            REQUEUE_SOON_SECONDS,
+        )
+    after = max((m.revision for m in observed.members), default=0)
+    done = FinishedRecovery(
+        id=active.id,
+        asked_by=active.asked_by,
+        time=timestamp(observed.now),
+        source=active.chosen.key,
+        before=active.before,
         after=after,
-        snapshot=one.chosen.revision,
-        safety=one.safety,
+        snapshot=active.chosen.revision,
+        safety=active.safety,
     )
-    now = seen.progress
+    state = observed.recovery_state
     ended = msgspec.structs.replace(
-        now,
+        state,
         restoring=None,
-        lasting=one if seen.ephemeral else None,
-        leftovers=() if seen.ephemeral else one.members,
-        finished=now.with_finished(done),
+        lasting=active if observed.ephemeral else None,
+        leftovers=() if observed.ephemeral else active.members,
+        finished=state.with_finished(done),
     )
-    return with_loss_event(_write(seen, (ended, account(done))), done, overwritten=one.asked_by != FIELD)
+    return with_loss_event(
+        _save_state(observed, (ended, describe_recovery(done))), done, overwritten=active.asked_by != RESTORE_FROM_FIELD
+    )
 
 
-def with_loss_event(plan: Plan, done: Finished, *, overwritten: bool = True) -> Plan:
+def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
     """The plan that records the end of a restore or rebuild, with one Warning about the writes that it dropped."""
-    news = (News("Warning", "DataRolledBack", account(done)),) if overwritten else ()
-    return msgspec.structs.replace(plan, news=news)
+    events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
+    return msgspec.structs.replace(plan, events=events)
 
 
-def account(done: Finished) -> str:
+def describe_recovery(done: FinishedRecovery) -> str:
     """What came of it, and what was lost."""
-    said = f"rebuilt from {done.source}"
+    message = f"rebuilt from {done.source}"
     if done.snapshot:
-        said = f"restored from {done.source} of revision {done.snapshot}"
+        message = f"restored from {done.source} of revision {done.snapshot}"
     if done.after != done.snapshot:
-        said += f"; the cluster goes on from revision {done.after}"
+        message += f"; the cluster goes on from revision {done.after}"
     if done.before:
         lost = max(0, done.before - (done.snapshot or done.after))
-        said += f"; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
-    return said + undo_advice(done.safety)
+        message += f"; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
+    return message + undo_advice(done.safety)
 
 
-def _write(
-    seen: Observation, change: tuple[Progress, str], *looks: Action, restarted: Restoration | None = None
+def _save_state(
+    observed: Observation,
+    change: tuple[RecoveryState, str],
+    *confirmations: Action,
+    restarted: ActiveRestore | None = None,
 ) -> Plan:
     """Write a new state down, after the live looks that it rests on."""
-    progress, why = change
-    record = msgspec.structs.replace(next_record(seen), recovery=progress)
-    steps = tuple(Step(look, why, quiet=True) for look in looks)
+    progress, message = change
+    record = msgspec.structs.replace(next_record(observed), recovery=progress)
+    steps = tuple(Step(confirmation, message, quiet=True) for confirmation in confirmations)
     if restarted is not None:
-        steps += _forget_passwords(seen, why)
+        steps += _invalidate_passwords(observed, message)
         # Nobody stands under a pod's name: one that finds no restored data must not start without any.
-        initial = tuple((f"restored-{i}", peer_url(seen, i)) for i in range(len(restarted.members)))
-        record = Record(initial, True, recovery=progress)
+        initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(restarted.members)))
+        record = ClusterRecord(initial, True, recovery=progress)
     return Plan(
-        steps=(*steps, Step(Apply(members(seen, record)), why)),
-        reasons=(Reason(progress.doing or "Restored", why),),
-        look_again=SOON,
+        steps=(*steps, Step(Apply(members_config_map(observed, record)), message)),
+        reasons=(Reason(progress.phase or "Restored", message),),
+        requeue_after=REQUEUE_SOON_SECONDS,
     )
 
 
-def _forget_passwords(seen: Observation, why: str) -> tuple[Step, ...]:
+def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
     """The snapshot may be from before one was changed; its users could not come in by what their Secrets say now."""
-    if not seen.auth.made.passwords:
+    if not observed.auth.managed.passwords:
         return ()
-    data = notes.written(notes.after_a_restore(seen.auth.made), "")
-    owner = owner_reference(seen.resource, seen.meta)
-    written = auth_notes(seen.key, owner, notes.name_of(seen.key.name), data)
-    return (Step(Apply(written), why, alone=True, quiet=True),)
+    data = encode_managed_auth(managed_auth_after_restore(observed.auth.managed), "")
+    owner = owner_reference(observed.resource, observed.meta)
+    written = auth_config_map(observed.key, owner, auth_config_map_name(observed.key.name), data)
+    return (Step(Apply(written), message, alone=True, quiet=True),)
 
 
-def tidy(seen: Observation) -> Plan | None:
+def clean_up_old_data(observed: Observation) -> Plan | None:
     """The data from before goes when every member of the restored cluster is well, and runs without the restore.
 
     A Job beside each member, since only a pod that mounts the volume can do it.
     """
-    left = seen.progress.leftovers
-    if not left or tidies_at_start(seen, seen.progress) or any(p.outdated or not p.ready for p in seen.pods):
+    left = observed.recovery_state.leftovers
+    if (
+        not left
+        or cleans_up_at_start(observed, observed.recovery_state)
+        or any(p.outdated or not p.ready for p in observed.pods)
+    ):
         return None
-    runs = {pod: seen.restores.run(seen.progress.last_id, "tidy", pod) for pod in left}
+    runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}
     failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]
-    said = f"the data from before the restore is taken away from the volumes of {named(left)}"
+    message = f"the data from before the restore is taken away from the volumes of {join_names(left)}"
     if failed:
-        return wait("TidyingFailed", f"{said}; {'; '.join(failed)}", 60.0)
-    steps = tuple(step for pod, run in runs.items() for step in begin(tidying_job(seen, pod), run, said))
-    held = "".join(f"; {pod}: {run.complaint}" for pod, run in runs.items() if run is not None and run.complaint)
-    return Plan(steps=steps, reasons=(Reason("TidyingUp", said + held),), look_again=UNWELL)
+        return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
+    steps = tuple(step for pod, run in runs.items() for step in ensure_job(cleanup_job(observed, pod), run, message))
+    problems = "".join(f"; {pod}: {run.complaint}" for pod, run in runs.items() if run is not None and run.complaint)
+    return Plan(steps=steps, reasons=(Reason("TidyingUp", message + problems),), requeue_after=REQUEUE_WAIT_SECONDS)

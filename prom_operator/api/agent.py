@@ -9,12 +9,12 @@ from msgspec.structs import fields
 from common.kube.resource import Resource
 from common.resources.fields import doc
 from common.resources.kind import Column, Kind, Scale
-from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, PrometheusSpec, PrometheusStatus, Servers
+from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, CommonSpec, PrometheusSpec, PrometheusStatus
 
 PROMETHEUS_AGENT = Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgent", "prometheusagents")
 
 
-class PrometheusAgentSpec(Servers, frozen=True):
+class PrometheusAgentSpec(CommonSpec, frozen=True):
     """What is wanted of an agent."""
 
     mode: Annotated[str | None, doc("StatefulSet, as unless said; DaemonSet is not supported.")] = None
@@ -22,7 +22,7 @@ class PrometheusAgentSpec(Servers, frozen=True):
 
 def as_server(spec: PrometheusAgentSpec) -> PrometheusSpec:
     """The same wish as of a server that has no rules and no alerts, and keeps nothing."""
-    return PrometheusSpec(**{field.name: getattr(spec, field.name) for field in fields(Servers)})
+    return PrometheusSpec(**{field.name: getattr(spec, field.name) for field in fields(CommonSpec)})
 
 
 KIND = Kind(
@@ -35,7 +35,7 @@ KIND = Kind(
     columns=(
         Column("Version", ".spec.version", "string"),
         Column("Desired", ".spec.replicas", "integer"),
-        *HOW_THEY_ARE,
+        *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),

@@ -10,17 +10,17 @@ from common.kube.resource import Resource
 from common.resources.fields import Conditions, Duration, Embedded, doc
 from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
-from prom_operator.api.pods import PodWishes
+from prom_operator.api.pods import PodSettings
 from prom_operator.api.shared import (
     Argument,
     LabelSelector,
-    Part,
     SafeTlsConfig,
     SecretKey,
     SecretOrConfigMap,
+    SpecStruct,
     check_number,
-)  # fmt: skip
-from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, Storage
+)
+from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 ALERTMANAGER = Resource("monitoring.coreos.com", "v1", "Alertmanager", "alertmanagers")
@@ -29,7 +29,7 @@ DEFAULT_VERSION = "v0.28.1"
 Count = Annotated[int, Meta(ge=0, le=2**31 - 1)]
 
 
-class AlertmanagerWeb(Part, frozen=True):
+class AlertmanagerWeb(SpecStruct, frozen=True):
     """The web server."""
 
     tls_config: ServerTls | None = None
@@ -38,34 +38,34 @@ class AlertmanagerWeb(Part, frozen=True):
     timeout: Annotated[Count | None, doc("Seconds for one request.")] = None
 
 
-class Silences(Part, frozen=True):
+class Silences(SpecStruct, frozen=True):
     """Limits (Alertmanager 0.28)."""
 
     max_silences: Count | None = None
     max_per_silence_bytes: Annotated[str | None, doc("Such as 1MB.")] = None
 
 
-class ClusterTls(Part, frozen=True):
+class ClusterTls(SpecStruct, frozen=True):
     """TLS between the members (Alertmanager 0.24)."""
 
     server: ServerTls
     client: SafeTlsConfig
 
 
-class MatcherStrategy(Part, frozen=True):
+class MatcherStrategy(SpecStruct, frozen=True):
     """Whether routes and inhibition rules of AlertmanagerConfigs see other namespaces' alerts."""
 
     type: Literal["", "OnNamespace", "OnNamespaceExceptForAlertmanagerNamespace", "None"] = "OnNamespace"
 
 
-class HostPort(Part, frozen=True):
+class HostPort(SpecStruct, frozen=True):
     """An address."""
 
     host: str
     port: str
 
 
-class GlobalSmtp(Part, frozen=True):
+class GlobalSmtp(SpecStruct, frozen=True):
     """Mail, where a receiver says nothing else. Attributes are Alertmanager's settings without `smtp_`."""
 
     from_: str = field(default="", name="from")
@@ -79,7 +79,7 @@ class GlobalSmtp(Part, frozen=True):
     tls_config: SafeTlsConfig | None = None
 
 
-class GlobalApi(Part, frozen=True):
+class GlobalApi(SpecStruct, frozen=True):
     """The address of a service."""
 
     api_url: str = field(default="", name="apiURL")
@@ -105,7 +105,7 @@ class GlobalWeChat(GlobalApi, frozen=True):
     api_corp_id: str = field(default="", name="apiCorpID")
 
 
-class Global(Part, frozen=True):
+class Global(SpecStruct, frozen=True):
     """Settings for receivers that say nothing else. Attributes are Alertmanager's names, or what those begin with."""
 
     resolve_timeout: Duration = ""
@@ -123,7 +123,7 @@ class Global(Part, frozen=True):
     wechat: GlobalWeChat | None = None
 
 
-class GlobalConfiguration(Part, frozen=True):
+class GlobalConfiguration(SpecStruct, frozen=True):
     """An AlertmanagerConfig that takes the place of the configuration Secret."""
 
     name: Annotated[str, doc("The AlertmanagerConfig, in the Alertmanager's namespace.")] = ""
@@ -131,7 +131,7 @@ class GlobalConfiguration(Part, frozen=True):
     templates: Annotated[tuple[SecretOrConfigMap, ...], doc("Files with templates for notifications.")] = ()
 
 
-class AlertmanagerSpec(PodWishes, frozen=True):
+class AlertmanagerSpec(PodSettings, frozen=True):
     """What is wanted of an Alertmanager."""
 
     paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
@@ -181,7 +181,7 @@ class AlertmanagerSpec(PodWishes, frozen=True):
         check_number(self.replicas)
 
 
-class AlertmanagerStatus(Part, frozen=True):
+class AlertmanagerStatus(SpecStruct, frozen=True):
     """How the members are."""
 
     paused: bool = False
@@ -204,7 +204,7 @@ KIND = Kind(
     columns=(
         Column("Version", ".spec.version", "string"),
         Column("Replicas", ".spec.replicas", "integer"),
-        *HOW_THEY_ARE,
+        *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),

@@ -14,10 +14,10 @@ from common.kube.resource import Resource
 from common.resources.fields import EmbeddedList, doc
 from common.resources.kind import Kind
 from prom_operator.api import notifiers
-from prom_operator.api.shared import Part
+from prom_operator.api.shared import SpecStruct
 
 
-class Matcher(Part, frozen=True):
+class Matcher(SpecStruct, frozen=True):
     """A condition on one label."""
 
     name: str
@@ -26,7 +26,7 @@ class Matcher(Part, frozen=True):
     regex: Annotated[bool, doc("Deprecated: use matchType.")] = False
 
 
-class Route(Part, frozen=True):
+class Route(SpecStruct, frozen=True):
     """Which alerts go to which receiver."""
 
     receiver: Annotated[str, doc("Name of a receiver of this resource.")] = ""
@@ -43,7 +43,7 @@ class Route(Part, frozen=True):
     active_time_intervals: tuple[str, ...] = ()
 
 
-class Receiver(Part, frozen=True):
+class Receiver(SpecStruct, frozen=True):
     """A name for those who are told together."""
 
     name: str
@@ -64,7 +64,7 @@ class Receiver(Part, frozen=True):
     rocketchat_configs: tuple[notifiers.RocketChat, ...] = ()
 
 
-class InhibitRule(Part, frozen=True):
+class InhibitRule(SpecStruct, frozen=True):
     """While an alert of the source is there, those of the target are silent."""
 
     target_match: tuple[Matcher, ...] = ()
@@ -72,21 +72,21 @@ class InhibitRule(Part, frozen=True):
     equal: Annotated[tuple[str, ...], doc("Labels that source and target must have alike.")] = ()
 
 
-class TimeRange(Part, frozen=True):
+class TimeRange(SpecStruct, frozen=True):
     """A part of a day."""
 
     start_time: str = ""
     end_time: str = ""
 
 
-class DayOfMonthRange(Part, frozen=True):
+class DayOfMonthRange(SpecStruct, frozen=True):
     """Days of a month; negative ones count from its end."""
 
     start: int = 0
     end: int = 0
 
 
-class TimePeriod(Part, frozen=True):
+class TimePeriod(SpecStruct, frozen=True):
     """Times that are in all of these."""
 
     times: tuple[TimeRange, ...] = ()
@@ -96,14 +96,14 @@ class TimePeriod(Part, frozen=True):
     years: Annotated[tuple[str, ...], doc("Such as 2026:2028.")] = ()
 
 
-class TimeInterval(Part, frozen=True):
+class TimeInterval(SpecStruct, frozen=True):
     """A name for some periods."""
 
     name: str = ""
     time_intervals: tuple[TimePeriod, ...] = ()
 
 
-class AlertmanagerConfigSpec(Part, frozen=True):
+class AlertmanagerConfigSpec(SpecStruct, frozen=True):
     """Receivers, and the routes to them."""
 
     route: Annotated[Route | None, doc("Without one, only the inhibition rules count.")] = None

@@ -10,72 +10,72 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import UNLISTED, Duration, doc
+from common.resources.fields import SCHEMALESS, Duration, doc
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,
-    Client,
+    HttpClientConfig,
     OAuth2,
-    Part,
     Proxy,
     SafeAuthorization,
     SafeTlsConfig,
     SecretKey,
+    SpecStruct,
 )
 
 
-class StaticConfig(Part, frozen=True):
+class StaticConfig(SpecStruct, frozen=True):
     """Targets by name."""
 
     targets: tuple[str, ...] = ()
     labels: dict[str, str] = field(default_factory=dict)
 
 
-class FileSdConfig(Part, frozen=True):
+class FileSdConfig(SpecStruct, frozen=True):
     """Files of the Prometheus container."""
 
     files: tuple[str, ...] = ()
     refresh_interval: Duration | None = None
 
 
-class SdClient(Client, frozen=True):
+class SdClient(HttpClientConfig, frozen=True):
     """Discovery by HTTP."""
 
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED] = None
-    basic_auth: Annotated[BasicAuth | None, UNLISTED] = None
-    authorization: Annotated[SafeAuthorization | None, UNLISTED] = None
-    oauth2: Annotated[OAuth2 | None, UNLISTED] = None
-    proxy_connect_header: Annotated[dict[str, tuple[SecretKey, ...]], UNLISTED] = field(default_factory=dict)
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
+    basic_auth: Annotated[BasicAuth | None, SCHEMALESS] = None
+    authorization: Annotated[SafeAuthorization | None, SCHEMALESS] = None
+    oauth2: Annotated[OAuth2 | None, SCHEMALESS] = None
+    proxy_connect_header: Annotated[dict[str, tuple[SecretKey, ...]], SCHEMALESS] = field(default_factory=dict)
     follow_redirects: bool | None = None
     enable_http2: bool | None = field(default=None, name="enableHTTP2")
 
 
-class Polled(SdClient, frozen=True):
+class PolledSdConfig(SdClient, frozen=True):
     """Discovery that asks from time to time."""
 
     refresh_interval: Duration | None = None
 
 
-class OfMachines(Polled, frozen=True):
+class InstanceSdConfig(PolledSdConfig, frozen=True):
     """Discovery of machines, which says nothing of ports."""
 
     port: Annotated[int | None, doc("Port that the metrics are at.")] = None
 
 
-class HttpSdConfig(Polled, kw_only=True, frozen=True):
+class HttpSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     """Targets that an HTTP server lists."""
 
     url: str
 
 
-class SdNamespaces(Part, frozen=True):
+class SdNamespaces(SpecStruct, frozen=True):
     """Namespaces to look into."""
 
     own_namespace: Annotated[bool | None, doc("The Prometheus's own.")] = None
     names: tuple[str, ...] = ()
 
 
-class SdSelector(Part, kw_only=True, frozen=True):
+class SdSelector(SpecStruct, kw_only=True, frozen=True):
     """What the API server is asked for."""
 
     role: str
@@ -93,7 +93,7 @@ class KubernetesSdConfig(SdClient, kw_only=True, frozen=True):
     attach_metadata: AttachMetadata | None = None
 
 
-class ConsulSdConfig(Polled, kw_only=True, frozen=True):
+class ConsulSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     """Consul's catalogue."""
 
     server: str
@@ -111,7 +111,7 @@ class ConsulSdConfig(Polled, kw_only=True, frozen=True):
     allow_stale: bool | None = None
 
 
-class DnsSdConfig(Part, frozen=True):
+class DnsSdConfig(SpecStruct, frozen=True):
     """DNS names."""
 
     names: tuple[str, ...] = ()
@@ -120,7 +120,7 @@ class DnsSdConfig(Part, frozen=True):
     port: int | None = None
 
 
-class Filter(Part, frozen=True):
+class Filter(SpecStruct, frozen=True):
     """What to ask for."""
 
     name: str = ""
@@ -139,10 +139,10 @@ class Ec2SdConfig(Proxy, frozen=True):
     filters: tuple[Filter, ...] = ()
     follow_redirects: bool | None = None
     enable_http2: bool | None = field(default=None, name="enableHTTP2")
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED] = None
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
 
 
-class AzureSdConfig(OfMachines, kw_only=True, frozen=True):
+class AzureSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Machines of Azure."""
 
     subscription_id: str = field(name="subscriptionID")
@@ -154,7 +154,7 @@ class AzureSdConfig(OfMachines, kw_only=True, frozen=True):
     resource_group: str | None = None
 
 
-class GceSdConfig(Part, kw_only=True, frozen=True):
+class GceSdConfig(SpecStruct, kw_only=True, frozen=True):
     """Machines of Google Cloud."""
 
     project: str
@@ -165,7 +165,7 @@ class GceSdConfig(Part, kw_only=True, frozen=True):
     tag_separator: str | None = None
 
 
-class OpenStackSdConfig(Part, kw_only=True, frozen=True):
+class OpenStackSdConfig(SpecStruct, kw_only=True, frozen=True):
     """Machines of OpenStack."""
 
     role: str
@@ -185,14 +185,14 @@ class OpenStackSdConfig(Part, kw_only=True, frozen=True):
     refresh_interval: Duration | None = None
     port: int | None = None
     availability: str | None = None
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED] = None
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
 
 
-class DigitalOceanSdConfig(OfMachines, frozen=True):
+class DigitalOceanSdConfig(InstanceSdConfig, frozen=True):
     """Droplets of DigitalOcean."""
 
 
-class KumaSdConfig(Polled, kw_only=True, frozen=True):
+class KumaSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     """A Kuma control plane."""
 
     server: str
@@ -200,13 +200,13 @@ class KumaSdConfig(Polled, kw_only=True, frozen=True):
     client_id: str | None = field(default=None, name="clientID")
 
 
-class EurekaSdConfig(Polled, kw_only=True, frozen=True):
+class EurekaSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     """A Eureka registry."""
 
     server: str
 
 
-class DockerSdConfig(OfMachines, kw_only=True, frozen=True):
+class DockerSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Containers of a Docker daemon."""
 
     host: str
@@ -215,7 +215,7 @@ class DockerSdConfig(OfMachines, kw_only=True, frozen=True):
     filters: tuple[Filter, ...] = ()
 
 
-class DockerSwarmSdConfig(OfMachines, kw_only=True, frozen=True):
+class DockerSwarmSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Docker Swarm."""
 
     host: str
@@ -223,21 +223,21 @@ class DockerSwarmSdConfig(OfMachines, kw_only=True, frozen=True):
     filters: tuple[Filter, ...] = ()
 
 
-class LinodeSdConfig(OfMachines, frozen=True):
+class LinodeSdConfig(InstanceSdConfig, frozen=True):
     """Machines of Linode."""
 
     region: str | None = None
     tag_separator: str | None = None
 
 
-class HetznerSdConfig(OfMachines, kw_only=True, frozen=True):
+class HetznerSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Machines of Hetzner."""
 
     role: str
     label_selector: str | None = None
 
 
-class NomadSdConfig(Polled, kw_only=True, frozen=True):
+class NomadSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     """Services of Nomad."""
 
     server: str
@@ -247,7 +247,7 @@ class NomadSdConfig(Polled, kw_only=True, frozen=True):
     tag_separator: str | None = None
 
 
-class PuppetDbSdConfig(OfMachines, kw_only=True, frozen=True):
+class PuppetDbSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Resources of PuppetDB."""
 
     url: str
@@ -255,7 +255,7 @@ class PuppetDbSdConfig(OfMachines, kw_only=True, frozen=True):
     include_parameters: bool | None = None
 
 
-class LightSailSdConfig(OfMachines, frozen=True):
+class LightSailSdConfig(InstanceSdConfig, frozen=True):
     """Machines of Amazon Lightsail."""
 
     region: str | None = None
@@ -265,7 +265,7 @@ class LightSailSdConfig(OfMachines, frozen=True):
     endpoint: str | None = None
 
 
-class OvhCloudSdConfig(Part, kw_only=True, frozen=True):
+class OvhCloudSdConfig(SpecStruct, kw_only=True, frozen=True):
     """Machines of OVHcloud."""
 
     application_key: str
@@ -291,10 +291,10 @@ class ScalewaySdConfig(Proxy, kw_only=True, frozen=True):
     refresh_interval: Duration | None = None
     follow_redirects: bool | None = None
     enable_http2: bool | None = field(default=None, name="enableHTTP2")
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED] = None
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
 
 
-class IonosSdConfig(OfMachines, kw_only=True, frozen=True):
+class IonosSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
     """Machines of IONOS Cloud."""
 
     datacenter_id: str = field(name="datacenterID")

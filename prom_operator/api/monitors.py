@@ -12,23 +12,23 @@ from common.resources.kind import Kind
 from prom_operator.api.shared import (
     AttachMetadata,
     BasicAuth,
-    Client,
+    HttpClientConfig,
     LabelSelector,
     NamespaceSelector,
     OAuth2,
-    Part,
     Proxy,
     RelabelConfig,
     SafeAuthorization,
     SafeTlsConfig,
     SecretKey,
+    SpecStruct,
     TlsConfig,
 )
 
 PROBE = Resource("monitoring.coreos.com", "v1", "Probe", "probes")
 
 
-class Histograms(Part, frozen=True):
+class Histograms(SpecStruct, frozen=True):
     """What becomes of histograms."""
 
     scrape_classic_histograms: Annotated[bool | None, doc("Also keep them in their old form.")] = None
@@ -51,7 +51,7 @@ class ScrapeSpec(Histograms, frozen=True):
     scrape_class: Annotated[str | None, doc("Name of a scrape class of the Prometheus.")] = None
 
 
-class Endpoint(Client, frozen=True):
+class Endpoint(HttpClientConfig, frozen=True):
     """What ServiceMonitor endpoints and PodMonitor endpoints have in common."""
 
     port: Annotated[str | None, doc("Name of the port.")] = None
@@ -123,7 +123,7 @@ class Prober(Proxy, kw_only=True, frozen=True):
     path: str = "/probe"
 
 
-class StaticTargets(Part, frozen=True):
+class StaticTargets(SpecStruct, frozen=True):
     """Targets by name."""
 
     static: Annotated[tuple[str, ...], doc("Hosts or URLs.")] = ()
@@ -131,7 +131,7 @@ class StaticTargets(Part, frozen=True):
     relabeling_configs: tuple[RelabelConfig, ...] = ()
 
 
-class IngressTargets(Part, frozen=True):
+class IngressTargets(SpecStruct, frozen=True):
     """The hosts and paths of Ingresses."""
 
     selector: LabelSelector = LabelSelector()
@@ -139,14 +139,14 @@ class IngressTargets(Part, frozen=True):
     relabeling_configs: tuple[RelabelConfig, ...] = ()
 
 
-class ProbeTargets(Part, frozen=True):
+class ProbeTargets(SpecStruct, frozen=True):
     """What is probed; static targets win."""
 
     static_config: StaticTargets | None = None
     ingress: IngressTargets | None = None
 
 
-class ProbeParameter(Part, kw_only=True, frozen=True):
+class ProbeParameter(SpecStruct, kw_only=True, frozen=True):
     """A URL parameter for the prober."""
 
     name: str
@@ -172,7 +172,7 @@ class ProbeSpec(ScrapeSpec, kw_only=True, frozen=True):
     metric_relabelings: tuple[RelabelConfig, ...] = ()
 
 
-def _kind(resource: Resource, spec: type[Part], short: str) -> Kind:
+def _kind(resource: Resource, spec: type[SpecStruct], short: str) -> Kind:
     return Kind(
         resource=resource,
         spec=spec,

@@ -11,22 +11,22 @@ from typing import Annotated
 
 from msgspec import field
 
-from common.resources.fields import UNLISTED, Duration, doc
-from prom_operator.api.shared import BasicAuth, OAuth2, Part, SafeAuthorization, SafeTlsConfig, SecretKey
+from common.resources.fields import SCHEMALESS, Duration, doc
+from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey, SpecStruct
 
 
 class SecretUrl(SecretKey, frozen=True):
     """One key of a Secret that holds a URL."""
 
 
-class KeyValue(Part, frozen=True):
+class KeyValue(SpecStruct, frozen=True):
     """An entry of a mapping."""
 
     key: str
     value: str
 
 
-class HttpConfig(Part, frozen=True):
+class HttpConfig(SpecStruct, frozen=True):
     """How a request to the receiver is made."""
 
     authorization: SafeAuthorization | None = None
@@ -48,7 +48,7 @@ class HttpConfig(Part, frozen=True):
     follow_redirects: bool | None = None
 
 
-class Notifier(Part, kw_only=True, frozen=True):
+class Notifier(SpecStruct, kw_only=True, frozen=True):
     """What all integrations have in common."""
 
     send_resolved: Annotated[bool | None, doc("Tell when the alert is over, too.")] = None
@@ -59,12 +59,12 @@ class HttpNotifier(Notifier, kw_only=True, frozen=True):
 
     http_config: Annotated[
         HttpConfig | None,
-        UNLISTED,
+        SCHEMALESS,
         doc("authorization, basicAuth or oauth2; tlsConfig, proxyUrl, noProxy, followRedirects and the like."),
     ] = None
 
 
-class PagerDutyImage(Part, frozen=True):
+class PagerDutyImage(SpecStruct, frozen=True):
     """An image of an incident."""
 
     src: str = ""
@@ -72,7 +72,7 @@ class PagerDutyImage(Part, frozen=True):
     alt: str = ""
 
 
-class PagerDutyLink(Part, frozen=True):
+class PagerDutyLink(SpecStruct, frozen=True):
     """A link of an incident."""
 
     href: str = ""
@@ -109,7 +109,7 @@ class Discord(HttpNotifier, kw_only=True, frozen=True):
     avatar_url: str = field(default="", name="avatarURL")
 
 
-class SlackConfirmation(Part, frozen=True):
+class SlackConfirmation(SpecStruct, frozen=True):
     """A question before an action."""
 
     text: str
@@ -118,7 +118,7 @@ class SlackConfirmation(Part, frozen=True):
     dismiss_text: str = ""
 
 
-class SlackAction(Part, frozen=True):
+class SlackAction(SpecStruct, frozen=True):
     """A button."""
 
     type: str
@@ -130,7 +130,7 @@ class SlackAction(Part, frozen=True):
     confirm: SlackConfirmation | None = None
 
 
-class SlackField(Part, frozen=True):
+class SlackField(SpecStruct, frozen=True):
     """A field of a message."""
 
     title: str
@@ -172,7 +172,7 @@ class Webhook(HttpNotifier, kw_only=True, frozen=True):
     timeout: Annotated[Duration, doc("For one request (Alertmanager 0.28).")] = ""
 
 
-class OpsGenieResponder(Part, frozen=True):
+class OpsGenieResponder(SpecStruct, frozen=True):
     """Who is to respond."""
 
     type: Annotated[str, doc("team, teams, user, escalation or schedule, or a template that makes one of them.")]
@@ -236,7 +236,7 @@ class Email(Notifier, kw_only=True, frozen=True):
     html: str | None = None
     text: str | None = None
     require_tls: bool | None = field(default=None, name="requireTLS")
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED, doc("ca, cert, keySecret, serverName and the like.")] = None
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS, doc("ca, cert, keySecret, serverName and the like.")] = None
 
 
 class VictorOps(HttpNotifier, kw_only=True, frozen=True):
@@ -272,7 +272,7 @@ class Pushover(HttpNotifier, kw_only=True, frozen=True):
     html: bool = False
 
 
-class Sigv4(Part, frozen=True):
+class Sigv4(SpecStruct, frozen=True):
     """How requests to AWS are signed."""
 
     region: str = ""
@@ -325,7 +325,7 @@ class MsTeamsV2(HttpNotifier, kw_only=True, frozen=True):
     text: str = ""
 
 
-class RocketChatField(Part, frozen=True):
+class RocketChatField(SpecStruct, frozen=True):
     """A field of a message."""
 
     title: str = ""
@@ -333,7 +333,7 @@ class RocketChatField(Part, frozen=True):
     short: bool | None = None
 
 
-class RocketChatAction(Part, frozen=True):
+class RocketChatAction(SpecStruct, frozen=True):
     """A button."""
 
     text: str = ""

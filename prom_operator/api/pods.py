@@ -7,11 +7,11 @@ from typing import Annotated
 from msgspec import field
 
 from common.resources.fields import Embedded, EmbeddedList, doc
-from prom_operator.api.shared import Part
+from prom_operator.api.shared import SpecStruct
 from prom_operator.api.v1 import PodMeta
 
 
-class PodWishes(Part, frozen=True):
+class PodSettings(SpecStruct, frozen=True):
     """Fields that prom_operator/servers/pod.py puts into the pod template."""
 
     image_pull_policy: str | None = None

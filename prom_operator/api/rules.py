@@ -9,12 +9,12 @@ from msgspec import field
 from common.kube.resource import Resource
 from common.resources.fields import Duration, IntOrText, doc
 from common.resources.kind import Kind
-from prom_operator.api.shared import Part
+from prom_operator.api.shared import SpecStruct
 
 PROMETHEUS_RULE = Resource("monitoring.coreos.com", "v1", "PrometheusRule", "prometheusrules")
 
 
-class Rule(Part, kw_only=True, frozen=True):
+class Rule(SpecStruct, kw_only=True, frozen=True):
     """A recording rule (record) or an alerting rule (alert)."""
 
     expr: Annotated[IntOrText, doc("PromQL expression.")]
@@ -28,7 +28,7 @@ class Rule(Part, kw_only=True, frozen=True):
     annotations: dict[str, str] = field(default_factory=dict)
 
 
-class RuleGroup(Part, frozen=True):
+class RuleGroup(SpecStruct, frozen=True):
     """Rules that are evaluated one after the other."""
 
     name: Annotated[str, doc("Unique within the PrometheusRule.")]
@@ -42,7 +42,7 @@ class RuleGroup(Part, frozen=True):
     )
 
 
-class PrometheusRuleSpec(Part, frozen=True):
+class PrometheusRuleSpec(SpecStruct, frozen=True):
     """Groups of rules."""
 
     groups: tuple[RuleGroup, ...] = ()

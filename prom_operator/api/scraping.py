@@ -12,16 +12,16 @@ from prom_operator.api.shared import (
     Authorization,
     BasicAuth,
     OAuth2,
-    Part,
     Proxy,
     RelabelConfig,
     SafeAuthorization,
     SecretKey,
+    SpecStruct,
     TlsConfig,
 )
 
 
-class ScrapeClass(Part, frozen=True):
+class ScrapeClass(SpecStruct, frozen=True):
     """Settings that monitors take by naming the class, or by saying nothing where it is the default."""
 
     name: str
@@ -45,7 +45,7 @@ class ApiServer(Proxy, kw_only=True, frozen=True):
     bearer_token_file: Annotated[str | None, doc("Deprecated: use authorization.")] = None
 
 
-class Sigv4(Part, frozen=True):
+class Sigv4(SpecStruct, frozen=True):
     """Amazon's signatures; without keys, those of the environment."""
 
     region: str | None = None
@@ -75,13 +75,13 @@ class Alertmanager(Proxy, kw_only=True, frozen=True):
     sigv4: Sigv4 | None = None
 
 
-class AlertingSpec(Part, frozen=True):
+class AlertingSpec(SpecStruct, frozen=True):
     """Where alerts go."""
 
     alertmanagers: tuple[Alertmanager, ...] = ()
 
 
-class QueueConfig(Part, frozen=True):
+class QueueConfig(SpecStruct, frozen=True):
     """The queue in front of a remote end."""
 
     capacity: int | None = None
@@ -96,7 +96,7 @@ class QueueConfig(Part, frozen=True):
     sample_age_limit: Duration | None = None
 
 
-class MetadataConfig(Part, frozen=True):
+class MetadataConfig(SpecStruct, frozen=True):
     """Metadata sent along."""
 
     send: bool = False
@@ -104,13 +104,13 @@ class MetadataConfig(Part, frozen=True):
     max_samples_per_send: int | None = None
 
 
-class ManagedIdentity(Part, frozen=True):
+class ManagedIdentity(SpecStruct, frozen=True):
     """An identity that Azure gave the pod."""
 
     client_id: str | None = None
 
 
-class AzureOAuth(Part, kw_only=True, frozen=True):
+class AzureOAuth(SpecStruct, kw_only=True, frozen=True):
     """An application of Azure."""
 
     client_id: str
@@ -118,13 +118,13 @@ class AzureOAuth(Part, kw_only=True, frozen=True):
     tenant_id: str
 
 
-class AzureSdk(Part, frozen=True):
+class AzureSdk(SpecStruct, frozen=True):
     """What Azure's own library finds."""
 
     tenant_id: str | None = None
 
 
-class AzureAd(Part, frozen=True):
+class AzureAd(SpecStruct, frozen=True):
     """Azure's identities."""
 
     cloud: str | None = None
@@ -133,7 +133,7 @@ class AzureAd(Part, frozen=True):
     sdk: AzureSdk | None = None
 
 
-class RemoteEnd(Proxy, kw_only=True, frozen=True):
+class RemoteEndpoint(Proxy, kw_only=True, frozen=True):
     """What remote write and remote read have in common."""
 
     url: str
@@ -149,7 +149,7 @@ class RemoteEnd(Proxy, kw_only=True, frozen=True):
     follow_redirects: bool | None = None
 
 
-class RemoteWrite(RemoteEnd, kw_only=True, frozen=True):
+class RemoteWrite(RemoteEndpoint, kw_only=True, frozen=True):
     """A place that samples are sent to."""
 
     message_version: str | None = None
@@ -164,7 +164,7 @@ class RemoteWrite(RemoteEnd, kw_only=True, frozen=True):
     round_robin_dns: bool | None = field(default=None, name="roundRobinDNS")
 
 
-class RemoteRead(RemoteEnd, kw_only=True, frozen=True):
+class RemoteRead(RemoteEndpoint, kw_only=True, frozen=True):
     """A place that samples are read from."""
 
     required_matchers: dict[str, str] = field(default_factory=dict)
@@ -172,7 +172,7 @@ class RemoteRead(RemoteEnd, kw_only=True, frozen=True):
     filter_external_labels: bool | None = None
 
 
-class Otlp(Part, frozen=True):
+class Otlp(SpecStruct, frozen=True):
     """What becomes of OpenTelemetry's metrics (Prometheus 2.55)."""
 
     promote_resource_attributes: tuple[str, ...] = ()
@@ -183,7 +183,7 @@ class Otlp(Part, frozen=True):
     convert_histograms_to_nhcb: bool | None = field(default=None, name="convertHistogramsToNHCB")
 
 
-class Tracing(Part, frozen=True):
+class Tracing(SpecStruct, frozen=True):
     """Where traces of the Prometheus itself go."""
 
     endpoint: Annotated[str, doc("host:port of the collector; it must be there.")] = ""
@@ -196,7 +196,7 @@ class Tracing(Part, frozen=True):
     tls_config: TlsConfig | None = None
 
 
-class Runtime(Part, frozen=True):
+class Runtime(SpecStruct, frozen=True):
     """Go's runtime (Prometheus 2.53)."""
 
     go_gc: int | None = field(default=None, name="goGC")

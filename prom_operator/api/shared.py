@@ -10,14 +10,14 @@ from typing import Annotated, Literal
 
 from msgspec import Struct, field
 
-from common.resources.fields import UNLISTED, doc
+from common.resources.fields import SCHEMALESS, doc
 
 
-class Part(Struct, rename="camel", frozen=True, kw_only=True):
+class SpecStruct(Struct, rename="camel", frozen=True, kw_only=True):
     """What every typed piece shares: camelCase names, immutable, unknown fields kept by the schema."""
 
 
-MOST_PODS = 10_000
+MAX_REPLICAS = 10_000
 
 
 def check_number(replicas: int, shards: int = 1) -> None:
@@ -26,18 +26,18 @@ def check_number(replicas: int, shards: int = 1) -> None:
     There was never a limit in the schema. Each pod is looked at, so a number mistyped in one resource would take the
     operator's memory, and with it everybody's.
     """
-    if replicas * max(1, shards) > MOST_PODS or shards > MOST_PODS:
-        raise ValueError(f"{replicas} replicas in {shards} shards are more than {MOST_PODS} pods")
+    if replicas * max(1, shards) > MAX_REPLICAS or shards > MAX_REPLICAS:
+        raise ValueError(f"{replicas} replicas in {shards} shards are more than {MAX_REPLICAS} pods")
 
 
-class Argument(Part, frozen=True):
+class Argument(SpecStruct, frozen=True):
     """A command line argument that is added as it is."""
 
     name: str
     value: str | None = None
 
 
-class SelectorRequirement(Part, frozen=True):
+class SelectorRequirement(SpecStruct, frozen=True):
     """One expression of a label selector."""
 
     key: Annotated[str, doc("The label.")]
@@ -45,21 +45,21 @@ class SelectorRequirement(Part, frozen=True):
     values: Annotated[tuple[str, ...], doc("For In and NotIn only.")] = ()
 
 
-class LabelSelector(Part, frozen=True):
+class LabelSelector(SpecStruct, frozen=True):
     """Selects objects by their labels; empty selects everything."""
 
     match_labels: Annotated[dict[str, str], doc("Labels that must be so.")] = field(default_factory=dict)
     match_expressions: Annotated[tuple[SelectorRequirement, ...], doc("Expressions that must all hold.")] = ()
 
 
-class NamespaceSelector(Part, frozen=True):
+class NamespaceSelector(SpecStruct, frozen=True):
     """Namespaces in which the targets live; empty means the monitor's own."""
 
     any: Annotated[bool, doc("All namespaces.")] = False
     match_names: Annotated[tuple[str, ...], doc("These namespaces.")] = ()
 
 
-class SecretKey(Part, frozen=True):
+class SecretKey(SpecStruct, frozen=True):
     """One key of a Secret or ConfigMap in the same namespace."""
 
     key: Annotated[str, doc("The key inside its data.")]
@@ -67,7 +67,7 @@ class SecretKey(Part, frozen=True):
     optional: Annotated[bool | None, doc("Go on without it where it is missing.")] = None
 
 
-class SecretOrConfigMap(Part, frozen=True):
+class SecretOrConfigMap(SpecStruct, frozen=True):
     """A key of a Secret or of a ConfigMap."""
 
     secret: Annotated[SecretKey | None, doc("A key of a Secret.")] = None
@@ -77,7 +77,7 @@ class SecretOrConfigMap(Part, frozen=True):
 TlsVersion = Literal["TLS10", "TLS11", "TLS12", "TLS13"]
 
 
-class SafeTlsConfig(Part, frozen=True):
+class SafeTlsConfig(SpecStruct, frozen=True):
     """TLS towards a target or a remote end."""
 
     ca: Annotated[SecretOrConfigMap | None, doc("Certificate authority that vouches for the server.")] = None
@@ -97,14 +97,14 @@ class TlsConfig(SafeTlsConfig, frozen=True):
     key_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
 
 
-class BasicAuth(Part, frozen=True):
+class BasicAuth(SpecStruct, frozen=True):
     """User name and password, from Secrets."""
 
     username: SecretKey | None = None
     password: SecretKey | None = None
 
 
-class SafeAuthorization(Part, frozen=True):
+class SafeAuthorization(SpecStruct, frozen=True):
     """The Authorization header."""
 
     type: Annotated[str, doc("Anything but Basic; Bearer unless said.")] = ""
@@ -117,7 +117,7 @@ class Authorization(SafeAuthorization, frozen=True):
     credentials_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
 
 
-class Proxy(Part, frozen=True):
+class Proxy(SpecStruct, frozen=True):
     """The way to a server."""
 
     proxy_url: Annotated[str | None, doc("HTTP proxy.")] = None
@@ -136,10 +136,10 @@ class OAuth2(Proxy, kw_only=True, frozen=True):
     token_url: str
     scopes: tuple[str, ...] = ()
     endpoint_params: dict[str, str] = field(default_factory=dict)
-    tls_config: Annotated[SafeTlsConfig | None, UNLISTED] = None
+    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
 
 
-class Client(Proxy, frozen=True):
+class HttpClientConfig(Proxy, frozen=True):
     """How an HTTP request is made, without files of the container."""
 
     tls_config: SafeTlsConfig | None = None
@@ -148,7 +148,7 @@ class Client(Proxy, frozen=True):
     oauth2: OAuth2 | None = None
 
 
-class RelabelConfig(Part, frozen=True):
+class RelabelConfig(SpecStruct, frozen=True):
     """One relabeling step, as in Prometheus' own configuration."""
 
     source_labels: tuple[str, ...] = ()
@@ -160,7 +160,7 @@ class RelabelConfig(Part, frozen=True):
     action: Annotated[str, doc("replace unless said; upper and lower case are the same.")] = "replace"
 
 
-class AttachMetadata(Part, frozen=True):
+class AttachMetadata(SpecStruct, frozen=True):
     """Metadata of other objects that discovery adds to a target."""
 
     node: Annotated[bool | None, doc("Labels of the node (Prometheus 2.35 for pods, 2.37 for endpoints).")] = None

@@ -7,12 +7,12 @@ from typing import Annotated
 from msgspec import field
 
 from common.resources.fields import Duration, Embedded, EmbeddedList, doc
-from prom_operator.api.shared import Argument, Part, TlsConfig
+from prom_operator.api.shared import Argument, SpecStruct, TlsConfig
 
 DEFAULT_VERSION = "v0.39.2"
 
 
-class ThanosSidecar(Part, frozen=True):
+class ThanosSidecar(SpecStruct, frozen=True):
     """The container thanos-sidecar."""
 
     image: str | None = None

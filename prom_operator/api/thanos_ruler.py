@@ -10,24 +10,24 @@ from common.kube.resource import Resource
 from common.resources.fields import Duration, doc
 from common.resources.kind import Column, Kind
 from prom_operator.api.alertmanager import AlertmanagerStatus
-from prom_operator.api.pods import PodWishes
+from prom_operator.api.pods import PodSettings
 from prom_operator.api.scraping import RemoteWrite
-from prom_operator.api.shared import Argument, LabelSelector, Part, SecretKey, TlsConfig, check_number
+from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, TlsConfig, check_number
 from prom_operator.api.thanos import DEFAULT_VERSION
-from prom_operator.api.v1 import HOW_THEY_ARE, LIVE_STATUS, ObjectReference, RulesExcluded, Storage
+from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, ObjectReference, RuleExclusion, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 THANOS_RULER = Resource("monitoring.coreos.com", "v1", "ThanosRuler", "thanosrulers")
 
 
-class RulerWeb(Part, frozen=True):
+class RulerWeb(SpecStruct, frozen=True):
     """The web server."""
 
     tls_config: ServerTls | None = None
     http_config: HttpServer | None = None
 
 
-class ThanosRulerSpec(PodWishes, frozen=True):
+class ThanosRulerSpec(PodSettings, frozen=True):
     """What is wanted of a ruler."""
 
     paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
@@ -41,7 +41,7 @@ class ThanosRulerSpec(PodWishes, frozen=True):
     enforced_namespace_label: str = ""
     excluded_from_enforcement: tuple[ObjectReference, ...] = ()
     prometheus_rules_excluded_from_enforce: Annotated[
-        tuple[RulesExcluded, ...], doc("Deprecated: use excludedFromEnforcement.")
+        tuple[RuleExclusion, ...], doc("Deprecated: use excludedFromEnforcement.")
     ] = ()
     evaluation_interval: Duration = "15s"
     retention: Duration = "24h"
@@ -90,7 +90,7 @@ KIND = Kind(
     columns=(
         Column("Version", ".spec.version", "string"),
         Column("Replicas", ".spec.replicas", "integer"),
-        *HOW_THEY_ARE,
+        *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
     family="ruler",

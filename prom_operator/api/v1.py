@@ -7,8 +7,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.kube.resource import Resource
-from common.resources.embedded import check_claim
-from common.resources.fields import Conditions, Duration, Embedded, EmbeddedList, IntOrText, doc
+from common.resources.fields import Conditions, Duration, Embedded, EmbeddedList, IntOrText, check_pvc, doc
 from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.scraping import (
     AlertingSpec,
@@ -20,7 +19,7 @@ from prom_operator.api.scraping import (
     ScrapeClass,
     Tracing,
 )
-from prom_operator.api.shared import Argument, LabelSelector, Part, SecretKey, check_number
+from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.web import HttpServer, ServerTls
 
@@ -30,7 +29,7 @@ DEFAULT_VERSION = "v3.5.0"
 Count = Annotated[int, Meta(ge=0, le=2**63 - 1)]
 
 
-class Storage(Part, frozen=True):
+class Storage(SpecStruct, frozen=True):
     """Where the time series are kept; an emptyDir unless said."""
 
     volume_claim_template: Annotated[Embedded | None, doc("A PersistentVolumeClaim for each replica.")] = None
@@ -39,10 +38,10 @@ class Storage(Part, frozen=True):
     disable_mount_sub_path: Annotated[bool, doc("Deprecated: mount the volume's root.")] = False
 
     def __post_init__(self) -> None:
-        check_claim(self.volume_claim_template, "volumeClaimTemplate")
+        check_pvc(self.volume_claim_template, "volumeClaimTemplate")
 
 
-class Query(Part, frozen=True):
+class Query(SpecStruct, frozen=True):
     """Limits of queries."""
 
     lookback_delta: str | None = None
@@ -51,19 +50,19 @@ class Query(Part, frozen=True):
     timeout: Duration | None = None
 
 
-class Tsdb(Part, frozen=True):
+class Tsdb(SpecStruct, frozen=True):
     """The time series database."""
 
     out_of_order_time_window: Duration | None = None
 
 
-class Exemplars(Part, frozen=True):
+class Exemplars(SpecStruct, frozen=True):
     """Storage of exemplars."""
 
     max_size: int | None = None
 
 
-class AlertRules(Part, frozen=True):
+class AlertRules(SpecStruct, frozen=True):
     """When alerts are kept, sent again, or restored."""
 
     for_outage_tolerance: str | None = None
@@ -71,13 +70,13 @@ class AlertRules(Part, frozen=True):
     resend_delay: str | None = None
 
 
-class RulesSpec(Part, frozen=True):
+class RulesSpec(SpecStruct, frozen=True):
     """Evaluation of rules."""
 
     alert: AlertRules = AlertRules()
 
 
-class Web(Part, frozen=True):
+class Web(SpecStruct, frozen=True):
     """The web server."""
 
     page_title: str | None = None
@@ -86,7 +85,7 @@ class Web(Part, frozen=True):
     http_config: HttpServer | None = None
 
 
-class ObjectReference(Part, kw_only=True, frozen=True):
+class ObjectReference(SpecStruct, kw_only=True, frozen=True):
     """Objects of one kind, or one of them, that are exempt from the enforced namespace label."""
 
     group: str = "monitoring.coreos.com"
@@ -95,13 +94,13 @@ class ObjectReference(Part, kw_only=True, frozen=True):
     name: str = ""
 
 
-class FileAccess(Part, frozen=True):
+class FileAccess(SpecStruct, frozen=True):
     """Whether monitors may name files in the Prometheus container."""
 
     deny: bool = False
 
 
-class PodMeta(Part, frozen=True):
+class PodMeta(SpecStruct, frozen=True):
     """Labels and annotations of the pods."""
 
     name: Annotated[str | None, doc("Has no effect: a StatefulSet names its pods.")] = None
@@ -109,7 +108,7 @@ class PodMeta(Part, frozen=True):
     annotations: dict[str, str] = field(default_factory=dict)
 
 
-class Selection(Part, frozen=True):
+class SelectorSpec(SpecStruct, frozen=True):
     """Which monitors and rules are taken: a selector that is absent takes nothing, an empty one everything."""
 
     service_monitor_selector: LabelSelector | None = None
@@ -124,7 +123,7 @@ class Selection(Part, frozen=True):
     scrape_config_namespace_selector: LabelSelector | None = None
 
 
-class Scraping(Selection, frozen=True):
+class ScrapingSpec(SelectorSpec, frozen=True):
     """What goes into the configuration file, of a server and of an agent."""
 
     scrape_interval: Duration = "30s"
@@ -170,7 +169,7 @@ class Scraping(Selection, frozen=True):
     runtime: Runtime | None = None
 
 
-class Servers(Scraping, frozen=True):
+class CommonSpec(ScrapingSpec, frozen=True):
     """How the pods are run, be they servers or agents."""
 
     paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
@@ -233,14 +232,14 @@ class Servers(Scraping, frozen=True):
         check_number(self.replicas, self.shards)
 
 
-class RulesExcluded(Part, kw_only=True, frozen=True):
+class RuleExclusion(SpecStruct, kw_only=True, frozen=True):
     """A PrometheusRule that is exempt from the enforced namespace label."""
 
     rule_namespace: str
     rule_name: str
 
 
-class PrometheusSpec(Servers, frozen=True):
+class PrometheusSpec(CommonSpec, frozen=True):
     """What is wanted of a Prometheus."""
 
     rule_selector: LabelSelector | None = None
@@ -254,13 +253,10 @@ class PrometheusSpec(Servers, frozen=True):
     query_log_file: str = ""
     exemplars: Exemplars | None = None
     prometheus_rules_excluded_from_enforce: Annotated[
-        tuple[RulesExcluded, ...], doc("Deprecated: use excludedFromEnforcement.")
+        tuple[RuleExclusion, ...], doc("Deprecated: use excludedFromEnforcement.")
     ] = ()
     retention: Duration = ""
     retention_size: str = ""
-    retention_percentage: Annotated[
-        IntOrText | None, doc("Maximum share of the volume that the data may use, from 0 to 100 (Prometheus 3.11).")
-    ] = None
     disable_compaction: bool = False
     allow_overlapping_blocks: bool = False
     enable_admin_api: bool = field(default=False, name="enableAdminAPI")
@@ -271,9 +267,12 @@ class PrometheusSpec(Servers, frozen=True):
     base_image: Annotated[str, doc("Deprecated: use image.")] = ""
     tag: Annotated[str, doc("Deprecated: use image.")] = ""
     sha: Annotated[str, doc("Deprecated: use image.")] = ""
+    retention_percentage: Annotated[
+        IntOrText | None, doc("Maximum share of the volume that the data may use, from 0 to 100 (Prometheus 3.11).")
+    ] = None
 
 
-class ShardStatus(Part, kw_only=True, frozen=True):
+class ShardStatus(SpecStruct, kw_only=True, frozen=True):
     """One shard."""
 
     shard_id: str = field(name="shardID")
@@ -283,7 +282,7 @@ class ShardStatus(Part, kw_only=True, frozen=True):
     unavailable_replicas: int = 0
 
 
-class PrometheusStatus(Part, frozen=True):
+class PrometheusStatus(SpecStruct, frozen=True):
     """How the servers are."""
 
     paused: bool = False
@@ -298,7 +297,7 @@ class PrometheusStatus(Part, frozen=True):
     conditions: Conditions = field(default_factory=list)
 
 
-HOW_THEY_ARE = (
+STATUS_COLUMNS = (
     Column("Ready", ".status.availableReplicas", "integer"),
     Column("Reconciled", ".status.conditions[?(@.type == 'Reconciled')].status", "string"),
     Column("Available", ".status.conditions[?(@.type == 'Available')].status", "string"),
@@ -319,7 +318,7 @@ KIND = Kind(
     columns=(
         Column("Version", ".spec.version", "string"),
         Column("Desired", ".spec.replicas", "integer"),
-        *HOW_THEY_ARE,
+        *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),

@@ -9,12 +9,12 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, Embedded, Label, ObjectName, doc, matching
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.spec import Destination
+from common.snapshot.api import Destination
 
 TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
 
 
-class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
+class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     """A snapshot: that of a resource, or the newest in a place."""
 
     snapshot_name: Annotated[
@@ -34,7 +34,7 @@ class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     """The snapshot, and the Prometheus to make. It is done once; a later change of the spec does nothing."""
 
     prometheus_name: Annotated[Label, doc("Name of the new Prometheus. There must be none of that name.")]
-    source: Annotated[RestoreFrom, doc("Which snapshot.")]
+    source: Annotated[RestoreSource, doc("Which snapshot.")]
     template: Annotated[
         Embedded, doc("The spec of the new Prometheus (monitoring.coreos.com/v1). Its data must be kept in a claim.")
     ]

@@ -12,7 +12,7 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.fields import Conditions, ObjectName, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.spec import CronSchedule, Destination, Retention
+from common.snapshot.api import CronSchedule, Destination, Retention
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
@@ -25,7 +25,7 @@ class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
     retention: Annotated[Retention, doc("How many of a schedule are kept; all, if nothing is said.")] = Retention()
 
 
-class SnapshotTaken(Struct, rename="camel", frozen=True, kw_only=True):
+class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):
     """One shard's snapshot in the bucket."""
 
     key: Annotated[str, doc("The object's key. The object stays when this resource is deleted.")]
@@ -53,7 +53,7 @@ class PrometheusSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True
     phase: Annotated[str, doc("In one word: Pending, Running, Succeeded, Failed; Scheduled where it goes on.")] = ""
     message: Annotated[str, doc("Why it is pending or has failed.")] = ""
     bucket: str = ""
-    snapshots: Annotated[list[SnapshotTaken], doc("Those that are there, newest first.")] = []
+    snapshots: Annotated[list[SnapshotInfo], doc("Those that are there, newest first.")] = []
     last_snapshot_time: str = ""
     start_time: str = ""
     completion_time: str = ""

@@ -7,10 +7,10 @@ from typing import Annotated
 from msgspec import field
 
 from common.resources.fields import doc
-from prom_operator.api.shared import Part, SecretKey, SecretOrConfigMap
+from prom_operator.api.shared import SecretKey, SecretOrConfigMap, SpecStruct
 
 
-class ServerTls(Part, frozen=True):
+class ServerTls(SpecStruct, frozen=True):
     """TLS of a server. Attributes have the names of the web configuration file."""
 
     cert: SecretOrConfigMap | None = None
@@ -29,7 +29,7 @@ class ServerTls(Part, frozen=True):
     curve_preferences: tuple[str, ...] = ()
 
 
-class Headers(Part, frozen=True):
+class Headers(SpecStruct, frozen=True):
     """Headers of every answer."""
 
     content_security_policy: str = ""
@@ -39,7 +39,7 @@ class Headers(Part, frozen=True):
     strict_transport_security: str = ""
 
 
-class HttpServer(Part, frozen=True):
+class HttpServer(SpecStruct, frozen=True):
     """HTTP settings."""
 
     http2: bool | None = None

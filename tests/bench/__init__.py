@@ -1,4 +1,4 @@
-"""How fast and how large: the operators against an API server without nodes, so that only their own work is measured.
+"""Latency and scale benchmarks. They use an API server without nodes, so that only the operators' work is measured.
 
-`python -m tests.bench` prints JSON. The figures in docs/benchmarks.md were made with it.
+`python -m tests.bench` prints JSON. It produces the results in docs/benchmarks.md.
 """

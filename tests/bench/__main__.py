@@ -1,4 +1,4 @@
-"""`python -m tests.bench`: measures the operators against the cluster of KUBECONFIG; prints one JSON object."""
+"""`python -m tests.bench`: benchmark the operators against the cluster of KUBECONFIG and print one JSON object."""
 
 from __future__ import annotations
 
@@ -16,37 +16,51 @@ from pathlib import Path
 from typing import Any
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.resource import NAMESPACE
 from deploy.install.cluster import Cluster
-from tests.bench import bare, table
+from tests.bench import baseline, table
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.many import ManyRun
 from tests.bench.monitors import MonitorsRun
 from tests.bench.process import OperatorProcess
 from tests.bench.rules import RulesRun
-from tests.bench.theirs import PrometheusOperator
+from tests.bench.upstream import PrometheusOperator
 
 LOGS = Path(".out/bench")
-GONE_WITHIN = 120  # seconds for a namespace and all in it
+DELETION_TIMEOUT_SECONDS = 120  # for a namespace and its contents
 PROMETHEUS = "prom_operator"
 AnyRun = Run | ManyRun | MonitorsRun | RulesRun
 
 
 def main() -> int:
-    """Measure what was asked for, one after the other."""
+    """Run the selected benchmarks in sequence."""
     parser = argparse.ArgumentParser("python -m tests.bench", description=__doc__)
-    parser.add_argument("operators", nargs="*", metavar="OPERATOR", help="etcd, etcd-many, …: default all")
-    parser.add_argument("--clusters", type=int, default=100, help="etcd and Elasticsearch clusters: 10, then the rest")
-    parser.add_argument("--many", type=int, default=1000, help="etcd clusters at once; Elasticsearch: half as many")
+    parser.add_argument(
+        "operators", nargs="*", metavar="OPERATOR", help=("benchmarks to run, such as etcd or etcd-many (default: all)")
+    )
+    parser.add_argument(
+        "--clusters",
+        type=int,
+        default=100,
+        help=("number of etcd and Elasticsearch clusters; the first 10 are created one by one"),
+    )
+    parser.add_argument(
+        "--many",
+        type=int,
+        default=1000,
+        help=("number of etcd clusters to create at once; Elasticsearch gets half as many"),
+    )
     parser.add_argument("--prometheuses", type=int, default=100)
     parser.add_argument("--monitors", type=int, default=500)
-    parser.add_argument("--rules", type=int, default=10_000, help="PrometheusRules of one Prometheus")
-    parser.add_argument("--write", action="store_true", help="put the figures into docs/benchmarks.md as well")
+    parser.add_argument(
+        "--rules", type=int, default=10_000, help=("number of PrometheusRules that one Prometheus selects")
+    )
+    parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
     kubeconfig = os.environ.get("KUBECONFIG")
     if not kubeconfig:
-        print("KUBECONFIG is not set: `make bench` starts a cluster without nodes for it", file=sys.stderr)
+        print("KUBECONFIG is not set. Run `make bench`, which starts a cluster without nodes.", file=sys.stderr)
         return 2
     results = asyncio.run(_measure(kubeconfig, options))
     machine = {"cpus": os.cpu_count(), "python": platform.python_version()}
@@ -58,7 +72,7 @@ def main() -> int:
 
 
 def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess], str, Callable[..., AnyRun]]]:
-    """What can be measured: the operator, its module, and how."""
+    """Return the available benchmarks by name: the process class, the operator's module and the measurement."""
     monitors = partial(MonitorsRun, prometheuses=options.prometheuses, monitors=options.monitors)
     return {
         "etcd": (OperatorProcess, ETCD.module, partial(Run, ETCD, clusters=options.clusters)),
@@ -87,7 +101,7 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
 async def _measure(kubeconfig: str, options: argparse.Namespace) -> dict[str, Any]:
     cluster, runs = Cluster(kubeconfig), _runs(options)
     results: dict[str, Any] = {}
-    async with Client(access_from(kubeconfig)) as client:
+    async with Client(load_client_config(kubeconfig)) as client:
         for name in options.operators or runs:
             process, module, make = runs[name]
             print(f"measuring {name}", file=sys.stderr)
@@ -100,7 +114,7 @@ async def _measure(kubeconfig: str, options: argparse.Namespace) -> dict[str, An
                     results[name] = await run.measure()
                 if isinstance(run, ManyRun):
                     async with _namespace(client, f"bench-bare-{int(time.time())}") as namespace:
-                        results[name]["bare_s"] = await bare.seconds(client, run.subject, namespace, run.clusters)
+                        results[name]["bare_s"] = await baseline.seconds(client, run.subject, namespace, run.clusters)
             except RuntimeError as problem:
                 results[name] = {"error": str(problem)}
     return results
@@ -108,13 +122,13 @@ async def _measure(kubeconfig: str, options: argparse.Namespace) -> dict[str, An
 
 @asynccontextmanager
 async def _namespace(client: Client, name: str) -> AsyncIterator[str]:
-    """A namespace of its own, gone before the next measurement begins."""
+    """Create a namespace, and wait for its deletion before the next benchmark starts."""
     await client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}, NAMESPACE)
     try:
         yield name
     finally:
         await client.delete(NAMESPACE, None, name)
-        for _ in range(GONE_WITHIN):
+        for _ in range(DELETION_TIMEOUT_SECONDS):
             if await client.get(NAMESPACE, None, name) is None:
                 break
             await asyncio.sleep(1)

@@ -1,4 +1,4 @@
-"""etcd and Elasticsearch: a custom resource becomes a StatefulSet, one by one, many at once, and after an edit."""
+"""Time from an etcd or Elasticsearch resource to its StatefulSets: one by one, concurrently, and after an edit."""
 
 from __future__ import annotations
 
@@ -12,33 +12,33 @@ from typing import Any
 from common.kube.client import Client
 from common.kube.resource import Resource
 from deploy.install.cluster import Cluster
-from tests.bench.idle import QUIET_AFTER, idle
+from tests.bench.idle import SETTLE_SECONDS, idle
 from tests.bench.process import OperatorProcess
-from tests.bench.seen import StatefulSets
+from tests.bench.statefulsets import StatefulSets
 
-ALONE = 10  # created one by one, each after a pause
+SEQUENTIAL_CLUSTERS = 10
 EDITS = 20
-PAUSE = 0.5  # seconds between those created one by one, so that each finds the operator idle
-ONE_WITHIN = 60  # seconds
-ALL_WITHIN = 420  # seconds
+PAUSE_SECONDS = 0.5  # between sequential creates, so that each finds the operator idle
+SINGLE_TIMEOUT_SECONDS = 60
+TOTAL_TIMEOUT_SECONDS = 420
 
 POD_TEMPLATE_EDIT = "bench.triad.dev/touch"
 
 
 @dataclass(frozen=True)
 class Subject:
-    """An operator and the resource that it is measured with."""
+    """An operator and the custom resource that it is benchmarked with."""
 
     module: str
     resource: Resource
     spec: Mapping[str, Any]
     stateful_sets: int = 1
-    """How many StatefulSets one resource becomes."""
+    """The number of StatefulSets per resource."""
     secrets: int = 0
-    """How many Secrets, which no plan shows."""
+    """The number of Secrets per resource, which plans do not list."""
 
     def manifest(self, namespace: str, name: str) -> dict[str, Any]:
-        """The resource as it is created."""
+        """Return the manifest of a new resource."""
         return {
             "apiVersion": self.resource.api_version,
             "kind": self.resource.kind,
@@ -47,7 +47,7 @@ class Subject:
         }
 
     def edited(self, value: str) -> dict[str, Any]:
-        """A merge patch that changes the pod template, and with it the StatefulSet."""
+        """Return a merge patch that changes the pod template."""
         template = {"podTemplate": {"metadata": {"annotations": {POD_TEMPLATE_EDIT: value}}}}
         if "nodeSets" in self.spec:
             return {"spec": {"nodeSets": [node_set | template for node_set in self.spec["nodeSets"]]}}
@@ -77,15 +77,15 @@ class Run:
     operator: OperatorProcess
     namespace: str
     clusters: int
-    """How many there are in the end."""
+    """The total number of clusters to create."""
 
     async def measure(self) -> dict[str, Any]:
-        """All figures of the subject."""
+        """Run the benchmark and return its results."""
         async with StatefulSets(self.client, self.namespace).followed() as sets:
             figures: dict[str, Any] = {"clusters": self.clusters, "ready_s": round(self.operator.ready_seconds, 2)}
             figures |= await self._one_by_one(sets)
             figures |= await self._many_at_once(sets)
-            await asyncio.sleep(QUIET_AFTER)
+            await asyncio.sleep(SETTLE_SECONDS)
             figures |= await self._edits(sets)
             return figures | await idle(self.operator, self.cluster, self.namespace)
 
@@ -97,24 +97,24 @@ class Run:
 
     async def _one_by_one(self, sets: StatefulSets) -> dict[str, Any]:
         latencies = []
-        for name in (f"c{i}" for i in range(min(ALONE, self.clusters))):
+        for name in (f"c{i}" for i in range(min(SEQUENTIAL_CLUSTERS, self.clusters))):
             began = time.perf_counter()
             await self._create(name)
-            if not await sets.until(lambda name=name: self._complete(sets, name), ONE_WITHIN):
-                raise RuntimeError(f"{name} has no StatefulSet after {ONE_WITHIN} s")
+            if not await sets.until(lambda name=name: self._complete(sets, name), SINGLE_TIMEOUT_SECONDS):
+                raise RuntimeError(f"{name} has no StatefulSet after {SINGLE_TIMEOUT_SECONDS} s")
             latencies.append(sets.seen_at[name] - began)
-            await asyncio.sleep(PAUSE)
+            await asyncio.sleep(PAUSE_SECONDS)
         return _milliseconds("create", latencies)
 
     async def _many_at_once(self, sets: StatefulSets) -> dict[str, Any]:
-        names = [f"c{i}" for i in range(ALONE, self.clusters)]
+        names = [f"c{i}" for i in range(SEQUENTIAL_CLUSTERS, self.clusters)]
         cpu, began = self.operator.cpu_seconds(), time.perf_counter()
         await asyncio.gather(*map(self._create, names))
         created = time.perf_counter() - began
-        everyone = await sets.until(lambda: all(self._complete(sets, name) for name in names), ALL_WITHIN)
+        everyone = await sets.until(lambda: all(self._complete(sets, name) for name in names), TOTAL_TIMEOUT_SECONDS)
         if not everyone:
             have = sum(self._complete(sets, name) for name in names)
-            raise RuntimeError(f"{have} of {len(names)} have their StatefulSets after {ALL_WITHIN} s")
+            raise RuntimeError(f"{have} of {len(names)} have their StatefulSets after {TOTAL_TIMEOUT_SECONDS} s")
         return {
             "burst": len(names),
             "burst_created_s": round(created, 2),
@@ -130,9 +130,11 @@ class Run:
             before = sets.newest(name)
             await self.client.merge_patch(self.subject.resource, self.namespace, name, self.subject.edited(f"edit {i}"))
             began = time.perf_counter()
-            if not await sets.until(lambda name=name, before=before: sets.newest(name) > before, ONE_WITHIN):
-                raise RuntimeError(f"the edit of {name} did not reach its StatefulSet in {ONE_WITHIN} s")
-            # Seen on the watch before the answer to the edit was: as good as no time at all.
+            if not await sets.until(
+                lambda name=name, before=before: sets.newest(name) > before, SINGLE_TIMEOUT_SECONDS
+            ):
+                raise RuntimeError(f"the edit of {name} did not reach its StatefulSet in {SINGLE_TIMEOUT_SECONDS} s")
+            # The watch event can arrive before the response to the edit, which counts as zero.
             latencies.append(max(0.0, sets.seen_at[name] - began))
         return _milliseconds("touch", latencies)
 

@@ -1,4 +1,4 @@
-"""What an operator costs while nothing happens."""
+"""The resource usage of an idle operator."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from tests.bench.process import OperatorProcess
 from tests.support.writes import write_requests
 
 IDLE_SECONDS = 30
-QUIET_AFTER = 20  # seconds for events and statuses of what came before to be written
+SETTLE_SECONDS = 20  # for earlier events and status updates to be written
 
 
 async def idle(operator: OperatorProcess, cluster: Cluster, namespace: str) -> dict[str, Any]:
-    """CPU seconds and write requests over IDLE_SECONDS, and the memory at the end."""
-    await asyncio.sleep(QUIET_AFTER)
+    """Return the CPU time and write requests during IDLE_SECONDS, and the memory usage at the end."""
+    await asyncio.sleep(SETTLE_SECONDS)
     cpu, writes = operator.cpu_seconds(), await asyncio.to_thread(_writes, cluster, namespace)
     await asyncio.sleep(IDLE_SECONDS)
     cpu = operator.cpu_seconds() - cpu
@@ -30,9 +30,9 @@ async def idle(operator: OperatorProcess, cluster: Cluster, namespace: str) -> d
 
 
 def _writes(cluster: Cluster, namespace: str) -> set[tuple[str, str, int | str]]:
-    """Write requests as the API server counts them, one element each; events by their reporter.
+    """Return one element per write request that the API server counted, with events attributed to their reporter.
 
-    Without nodes and volumes Kubernetes' own controllers repeat for ever that claims stay unbound.
+    Without nodes and volumes, the built-in controllers keep emitting events about unbound PVCs.
     """
     counted = {
         (verb, resource, number)

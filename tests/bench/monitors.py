@@ -1,4 +1,4 @@
-"""Prometheus: many resources and monitors at once, then the way of one edited monitor into the configuration."""
+"""Create many Prometheus resources and monitors at once, then time how long an edit takes to be configured."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from typing import Any
 import msgspec
 
 from common.kube.client import Client
-from common.kube.objects import Body, Object
+from common.kube.objects import Object, RawObject
 from common.kube.resource import SECRET, SERVICE_MONITOR, STATEFUL_SET, Resource
 from deploy.install.cluster import Cluster
 from tests.bench.idle import idle
 from tests.bench.process import OperatorProcess
 
 PROMETHEUS = Resource("monitoring.coreos.com", "v1", "Prometheus", "prometheuses")
-ALL_WITHIN = 400  # seconds
-EDIT_WITHIN = 20  # seconds
+TOTAL_TIMEOUT_SECONDS = 400
+EDIT_TIMEOUT_SECONDS = 20
 EDITS = 20
-POLL = 0.01  # seconds
+POLL_SECONDS = 0.01
 GROUP = "group"
 
 
@@ -40,14 +40,14 @@ class MonitorsRun:
     monitors: int
 
     async def measure(self) -> dict[str, Any]:
-        """All figures."""
+        """Run the benchmark and return its results."""
         cpu, began = self.operator.cpu_seconds(), time.perf_counter()
         await asyncio.gather(*(self._create_monitor(i) for i in range(self.monitors)))
         await asyncio.gather(*(self._create_prometheus(i) for i in range(self.prometheuses)))
         created = time.perf_counter() - began
         while not await self._all_configured():
-            if time.perf_counter() - began > ALL_WITHIN:
-                raise RuntimeError(f"not all of {self.prometheuses} are configured after {ALL_WITHIN} s")
+            if time.perf_counter() - began > TOTAL_TIMEOUT_SECONDS:
+                raise RuntimeError(f"not all of {self.prometheuses} are configured after {TOTAL_TIMEOUT_SECONDS} s")
             await asyncio.sleep(0.25)
         figures = {
             "prometheuses": self.prometheuses,
@@ -85,11 +85,11 @@ class MonitorsRun:
         await self.client.create(manifest, PROMETHEUS)
 
     async def _all_configured(self) -> bool:
-        """Each has its StatefulSet, and a configuration with a job for each of its monitors."""
+        """Return whether every Prometheus has its StatefulSet and a scrape job for each of its monitors."""
         sets, _ = await self.client.list_(STATEFUL_SET, self.namespace, Object)
         if len(sets) < self.prometheuses:
             return False
-        secrets, _ = await self.client.list_(SECRET, self.namespace, Body)
+        secrets, _ = await self.client.list_(SECRET, self.namespace, RawObject)
         configurations = {s.metadata.name: configuration_of(s) for s in secrets}
         wanted = Counter(i % self.prometheuses for i in range(self.monitors))
         return all(
@@ -105,9 +105,11 @@ class MonitorsRun:
             await self.client.merge_patch(SERVICE_MONITOR, self.namespace, f"m{number}", spec)
             began = time.perf_counter()
             while f"scrape_interval: {interval}" not in await self._configuration(number):
-                if time.perf_counter() - began > EDIT_WITHIN:
-                    raise RuntimeError(f"the edit of m{number} did not reach the configuration in {EDIT_WITHIN} s")
-                await asyncio.sleep(POLL)
+                if time.perf_counter() - began > EDIT_TIMEOUT_SECONDS:
+                    raise RuntimeError(
+                        f"the edit of m{number} did not reach the configuration in {EDIT_TIMEOUT_SECONDS} s"
+                    )
+                await asyncio.sleep(POLL_SECONDS)
             latencies.append(time.perf_counter() - began)
         return {
             "touch_p50_ms": round(statistics.median(latencies) * 1000),
@@ -115,12 +117,12 @@ class MonitorsRun:
         }
 
     async def _configuration(self, number: int) -> str:
-        secret = await self.client.get_as(SECRET, self.namespace, f"prometheus-p{number}", Body)
+        secret = await self.client.get_as(SECRET, self.namespace, f"prometheus-p{number}", RawObject)
         return configuration_of(secret) if secret else ""
 
 
-def configuration_of(secret: Body) -> str:
-    """The text of the configuration that a Secret carries, or nothing where it carries none."""
+def configuration_of(secret: RawObject) -> str:
+    """Return the configuration in a Secret, or an empty string if it has none."""
     if not isinstance(secret.data, msgspec.Raw):
         return ""
     packed = msgspec.json.decode(secret.data, type=dict[str, str]).get("prometheus.yaml.gz")

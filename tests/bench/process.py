@@ -1,4 +1,4 @@
-"""The operator under measurement: a process of its own, whose CPU time and memory the kernel counts."""
+"""The operator under test. It runs as a separate process, so that the kernel accounts for its CPU and memory."""
 
 from __future__ import annotations
 
@@ -16,13 +16,13 @@ import aiohttp
 
 from tests.support.ports import free_port
 
-READY_WITHIN = 60  # seconds
-AT_REST_AFTER = 5  # seconds: what is measured is an operator that runs, not its start
+READY_TIMEOUT_SECONDS = 60
+WARMUP_SECONDS = 5  # keeps startup out of the measurement
 TICKS = os.sysconf("SC_CLK_TCK")
 
 
 class OperatorProcess:
-    """`python -m <module> run --all-namespaces`, from start until ready, and until it has ended."""
+    """Runs `python -m <module> run --all-namespaces`, and waits for readiness on entry and termination on exit."""
 
     ready_path = "/readyz"
 
@@ -33,7 +33,7 @@ class OperatorProcess:
         self.ready_seconds = 0.0
 
     def command(self, address: str) -> list[str]:
-        """The program and its arguments; `address`: where it is to say how it is."""
+        """Return the command line. `address` is where the health endpoints listen."""
         return [
             sys.executable, "-m", self.module, "run", "--all-namespaces", "--kubeconfig", self._kubeconfig,
             "--metrics-bind-address", address,
@@ -41,12 +41,12 @@ class OperatorProcess:
 
     async def __aenter__(self) -> Self:
         await self._start()
-        await asyncio.sleep(AT_REST_AFTER)
+        await asyncio.sleep(WARMUP_SECONDS)
         return self
 
     @asynccontextmanager
     async def away(self) -> AsyncIterator[None]:
-        """It is ended, and started anew at the end."""
+        """Stop the operator for the duration of the block."""
         await self._end()
         yield
         await self._start()
@@ -71,11 +71,11 @@ class OperatorProcess:
         await self._end()
 
     async def _until_ready(self, url: str) -> None:
-        deadline = time.monotonic() + READY_WITHIN
+        deadline = time.monotonic() + READY_TIMEOUT_SECONDS
         async with aiohttp.ClientSession() as session:
             while time.monotonic() < deadline:
                 if self._process.returncode is not None:
-                    raise RuntimeError(f"{self.module} ended with {self._process.returncode}; see {self._log}")
+                    raise RuntimeError(f"{self.module} exited with code {self._process.returncode}; see {self._log}")
                 try:
                     async with session.get(url) as answer:
                         if answer.status == 200:
@@ -83,7 +83,7 @@ class OperatorProcess:
                 except aiohttp.ClientConnectionError:
                     pass
                 await asyncio.sleep(0.05)
-        raise RuntimeError(f"{self.module} was not ready within {READY_WITHIN} s; see {self._log}")
+        raise RuntimeError(f"{self.module} was not ready within {READY_TIMEOUT_SECONDS} s; see {self._log}")
 
     async def _end(self) -> None:
         if self._process.returncode is None:
@@ -95,12 +95,12 @@ class OperatorProcess:
                 await self._process.wait()
 
     def cpu_seconds(self) -> float:
-        """User and system time so far."""
+        """Return the user and system CPU time used so far."""
         fields = Path(f"/proc/{self._process.pid}/stat").read_text().rpartition(")")[2].split()
         return (int(fields[11]) + int(fields[12])) / TICKS
 
     def rss_mb(self) -> int:
-        """Resident memory now, in MiB."""
+        """Return the resident memory in MiB."""
         status = Path(f"/proc/{self._process.pid}/status").read_text()
         kib = next(line for line in status.splitlines() if line.startswith("VmRSS:")).split()[1]
         return round(int(kib) / 1024)

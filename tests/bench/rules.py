@@ -1,4 +1,4 @@
-"""Thousands of PrometheusRules of one Prometheus, and how long an operator takes that finds them at its start."""
+"""Measure the startup of an operator that finds thousands of PrometheusRules for one Prometheus."""
 
 from __future__ import annotations
 
@@ -10,16 +10,16 @@ from typing import Any
 import msgspec
 
 from common.kube.client import Client
-from common.kube.objects import Body
+from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, Resource
 from deploy.install.cluster import Cluster
 from prom_operator.api.rules import PROMETHEUS_RULE
 from tests.bench.monitors import PROMETHEUS
 from tests.bench.process import OperatorProcess
 
-AT_ONCE = 50  # requests
-ALL_WITHIN = 400  # seconds
-POLL = 0.25  # seconds; each look reads all rules
+CONCURRENCY = 50  # requests
+TOTAL_TIMEOUT_SECONDS = 400
+POLL_SECONDS = 0.25  # each poll reads all rules
 
 
 @dataclass
@@ -33,7 +33,7 @@ class RulesRun:
     rules: int
 
     async def measure(self) -> dict[str, Any]:
-        """`start_s`: from the start of the operator until an edit that was made while it was away is configured."""
+        """Return the results. `start_s` is the time from startup until an edit made during the downtime is applied."""
         await self._create()
         configured = await self._until("alert: A", self.rules)
         async with self.operator.away():
@@ -48,7 +48,7 @@ class RulesRun:
     async def _create(self) -> None:
         spec = {"replicas": 0, "ruleSelector": {}}
         await self.client.create(_manifest(PROMETHEUS, "p", self.namespace, spec), PROMETHEUS)
-        places = asyncio.Semaphore(AT_ONCE)
+        places = asyncio.Semaphore(CONCURRENCY)
 
         async def rule(number: int) -> None:
             manifest = _manifest(PROMETHEUS_RULE, f"r{number}", self.namespace, {"groups": [_group(f"A{number}")]})
@@ -58,16 +58,16 @@ class RulesRun:
         await asyncio.gather(*map(rule, range(self.rules)))
 
     async def _until(self, text: str, count: int) -> float:
-        """Seconds until the Prometheus has a text so often in its rules."""
+        """Return the seconds until `text` occurs `count` times in the rule files."""
         began = time.perf_counter()
         while (found := (await self._configured()).count(text)) < count:
-            if time.perf_counter() - began > ALL_WITHIN:
-                raise RuntimeError(f"{found} of {count} rules are configured after {ALL_WITHIN} s")
-            await asyncio.sleep(POLL)
+            if time.perf_counter() - began > TOTAL_TIMEOUT_SECONDS:
+                raise RuntimeError(f"{found} of {count} rules are configured after {TOTAL_TIMEOUT_SECONDS} s")
+            await asyncio.sleep(POLL_SECONDS)
         return time.perf_counter() - began
 
     async def _configured(self) -> str:
-        found, _ = await self.client.list_(CONFIG_MAP, self.namespace, Body)
+        found, _ = await self.client.list_(CONFIG_MAP, self.namespace, RawObject)
         texts = (msgspec.json.decode(m.data, type=dict[str, str]) for m in found if isinstance(m.data, msgspec.Raw))
         return "\n".join(text for data in texts for text in data.values())
 

@@ -1,6 +1,6 @@
-"""A storm of faults over etcd, and pods of everything else that die, while clients are at work.
+"""Chaos test: injects faults into etcd and kills the other applications' pods while clients run.
 
-`python -m tests.chaos` with DURATION (seconds) and SEED. It attacks what runs on the cluster of KUBECONFIG, or on the
-local one, and needs the pod network to be reachable from here, as the local cluster's is. Faults of the node and of
-networks are inflicted on a local cluster alone; on another they are left out, which is said.
+Run `python -m tests.chaos` with DURATION (seconds) and SEED. It uses the cluster of KUBECONFIG or the local cluster,
+and the pod network must be reachable from this machine. Node and network faults need the local cluster; elsewhere they
+are reported as skipped.
 """

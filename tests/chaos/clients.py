@@ -1,4 +1,4 @@
-"""The writer of Elasticsearch, on the client that its users have, through the Service they would use."""
+"""The Elasticsearch writer, which uses the official client and the cluster's Service."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ PAGE = 5000
 
 
 class ElasticsearchWriter(Writer):
-    """One document a request, into an index with one replica."""
+    """Writes one document per request to an index with one replica."""
 
     def __init__(self, address: str, run: str, login: Login | None) -> None:
         super().__init__()
@@ -24,7 +24,7 @@ class ElasticsearchWriter(Writer):
         )  # fmt: skip
 
     async def open(self) -> None:
-        """Make the index. Acknowledged means on disk on every copy in sync: durability `request` is the default."""
+        """Create the index. With the default durability, an acknowledged write is on disk on all in-sync copies."""
         try:
             await self._client.indices.create(
                 index=self._index, settings={"number_of_shards": SHARDS, "number_of_replicas": 1}
@@ -34,14 +34,14 @@ class ElasticsearchWriter(Writer):
                 raise
 
     async def write(self, number: int) -> None:
-        """One document under its number."""
+        """Index a document with its number as the ID."""
         await self._client.index(index=self._index, id=str(number), document={"number": number})
 
     async def reconnect(self) -> None:
-        """The client's pool does that by itself."""
+        """Do nothing: the connection pool reconnects by itself."""
 
     async def stored(self) -> set[int]:
-        """All documents, in pages by number."""
+        """Return the numbers of all documents, read in pages."""
         patient = self._client.options(request_timeout=60)
         await patient.indices.refresh(index=self._index)
         found: set[int] = set()

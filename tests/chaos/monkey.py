@@ -1,4 +1,4 @@
-"""The monkey: which pods die, when and how, all decided by the seed."""
+"""The chaos monkey, which kills pods. The seed decides which, when and how."""
 
 from __future__ import annotations
 
@@ -14,23 +14,24 @@ from urllib3.exceptions import HTTPError
 
 from deploy.install.cluster import Cluster, pod_is_ready
 
-PAUSE = (4.0, 15.0)  # seconds between two attacks
-ALL_AT_ONCE = 0.12  # the share of attacks that take every pod of a cluster, as when a node pool restarts
-ABRUPT = 0.5  # the share of kills that leave one second instead of the pod's own grace period
+PAUSE_SECONDS = (4.0, 15.0)  # between two attacks
+ALL_AT_ONCE = 0.12  # fraction of attacks that kill all pods of a cluster, as a node pool restart does
+ABRUPT = 0.5  # fraction of kills with a grace period of one second
 WHILE_DOWN = 0.25
-"""The share of attacks that do not spare a victim with unready pods. Elasticsearch takes longer to start than
-the monkey to come back: never spared, it takes no writes for a whole storm, and so has none to lose."""
+"""The fraction of attacks that also hit a victim with unready pods. Elasticsearch takes longer to start than the pause
+between attacks, so if it were never spared it would accept no writes and have none to lose.
+"""
 
 Pods = Callable[[], list[dict[str, Any]]]
 
 
 @dataclass
 class Monkey:
-    """Kills pods of its victims until it is told to stop."""
+    """Kills the pods of its victims until it is stopped."""
 
     cluster: Cluster
     victims: Mapping[str, Pods]
-    """How to find the pods of each victim; an operator is a victim like a database."""
+    """How to list the pods of each victim, which may be an application or an operator."""
     seed: int
     say: Callable[[str], None]
     kills: Counter[str] = field(default_factory=Counter)
@@ -39,18 +40,18 @@ class Monkey:
         self._random = random.Random(self.seed)
 
     def run(self, seconds: float) -> None:
-        """Attack, pause, attack, for so long."""
+        """Attack repeatedly for the given time."""
         end = time.monotonic() + seconds
         while (left := end - time.monotonic()) > 0:
             try:
                 self.attack()
-            except (ApiException, HTTPError, OSError) as failure:  # the API server is under attack as well
+            except (ApiException, HTTPError, OSError) as failure:  # faults affect the API server too
                 self.say(f"an attack failed: {type(failure).__name__}")
-            time.sleep(min(self._random.uniform(*PAUSE), max(left, 0)))
+            time.sleep(min(self._random.uniform(*PAUSE_SECONDS), max(left, 0)))
 
     def attack(self) -> None:
-        """One victim, one of its pods or all of them, abruptly or not."""
-        # All is drawn before anything is looked at, so that the seed alone decides the plan.
+        """Kill one or all pods of one victim, gracefully or abruptly."""
+        # Draw all random values before reading the cluster, so that the sequence depends on the seed only.
         victim = self._random.choice(sorted(self.victims))
         everyone = self._random.random() < ALL_AT_ONCE
         grace = 1 if self._random.random() < ABRUPT else None

@@ -1,6 +1,6 @@
-"""The insides of the local cluster: its programs, its containers' processes and their networks.
+"""Access to the local cluster's components, container processes and pod networks.
 
-Only where the cluster under attack is a local one; what is done to another is done through its API alone.
+This works on a local cluster only. Any other cluster is disrupted through its API alone.
 """
 
 from __future__ import annotations
@@ -24,25 +24,25 @@ class Node:
 
     @classmethod
     def of(cls, kubeconfig: str) -> Node | None:
-        """The node behind a kubeconfig; None where that is not a local cluster's."""
+        """Return the node of a kubeconfig, or None if the cluster is not local."""
         path = Path(kubeconfig).resolve()
         return next((cls(each) for each in settings.every() if each.kubeconfig.resolve() == path), None)
 
     def component(self, name: str) -> int:
-        """The pid of one of its programs. Raises ProcessLookupError where it does not run."""
+        """Return the PID of a component. Raises ProcessLookupError if it is not running."""
         pid = processes.running(self.instance, name)
         if pid is None:
-            raise ProcessLookupError(f"{name} does not run")
+            raise ProcessLookupError(f"{name} is not running")
         return pid
 
     @property
     def volumes(self) -> Path:
-        """Where the pods' volumes are."""
+        """The directory of the pods' volumes."""
         return self.instance.folder
 
 
 def container_process(container_id: str) -> int:
-    """The pid of a container's first process. `container_id` is as a pod's status has it: containerd://<id>."""
+    """Return the PID of a container's first process. `container_id` has the form containerd://<id>."""
     wanted = container_id.rpartition("/")[2]
     found = [int(p.name) for p in Path("/proc").iterdir() if p.name.isdigit() and wanted and _is_in(p, wanted)]
     if not found:
@@ -58,18 +58,18 @@ def _is_in(process: Path, container: str) -> bool:
 
 
 def freeze(pid: int) -> None:
-    """Stop a process in its tracks."""
+    """Suspend a process."""
     os.kill(pid, signal.SIGSTOP)
 
 
 def thaw(pid: int) -> None:
-    """Let it go on, if it is still there."""
+    """Resume a process if it still exists."""
     if Path(f"/proc/{pid}").exists():
         os.kill(pid, signal.SIGCONT)
 
 
 class PodNetwork:
-    """The network of one pod, for as long as this is held: also when its container restarts meanwhile."""
+    """A handle on a pod's network namespace that stays valid when the container restarts."""
 
     def __init__(self, pid: int) -> None:
         self._namespace = os.open(f"/proc/{pid}/ns/net", os.O_RDONLY)
@@ -78,25 +78,25 @@ class PodNetwork:
             raise ProcessLookupError("that process is not in a pod's network")
 
     def iptables(self, *words: str) -> None:
-        """Change its packet filter. Nothing outside of the pod is touched."""
+        """Run iptables in the pod's network namespace. Nothing outside the pod is affected."""
         enter = ["nsenter", f"--net=/proc/self/fd/{self._namespace}", "--", "iptables", "-w", "5"]
         subprocess.run([*enter, *words], check=True, capture_output=True, pass_fds=[self._namespace], timeout=30)
 
     def close(self) -> None:
-        """Let go of it."""
+        """Release the handle."""
         os.close(self._namespace)
 
 
-def cut(pid: int, rules: Sequence[Sequence[str]]) -> PodNetwork:
-    """Put rules into the packet filter of a process's pod; `mend` takes out all there are."""
+def add_filter_rules(pid: int, rules: Sequence[Sequence[str]]) -> PodNetwork:
+    """Add packet filter rules to the pod of a process. `clear_filter_rules` removes them."""
     network = PodNetwork(pid)
     for rule in rules:
         network.iptables("-A", *rule)
     return network
 
 
-def mend(network: PodNetwork) -> None:
-    """All rules out."""
+def clear_filter_rules(network: PodNetwork) -> None:
+    """Remove all packet filter rules."""
     network.iptables("-F", "INPUT")
     network.iptables("-F", "OUTPUT")
     network.close()
@@ -104,7 +104,7 @@ def mend(network: PodNetwork) -> None:
 
 @contextmanager
 def busy_disk(folder: Path, megabytes: int = 64) -> Iterator[None]:
-    """Another program writes to the volumes' disk and waits for each block to be there, over and over."""
+    """Keep the disk of `folder` busy with synchronous writes for the duration of the block."""
     file = folder / "chaos-busy-disk"
     script = 'while :; do dd if=/dev/zero of="$1" bs=1M count="$2" oflag=dsync conv=notrunc 2>/dev/null; done'
     writing = subprocess.Popen(["sh", "-c", script, "sh", file, str(megabytes)], start_new_session=True)

@@ -1,4 +1,4 @@
-"""The etcd operator as the chaos run sees it: in a Deployment, or as a process beside the cluster."""
+"""The etcd operator as a target of faults, either in a Deployment or as a local process."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Any, Protocol
 from deploy.install.cluster import Cluster
 from deploy.install.operators import Installation
 from deploy.install.waiting import State
-from tests.chaos.node import container_process, cut, mend
+from tests.chaos.node import add_filter_rules, clear_filter_rules, container_process
 from tests.support.operator_process import OutsideOperator
 from tests.support.relay import ApiServerRelay
 
@@ -15,28 +15,28 @@ TO_THE_API = (("OUTPUT", "-p", "tcp", "--dport", "443"), ("OUTPUT", "-p", "tcp",
 
 
 class Operator(Protocol):
-    """What can be done to an operator."""
+    """The faults that an operator supports."""
 
     name: str
 
     def state(self) -> State:
-        """Whether it is at work."""
+        """Return whether the operator is ready."""
 
     def kill(self) -> str:
-        """End it without a word of warning; it comes back. Returns what was done."""
+        """Kill the operator abruptly, let it restart, and return a description."""
 
     def can_be_cut_off(self) -> bool:
-        """Whether its way to the API server can be cut."""
+        """Return whether its connection to the API server can be cut."""
 
     def cut_off(self, *, silently: bool) -> None:
-        """Cut its way to the API server: packets vanish, or connections are reset."""
+        """Cut the connection to the API server, by dropping packets or by resetting connections."""
 
     def reconnect(self) -> None:
-        """Mend it. Done twice it does nothing."""
+        """Restore the connection. This is idempotent."""
 
 
 class InstalledOperator:
-    """As its manifest installs it."""
+    """The operator as its manifest installs it."""
 
     def __init__(self, installation: Installation, cluster: Cluster, *, local: bool) -> None:
         self.name = installation.deployment
@@ -46,11 +46,11 @@ class InstalledOperator:
         self._cut: list[Any] = []
 
     def state(self) -> State:
-        """Available."""
+        """Return whether the Deployment is available."""
         return self._installation.state(self._cluster)
 
     def kill(self) -> str:
-        """Its pods."""
+        """Delete the operator's pods."""
         pods = self._installation.pods(self._cluster)
         for pod in pods:
             path = self._cluster.path("v1", "Pod", pod["metadata"]["namespace"], pod["metadata"]["name"])
@@ -58,26 +58,26 @@ class InstalledOperator:
         return f"{len(pods)} pod(s) of {self.name} deleted without grace"
 
     def can_be_cut_off(self) -> bool:
-        """Only its pod's own network is touched, and that is within reach on the local cluster alone."""
+        """Return whether the pod's network is accessible, which needs a local cluster."""
         return self._local
 
     def cut_off(self, *, silently: bool) -> None:
-        """By the packet filter of its pods."""
+        """Add packet filter rules to the operator's pods."""
         verdict = ("-j", "DROP") if silently else ("-j", "REJECT", "--reject-with", "tcp-reset")
         for pod in self._installation.pods(self._cluster):
             for status in pod["status"].get("containerStatuses", []):
                 if "running" in status["state"]:
                     pid = container_process(status["containerID"])
-                    self._cut.append(cut(pid, [(*rule, *verdict) for rule in TO_THE_API]))
+                    self._cut.append(add_filter_rules(pid, [(*rule, *verdict) for rule in TO_THE_API]))
 
     def reconnect(self) -> None:
-        """All that was cut."""
+        """Remove the packet filter rules."""
         while self._cut:
-            mend(self._cut.pop())
+            clear_filter_rules(self._cut.pop())
 
 
-class OperatorBeside:
-    """A process of this tree, whose way to the API server leads over a line that can be cut."""
+class LocalOperator:
+    """The operator as a process from the working tree, connected to the API server through a TCP relay."""
 
     def __init__(self, process: OutsideOperator, relay: ApiServerRelay) -> None:
         self.name = process.module
@@ -85,24 +85,24 @@ class OperatorBeside:
         self._relay = relay
 
     def state(self) -> State:
-        """Ready, by its own word. One that ended is started again, as a Deployment does."""
+        """Return the operator's readiness. Restart it if it has exited, as a Deployment would."""
         self._process.start()
         return self._process.state()
 
     def kill(self) -> str:
-        """SIGKILL, and start it again."""
+        """Send SIGKILL and restart the process."""
         self._process.stop(abruptly=True)
         self._process.start()
-        return f"{self.name} killed and started again"
+        return f"{self.name} killed and restarted"
 
     def can_be_cut_off(self) -> bool:
-        """The line is ours."""
+        """Return True: the relay can always be cut."""
         return True
 
     def cut_off(self, *, silently: bool) -> None:
-        """The line."""
+        """Cut the relay."""
         self._relay.disconnect(silently=silently)
 
     def reconnect(self) -> None:
-        """The line."""
+        """Restore the relay."""
         self._relay.reconnect()

@@ -1,4 +1,4 @@
-"""Prometheus in a storm: a sample that a replica has once shown is there afterwards, too."""
+"""Checks that a Prometheus replica keeps every sample that it has returned."""
 
 from __future__ import annotations
 
@@ -14,17 +14,17 @@ from urllib3.exceptions import HTTPError
 
 from deploy.demo.applications import Prometheus
 
-REPLICAS = 2  # so that something is scraped while one of them is away
-PAUSE = 2.0  # seconds between two looks; the example scrapes every 5
-LOOKBACK = 300  # seconds that the newest sample may be old, when it is asked for
+REPLICAS = 2  # so that scraping continues while one is down
+POLL_SECONDS = 2.0  # the example's scrape interval is 5 s
+LOOKBACK_SECONDS = 300  # maximum age of the newest sample at query time
 Sample = tuple[str, int]
-"""The series, and when it was scraped, in milliseconds."""
+"""The series and its scrape time in milliseconds."""
 
 
 class Samples:
-    """Looks at the newest samples of `up` while replicas die, and counts them at the end.
+    """Polls the newest samples of `up` while replicas are killed, and checks them at the end.
 
-    Each replica is asked for its own: two of them never scrape at the same time.
+    Each replica is queried separately, because replicas never scrape at the same time.
     """
 
     def __init__(self, prometheus: Prometheus) -> None:
@@ -34,20 +34,20 @@ class Samples:
         self._began = time.time()
 
     def watch(self, stop: threading.Event) -> None:
-        """Look until `stop`."""
-        while not stop.wait(PAUSE):
+        """Poll until `stop` is set."""
+        while not stop.wait(POLL_SECONDS):
             for pod in self._replicas():
                 try:
                     found = self._prometheus.query("timestamp(up)", pod)
-                except (ApiException, HTTPError, OSError):  # it was killed, or the API server is under attack
+                except (ApiException, HTTPError, OSError):  # the replica was killed, or the API server is disrupted
                     self._unanswered += 1
                     continue
                 self._seen[pod] |= {(_series(one["metric"]), _milliseconds(one["value"][1])) for one in found}
 
     def result(self) -> dict[str, Any]:
-        """How many were seen, how many of these are gone, and for how long no replica scraped anything."""
-        asked = f"up[{int(time.time() - self._began) + LOOKBACK}s]"
-        stored = {pod: self._stored(pod, asked) for pod in self._replicas()}
+        """Return the number of observed and of missing samples, and the longest time without any scrape."""
+        query = f"up[{int(time.time() - self._began) + LOOKBACK_SECONDS}s]"
+        stored = {pod: self._stored(pod, query) for pod in self._replicas()}
         missing = {pod: len(seen - stored.get(pod, set())) for pod, seen in self._seen.items()}
         times = sorted({at for samples in stored.values() for _, at in samples})
         longest = max((after - before for before, after in itertools.pairwise(times)), default=0)
@@ -59,12 +59,12 @@ class Samples:
         }
 
     def _replicas(self) -> list[str]:
-        """By their names, which stay: whether one is there is found out by asking it."""
+        """Return the stable pod names. Only a query shows whether a replica is up."""
         name = f"prometheus-{self._prometheus.name}"
         return [f"{name}-{i}" for i in range(REPLICAS)]
 
-    def _stored(self, pod: str, asked: str) -> set[Sample]:
-        found = self._prometheus.query(asked, pod)
+    def _stored(self, pod: str, query: str) -> set[Sample]:
+        found = self._prometheus.query(query, pod)
         return {(_series(one["metric"]), _milliseconds(at)) for one in found for at, _ in one["values"]}
 
 

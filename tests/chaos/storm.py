@@ -1,4 +1,4 @@
-"""The storm over etcd: faults by the seed, one after the other and now and then two at once, each with what it did."""
+"""The storm: a seeded sequence of faults against etcd, sometimes two at once, with a record of each one's effect."""
 
 from __future__ import annotations
 
@@ -14,45 +14,49 @@ from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import HTTPError
 
 from deploy.install.waiting import State, look
-from tests.chaos.faults import Draw, Fault, Inflicted
-from tests.chaos.target import NotNow, Target
-from tests.support.clients.figures import Figures
+from tests.chaos.faults import Draw, Fault, InjectedFault
+from tests.chaos.target import NotApplicable, Target
+from tests.support.clients.metrics import ClientMetrics
 
-PAUSE = (1.0, 8.0)  # seconds between all being well and the next fault
-TWO_AT_ONCE = 0.25  # the share of faults that come with another
-NO_REST = 0.25  # the share of faults after which the next one does not wait until all is well
-WELL_WITHIN = 240.0  # seconds from a fault's end until all must be well
-LOOKS = 2  # so many looks in a row must find all well: the first may come before anything was noticed
-LOOK_SECONDS = 0.5
+PAUSE_SECONDS = (1.0, 8.0)  # between recovery and the next fault
+TWO_AT_ONCE = 0.25  # fraction of faults that overlap with another
+BACK_TO_BACK = 0.25  # fraction of faults after which the next one does not wait for recovery
+RECOVERY_TIMEOUT_SECONDS = 240.0  # counted from the end of a fault
+HEALTHY_POLLS = 2  # consecutive healthy polls; the first may come before the fault is detected
+POLL_SECONDS = 0.5
 
 
 @dataclass
 class Record:
-    """One fault and what it did."""
+    """One fault and its effect."""
 
     fault: str
     text: str
     began: float
-    """Seconds since the storm began, as `ended` is."""
+    """Seconds since the start of the storm, like `ended`."""
     ended: float = 0.0
-    well_after: float | None = None
-    """Seconds from its end until all was well; None where the next fault came before."""
+    recovered_after: float | None = None
+    """Seconds from the end of the fault until recovery, or None if the next fault came first."""
     clients: dict[str, Any] = field(default_factory=dict)
 
     def line(self) -> str:
-        """For people."""
-        well = "the next came first" if self.well_after is None else f"well after {self.well_after:.1f} s"
+        """Format the record for the console."""
+        healthy = (
+            ("the next fault came before recovery")
+            if self.recovered_after is None
+            else (f"recovered after {self.recovered_after:.1f} s")
+        )
         c = self.clients
         seen = (
             f"{c['retried']} retried, {c['failed_after_retry']} failed, longest gap {c['longest_gap_s']:.1f} s, "
-            f"nobody could write for {c['outage_s']:.1f} s"
+            f"longest outage {c['outage_s']:.1f} s"
         )
-        return f"{self.began:6.1f} s  {self.text}, for {self.ended - self.began:.1f} s: {well}; {seen}"
+        return f"{self.began:6.1f} s  {self.text}, for {self.ended - self.began:.1f} s: {healthy}; {seen}"
 
 
 @dataclass(frozen=True)
 class Round:
-    """What the seed decided of one round."""
+    """The random choices of one round."""
 
     faults: tuple[tuple[Fault, Draw], ...]
     rest: bool
@@ -60,7 +64,7 @@ class Round:
 
 
 def rounds(faults: Sequence[Fault], seed: int) -> Iterator[Round]:
-    """All rounds there will ever be. Nothing but the seed and the list of faults decides them."""
+    """Yield rounds forever. They depend only on the seed and the list of faults."""
     chance = random.Random(seed)
     weights = [f.weight for f in faults]
 
@@ -73,29 +77,29 @@ def rounds(faults: Sequence[Fault], seed: int) -> Iterator[Round]:
         together = (
             chance.random() < TWO_AT_ONCE and not first[0].alone and not second[0].alone and first[0] != second[0]
         )
-        rest, pause = chance.random() >= NO_REST, chance.uniform(*PAUSE)
+        rest, pause = chance.random() >= BACK_TO_BACK, chance.uniform(*PAUSE_SECONDS)
         yield Round((first, second) if together else (first,), rest, pause)
 
 
 @dataclass
 class Storm:
-    """Inflicts faults until the time is up, and leaves none behind."""
+    """Injects faults until the time is up, and reverts all of them."""
 
     target: Target
     faults: Sequence[Fault]
     seed: int
-    figures: Figures
+    figures: ClientMetrics
     say: Callable[[str], None]
     records: list[Record] = field(default_factory=list)
-    passed_over: list[str] = field(default_factory=list)
+    skipped: list[str] = field(default_factory=list)
     broken: list[str] = field(default_factory=list)
-    """What was not well in time."""
-    _lasting: list[tuple[float, Record, Inflicted]] = field(default_factory=list)
-    """With the moment at which each is to end."""
+    """The faults from which the cluster did not recover in time."""
+    _lasting: list[tuple[float, Record, InjectedFault]] = field(default_factory=list)
+    """The active faults, each with its end time."""
     _began: float = 0.0
 
     def run(self, seconds: float) -> None:
-        """Faults for so long. Whatever happens, what was done to the cluster is undone at the end."""
+        """Inject faults for the given time. Active faults are reverted even after an exception."""
         self._began = time.monotonic()
         coming = rounds(self.faults, self.seed)
         unrested: list[Record] = []
@@ -103,12 +107,12 @@ class Storm:
             while self._now() < seconds:
                 round_ = next(coming)
                 if any(f.alone for f, _ in round_.faults) and unrested:
-                    self._until_well(unrested)
+                    self._wait_until_healthy(unrested)
                     unrested = []
-                records = self._inflict(round_, left=seconds - self._now())
+                records = self._inject(round_, left=seconds - self._now())
                 unrested += records
                 if round_.rest or self._now() >= seconds:
-                    self._until_well(unrested)
+                    self._wait_until_healthy(unrested)
                     unrested = []
                     time.sleep(max(0.0, min(round_.pause, seconds - self._now())))
                 else:
@@ -116,18 +120,18 @@ class Storm:
                     self._note_clients(unrested)
         finally:
             self._end_all()
-        self._until_well(unrested)
+        self._wait_until_healthy(unrested)
 
     def _now(self) -> float:
         return time.monotonic() - self._began
 
-    def _inflict(self, round_: Round, left: float) -> list[Record]:
+    def _inject(self, round_: Round, left: float) -> list[Record]:
         latest = self._now() + left
         for fault, draw in round_.faults:
             try:
-                done = fault.inflict(self.target, draw)
-            except (NotNow, ApiException, HTTPError, OSError, SubprocessError) as why_not:
-                self.passed_over.append(f"{fault.name}: {why_not}")
+                done = fault.inject(self.target, draw)
+            except (NotApplicable, ApiException, HTTPError, OSError, SubprocessError) as why_not:
+                self.skipped.append(f"{fault.name}: {why_not}")
                 continue
             record = Record(fault.name, done.text, self._now())
             self._lasting.append((min(record.began + fault.lasts(draw), latest), record, done))
@@ -140,46 +144,48 @@ class Storm:
         return ended
 
     def _end_one(self) -> Record:
-        _, record, inflicted = self._lasting.pop()
-        inflicted.undo()
+        _, record, injected = self._lasting.pop()
+        injected.undo()
         record.ended = self._now()
         self.records.append(record)
         return record
 
     def _end_all(self) -> None:
-        """Undo what lasts. One that cannot be undone does not keep the others from it."""
+        """Revert all active faults, and continue if one of them cannot be reverted."""
         with ExitStack() as stack:
             while self._lasting:
                 stack.callback(self._lasting.pop()[2].undo)
 
-    def _until_well(self, records: Sequence[Record]) -> None:
+    def _wait_until_healthy(self, records: Sequence[Record]) -> None:
         if not records:
             return
         since, looks = time.monotonic(), 0
         first_well = since
         while True:
-            state = self._well()
+            state = self._health()
             looks = looks + 1 if state.ready else 0
             if looks == 1:
                 first_well = time.monotonic()
-            if looks == LOOKS:
+            if looks == HEALTHY_POLLS:
                 break
-            if time.monotonic() - since > WELL_WITHIN:
-                self.broken.append(f"{WELL_WITHIN:g} s after '{records[-1].text}' not all was well: {state.text}")
+            if time.monotonic() - since > RECOVERY_TIMEOUT_SECONDS:
+                self.broken.append(
+                    f"not recovered {RECOVERY_TIMEOUT_SECONDS:g} s after '{records[-1].text}': {state.text}"
+                )
                 first_well = time.monotonic()
                 break
-            time.sleep(LOOK_SECONDS)
-        records[-1].well_after = first_well - self._began - records[-1].ended
+            time.sleep(POLL_SECONDS)
+        records[-1].recovered_after = first_well - self._began - records[-1].ended
         self._note_clients(records)
         for record in records:
             self.say(record.line().lstrip())
 
-    def _well(self) -> State:
-        etcd, operator = look(self.target.well), look(self.target.operator.state)
+    def _health(self) -> State:
+        etcd, operator = look(self.target.healthy), look(self.target.operator.state)
         return State(etcd.ready and operator.ready, f"{etcd.text}; {self.target.operator.name}: {operator.text}")
 
     def _note_clients(self, records: Sequence[Record]) -> None:
-        """What clients met from a fault's beginning until now; faults that overlap share it."""
+        """Record the client metrics since each fault began. Overlapping faults share them."""
         for record in records:
-            if not record.clients or record.well_after is not None:
+            if not record.clients or record.recovered_after is not None:
                 record.clients = self.figures.between(self._began + record.began, time.monotonic())

@@ -1,4 +1,4 @@
-"""The etcd cluster under attack: its members, its operator, and whether all is well."""
+"""The etcd cluster under test: its members, its operator and its health."""
 
 from __future__ import annotations
 
@@ -15,96 +15,96 @@ from tests.chaos.node import Node, container_process
 from tests.chaos.operator import Operator
 
 
-class NotNow(Exception):
-    """The fault cannot be inflicted as things are; nothing was done."""
+class NotApplicable(Exception):
+    """The current state does not allow the fault, and nothing was changed."""
 
 
 @dataclass
 class Target:
-    """What faults are inflicted on."""
+    """The target of faults."""
 
     etcd: Etcd
     operator: Operator
     node: Node | None
     volumes_lost: set[str] = field(default_factory=set)
-    """Members whose data was taken from them."""
+    """The members whose volume was deleted."""
 
     @property
     def cluster(self) -> Cluster:
-        """The Kubernetes it runs on."""
+        """The Kubernetes cluster."""
         return self.etcd.cluster
 
     def pods(self) -> list[dict[str, Any]]:
-        """Its pods that are not on their way out. Raises NotNow where there is none."""
+        """Return the pods that are not terminating. Raises NotApplicable if there are none."""
         try:
             pods = [p for p in self.etcd.pods() if "deletionTimestamp" not in p["metadata"]]
         except (ApiException, HTTPError, OSError) as error:
-            raise NotNow(f"the API server does not answer: {type(error).__name__}") from None
+            raise NotApplicable(f"the API server does not respond: {type(error).__name__}") from None
         if not pods:
-            raise NotNow("there are no pods")
+            raise NotApplicable("there are no pods")
         return pods
 
     def pod_at(self, place: float) -> dict[str, Any]:
-        """One of its pods; `place` is between 0 and 1."""
+        """Return the pod that `place`, between 0 and 1, selects."""
         pods = self.pods()
         return pods[int(place * len(pods))]
 
     def leader(self) -> dict[str, Any]:
-        """The pod of the leader. Raises NotNow where nobody knows one."""
+        """Return the leader's pod. Raises NotApplicable if no member reports a leader."""
         pods = self.pods()
         for pod in pods:
-            said = self.asked(pod, "/v3/maintenance/status")
-            if said and (leader := said.get("leader")):
+            response = self.query(pod, "/v3/maintenance/status")
+            if response and (leader := response.get("leader")):
                 names = {
                     m["ID"]: m.get("name")
-                    for m in (self.asked(pod, "/v3/cluster/member/list") or {}).get("members", [])
+                    for m in (self.query(pod, "/v3/cluster/member/list") or {}).get("members", [])
                 }
                 for other in pods:
                     if other["metadata"]["name"] == names.get(leader):
                         return other
-        raise NotNow("nobody knows a leader")
+        raise NotApplicable("no member reports a leader")
 
-    def asked(self, pod: dict[str, Any], path: str, body: dict[str, str] | None = None) -> dict[str, Any] | None:
-        """What a member answers; None where it does not."""
+    def query(self, pod: dict[str, Any], path: str, body: dict[str, str] | None = None) -> dict[str, Any] | None:
+        """Return a member's response, or None if it does not respond."""
         try:
             return dict(self.etcd.call(pod["metadata"]["name"], path, body))
         except (ApiException, HTTPError, OSError, ValueError):
             return None
 
     def member_ids(self) -> dict[str, str]:
-        """ID of each member by its name."""
+        """Return the member IDs by name."""
         for pod in self.pods():
-            if said := self.asked(pod, "/v3/cluster/member/list"):
-                return {m.get("name", ""): m["ID"] for m in said["members"]}
-        raise NotNow("nobody knows the members")
+            if response := self.query(pod, "/v3/cluster/member/list"):
+                return {m.get("name", ""): m["ID"] for m in response["members"]}
+        raise NotApplicable("no member returns the member list")
 
     def process(self, pod: dict[str, Any]) -> int:
-        """The pid of etcd in a pod."""
+        """Return the PID of etcd in a pod."""
         for status in pod["status"].get("containerStatuses", []):
             if status["name"] == "etcd" and "running" in status["state"]:
                 try:
                     return container_process(status["containerID"])
                 except ProcessLookupError as error:
-                    raise NotNow(str(error)) from None
-        raise NotNow(f"{pod['metadata']['name']} does not run")
+                    raise NotApplicable(str(error)) from None
+        raise NotApplicable(f"{pod['metadata']['name']} is not running")
 
-    def well(self) -> State:
-        """Every member answers, with a vote and with a leader that it knows; no more of them, and no fewer."""
+    def healthy(self) -> State:
+        """Check that exactly the desired members exist, and that each responds, votes and has a leader."""
         wanted = self.etcd.wanted(self.etcd.resource()["spec"])
         pods = self.etcd.pods()
-        answers = [self.asked(p, "/v3/maintenance/status") for p in pods if pod_is_ready(p)]
+        answers = [self.query(p, "/v3/maintenance/status") for p in pods if pod_is_ready(p)]
         led = [a for a in answers if a and a.get("leader", "0") != "0" and not a.get("isLearner")]
-        text = f"{len(led)} of {wanted} members are well"
+        text = f"{len(led)} of {wanted} members are healthy"
         if not (len(led) == len(pods) == wanted):
             return State(False, text)
-        said = self.etcd.itself([p["metadata"]["name"] for p in pods], wanted)
-        return State(said.ready, f"{text}, {said.text}")
+        response = self.etcd.itself([p["metadata"]["name"] for p in pods], wanted)
+        return State(response.ready, f"{text}, {response.text}")
 
-    def others_can_do_without(self, pod: dict[str, Any]) -> bool:
-        """Whether the members besides this one answer, and are a majority of all that there are."""
+    def has_quorum_without(self, pod: dict[str, Any]) -> bool:
+        """Return whether the other members respond and form a quorum."""
         members = self.member_ids()
         others = [p for p in self.pods() if p["metadata"]["name"] != pod["metadata"]["name"]]
-        answers = [self.asked(p, "/v3/maintenance/status") for p in others]
+        answers = [self.query(p, "/v3/maintenance/status") for p in others]
         led = [
             a for a in answers if a and a.get("leader", "0") != "0" and not a.get("isLearner") and not a.get("errors")
         ]

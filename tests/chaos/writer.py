@@ -1,4 +1,4 @@
-"""A client that writes one item after the other, and knows which the application has acknowledged."""
+"""A client that writes items in sequence and records which were acknowledged."""
 
 from __future__ import annotations
 
@@ -9,46 +9,46 @@ from dataclasses import dataclass, field
 from typing import Any
 
 REQUEST_SECONDS = 5.0
-BACKOFF = 0.2  # seconds after a failed request, as a polite client does
-RATE = 0.02  # seconds between two writes: steady load, not a benchmark
+BACKOFF = 0.2  # seconds after a failed request
+RATE = 0.02  # seconds between writes: a steady load, not a benchmark
 
 
 @dataclass
 class Record:
-    """What a writer has to show for itself."""
+    """The statistics of a writer."""
 
     acknowledged: list[int] = field(default_factory=list)
     failed: int = 0
-    """Requests without an acknowledgement; each was tried again until it had one."""
+    """The number of unacknowledged requests. Each was retried until it succeeded."""
     longest_gap: float = 0.0
     """The longest time, in seconds, between two acknowledgements."""
     last_failure: str = ""
 
 
 class Writer(ABC):
-    """Writes item 0, 1, 2, …; an item is written again until it is acknowledged."""
+    """Writes items 0, 1, 2 and so on, and retries each until it is acknowledged."""
 
     period = 0.0
-    """Seconds from one item to the next, on average: what a failure held up is caught up with."""
+    """The average seconds between items. The writer catches up after a failure."""
 
     def __init__(self) -> None:
         self.record = Record()
 
     @abstractmethod
     async def open(self) -> None:
-        """Connect, and prepare what is written into."""
+        """Connect and prepare the destination."""
 
     @abstractmethod
     async def write(self, number: int) -> None:
-        """One request. Returns only when it was acknowledged."""
+        """Write one item, and return only if it was acknowledged."""
 
     @abstractmethod
     async def reconnect(self) -> None:
-        """Drop what a failure may have left half open."""
+        """Drop connections that a failure may have left half open."""
 
     @abstractmethod
     async def stored(self) -> set[int]:
-        """All items that are there now, read from the application."""
+        """Read all stored items from the application."""
 
     @abstractmethod
     async def close(self) -> None:
@@ -62,7 +62,7 @@ class Writer(ABC):
             try:
                 async with asyncio.timeout(REQUEST_SECONDS):
                     await self.write(number)
-            except Exception as failure:  # whatever a client raises under faults: it is counted and tried again
+            except Exception as failure:  # any client error is counted and retried
                 self.record.failed += 1
                 self.record.last_failure = f"{type(failure).__name__}: {failure}"[:200]
                 await asyncio.sleep(BACKOFF)
@@ -83,7 +83,7 @@ class Writer(ABC):
             self.record.last_failure = f"{type(failure).__name__}: {failure}"[:200]
 
     async def result(self) -> dict[str, Any]:
-        """The record, and which acknowledged items are missing."""
+        """Return the statistics and the acknowledged items that are missing."""
         missing = sorted(set(self.record.acknowledged) - await self.stored())
         return {
             "acknowledged": len(self.record.acknowledged),

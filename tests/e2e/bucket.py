@@ -1,4 +1,4 @@
-"""A bucket of a test's own in the S3 server of the local cluster, and the Secrets that give access to it."""
+"""A per-test bucket in the local cluster's S3 server, and the Secrets that give access to it."""
 
 from __future__ import annotations
 
@@ -14,11 +14,11 @@ from deploy.install.waiting import State, eventually
 
 ENDPOINT = "http://s3.kube-system.svc:7070"
 SECRET, AWS_SECRET = "s3", "aws"
-REMOVED_WITHIN = 60.0  # seconds
+DELETION_TIMEOUT_SECONDS = 60.0
 
 
 class Bucket:
-    """What is really there, past the operator."""
+    """Direct access to a bucket, independent of the operator."""
 
     def __init__(self, cluster: Cluster, name: str) -> None:
         self.name = name
@@ -37,8 +37,8 @@ class Bucket:
         self._client.create_bucket(Bucket=self.name)
 
     def remove(self) -> None:
-        """With all that is in it, also what a snapshot that is under way still adds."""
-        eventually(self._removed, REMOVED_WITHIN, f"the end of the bucket {self.name}")
+        """Delete the bucket and its contents, including what a running snapshot still uploads."""
+        eventually(self._removed, DELETION_TIMEOUT_SECONDS, f"the deletion of bucket {self.name}")
 
     def _removed(self) -> State:
         try:
@@ -55,7 +55,7 @@ class Bucket:
         return wish if prefix is None else {**wish, "prefix": prefix}
 
     def in_thanos_words(self) -> str:
-        """The same for an `objectStorageConfig`."""
+        """Return the destination in the format of a Thanos `objectStorageConfig`."""
         access, secret = self.keys
         config = {
             "bucket": self.name, "endpoint": ENDPOINT.removeprefix("http://"), "insecure": True,
@@ -64,7 +64,7 @@ class Bucket:
         return json.dumps({"type": "S3", "config": config})
 
     def give_access(self, cluster: Cluster, namespace: str, secret_key: str = "") -> None:
-        """The Secrets, in the words of today and in those of 2018."""
+        """Create the credentials Secrets in the current and the legacy format."""
         access, right = self.keys
         secret = secret_key or right
         files = f"[default]\naws_access_key_id = {access}\naws_secret_access_key = {secret}\n"
@@ -84,13 +84,13 @@ class Bucket:
         return found
 
     def damage(self, key: str, *, cut: bool = False) -> None:
-        """Change a byte in the middle of an object, or leave half of it."""
+        """Corrupt an object by changing one byte in the middle or, with `cut`, by truncating it to half."""
         body = bytearray(self.read(key))
         middle = len(body) // 2
         body[middle] ^= 0xFF
         self._client.put_object(Bucket=self.name, Key=key, Body=bytes(body[:middle] if cut else body))
 
     def manifests(self, prefix: str = "") -> list[dict[str, Any]]:
-        """Of the snapshots, oldest first."""
+        """Return the snapshot manifests, oldest first."""
         found = [json.loads(self.read(k)) for k in self.objects(prefix) if k.endswith(".json") and ".owner" not in k]
         return sorted(found, key=lambda m: str(m["time"]))

@@ -1,8 +1,10 @@
-"""A cluster with the three operators on it, and a namespace of its own for each test.
+"""Fixtures for a cluster with the three operators, and a separate namespace for each test.
 
-The cluster is the one of KUBECONFIG, or a local one (`make cluster`). Nothing is ever skipped: what cannot be set up
-fails. What a failed test leaves to be looked at is written to .out/. With OPERATORS=outside nothing is installed:
-etcd's tests then run their operator from the working tree, one process for each namespace (see tests/outside.py).
+The cluster is that of KUBECONFIG, or the local one (`make cluster`). A failed setup fails the test and never skips it.
+Diagnostics of failed tests are written to .out/.
+
+With OPERATORS=outside nothing is installed. The etcd tests then run their operator from the working tree, one process
+per namespace (see tests/support/operator_process.py).
 """
 
 from __future__ import annotations
@@ -26,18 +28,18 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.dump import dump
 from tests.support import operator_process
 
-NAMESPACE_GONE_WITHIN = 180  # seconds: pods end with their own grace period
+NAMESPACE_DELETION_SECONDS = 180  # includes the pods' grace periods
 KUBECTL_SECONDS = 120
-TEST_SECONDS = 900  # the longest takes a third of it; a stuck one must not use a whole run's time up
+TEST_SECONDS = 900  # three times the longest test; a stuck test must not use up the whole run
 FAILED = pytest.StashKey[bool]()
 
 Kubectl = Callable[..., str]
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """What takes an operator away, measures, or fills the machine has the cluster for itself; the rest may share it.
+    """Give exclusive use of the cluster to tests that stop an operator, measure, or need the whole machine.
 
-    With SHORT=1 what takes minutes is left out, and said to be.
+    With SHORT=1, tests that take minutes are reported as deselected.
     """
     for item in items:
         item.add_marker(pytest.mark.timeout(TEST_SECONDS))
@@ -52,7 +54,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 @pytest.fixture(scope="session")
 def kubeconfig() -> str:
-    """The path of the kubeconfig; the environment's KUBECONFIG from here on, for whatever a test starts."""
+    """The path of the kubeconfig, also exported as KUBECONFIG for subprocesses."""
     path = find_kubeconfig()
     os.environ["KUBECONFIG"] = path
     return path
@@ -60,7 +62,7 @@ def kubeconfig() -> str:
 
 @pytest.fixture(scope="session")
 def cluster(kubeconfig: str) -> Iterator[Cluster]:
-    """The API server through the official client."""
+    """The API server, accessed through the official client."""
     cluster = Cluster(kubeconfig)
     yield cluster
     cluster.close()
@@ -68,8 +70,8 @@ def cluster(kubeconfig: str) -> Iterator[Cluster]:
 
 @pytest.fixture(scope="session")
 def operators(cluster: Cluster) -> tuple[Installation, ...]:
-    """The three operators, installed by their manifests and available."""
-    if operator_process.asked_for():
+    """The three operators, installed from their manifests and available."""
+    if operator_process.outside_requested():
         return ()
     installations = all_operators()
     for installation in installations:
@@ -81,8 +83,8 @@ def operators(cluster: Cluster) -> tuple[Installation, ...]:
 
 @pytest.fixture(scope="session")
 def kubectl(kubeconfig: str) -> Kubectl:
-    """`kubectl(*arguments, stdin="")`: its standard output. Raises CalledProcessError where it fails."""
-    own = Path(kubeconfig).parent / "bin" / "kubectl"  # the local cluster brings the one of its version
+    """`kubectl(*arguments, stdin="")` returns the standard output, or raises CalledProcessError."""
+    own = Path(kubeconfig).parent / "bin" / "kubectl"  # the local cluster provides a matching kubectl
     program = str(own) if own.exists() else shutil.which("kubectl")
     assert program, "kubectl is not on the PATH"
 
@@ -97,7 +99,7 @@ def kubectl(kubeconfig: str) -> Kubectl:
 
 @pytest.fixture(scope="session")
 def leaving(cluster: Cluster) -> Iterator[list[str]]:
-    """Namespaces that were deleted. Kubernetes looks at each only every few seconds: all are waited for together."""
+    """The deleted namespaces. Deletion takes several seconds, so they are all awaited at the end."""
     names: list[str] = []
     yield names
 
@@ -106,14 +108,14 @@ def leaving(cluster: Cluster) -> Iterator[list[str]]:
         why = [c["message"] for one in there for c in one["status"].get("conditions", []) if c["status"] == "True"]
         return State(not there, "; ".join([*(one["metadata"]["name"] for one in there), *why]))
 
-    eventually(gone, NAMESPACE_GONE_WITHIN, "the end of all namespaces")
+    eventually(gone, NAMESPACE_DELETION_SECONDS, "the deletion of all namespaces")
 
 
 @pytest.fixture
 def namespace(
     cluster: Cluster, operators: tuple[Installation, ...], leaving: list[str], request: pytest.FixtureRequest
 ) -> Iterator[str]:
-    """A namespace for one test, deleted with all in it afterwards; the next begins when its pods are gone."""
+    """A namespace for one test. It is deleted afterwards, and the next test starts when its pods are gone."""
     name = f"e2e-{re.sub(r'[^a-z0-9]+', '-', request.node.name.lower())[:40].strip('-')}-{os.urandom(2).hex()}"
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     yield name
@@ -121,17 +123,17 @@ def namespace(
         dump(cluster, operators, (name,), request.node.nodeid)
     cluster.delete("v1", "Namespace", None, name)
     leaving.append(name)
-    eventually(lambda: _empty(cluster, name), NAMESPACE_GONE_WITHIN, f"the end of all pods of {name}")
+    eventually(lambda: _empty(cluster, name), NAMESPACE_DELETION_SECONDS, f"the deletion of all pods in {name}")
 
 
 def _empty(cluster: Cluster, namespace: str) -> State:
     pods = [pod["metadata"]["name"] for pod in cluster.list_("v1", "Pod", namespace)]
-    return State(not pods, f"{pods} are there")
+    return State(not pods, f"{pods} remain")
 
 
 @pytest.fixture
 def bucket(cluster: Cluster, namespace: str) -> Iterator[Bucket]:
-    """In the cluster's own S3 server, with the Secret for it in the namespace."""
+    """A bucket in the cluster's S3 server, with its credentials Secret in the test's namespace."""
     bucket = Bucket(cluster, namespace[:63].strip("-"))
     bucket.create()
     bucket.give_access(cluster, namespace)
@@ -143,7 +145,7 @@ def bucket(cluster: Cluster, namespace: str) -> Iterator[Bucket]:
 def pytest_runtest_makereport(
     item: pytest.Item, call: pytest.CallInfo[None]
 ) -> Generator[None, pytest.TestReport, pytest.TestReport]:
-    """Remember a failure until the fixtures are taken down, so that the namespace is dumped before it goes."""
+    """Record a failure for the fixture teardown, so that the namespace is dumped before it is deleted."""
     report = yield
     if report.failed:
         item.stash[FAILED] = True

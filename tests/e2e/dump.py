@@ -1,4 +1,4 @@
-"""What a person would want to see of a failed test, written down before its namespace goes."""
+"""Diagnostics of a failed test, saved before its namespace is deleted."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ KINDS = (
 
 
 def dump(cluster: Cluster, operators: Iterable[Installation], namespaces: Iterable[str], test: str) -> Path:
-    """Objects, events and logs, under a folder named for the test. What cannot be had is passed over."""
+    """Write objects, events and logs to a directory named after the test. Skip whatever cannot be read."""
     folder = OUT / re.sub(r"[^\w.-]+", "_", test)
     folder.mkdir(parents=True, exist_ok=True)
     for namespace in namespaces:

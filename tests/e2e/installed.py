@@ -1,4 +1,4 @@
-"""An operator on the cluster, for tests that do without it for a while."""
+"""Control of an installed operator, for tests that stop it temporarily."""
 
 from __future__ import annotations
 
@@ -8,24 +8,24 @@ from deploy.install.waiting import State, eventually
 
 
 class Installed:
-    """The operator as its manifest installs it, taken away and brought back."""
+    """An operator installed from its manifest, which a test can remove and reinstall."""
 
     def __init__(self, installation: Installation, cluster: Cluster) -> None:
         self._installation = installation
         self._cluster = cluster
 
     def take_away(self) -> None:
-        """Delete its Deployment, and wait until no pod of it is left."""
+        """Delete the Deployment and wait until its pods are gone."""
         self._installation.delete_deployment(self._cluster)
-        eventually(lambda: State(not self._installation.pods(self._cluster), "the operator runs"), 120)
+        eventually(lambda: State(not self._installation.pods(self._cluster), "the operator is still running"), 120)
 
     def bring_back(self) -> None:
-        """Install it, and wait until it is available."""
+        """Install the operator and wait until it is available."""
         self._installation.apply(self._cluster)
         self._installation.wait(self._cluster)
 
     def kill(self) -> None:
-        """End its pods without a word of warning; the Deployment makes new ones."""
+        """Kill the operator's pods abruptly. The Deployment replaces them."""
         for pod in self._installation.pods(self._cluster):
             path = self._cluster.path("v1", "Pod", pod["metadata"]["namespace"], pod["metadata"]["name"])
             self._cluster.request("DELETE", path, {"gracePeriodSeconds": 0})

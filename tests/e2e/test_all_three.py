@@ -18,7 +18,7 @@ from typing import Any
 
 import pytest
 
-from common.control.claim_protection import PRUNE_PROTECTION
+from common.control.pvc_protection import PRUNE_PROTECTION
 from deploy.demo.applications import Application
 from deploy.demo.full import EXAMPLES, FullDemo
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
@@ -27,7 +27,7 @@ from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.conftest import Kubectl
 from tests.e2e.dump import dump
-from tests.support.writes import NOT_OURS, write_requests
+from tests.support.writes import IGNORED_RESOURCES, write_requests
 from tests.unit.repository.dashboards import panels
 
 READY_TIMEOUT_SECONDS = 600
@@ -268,4 +268,4 @@ def _is_retained_credential(kind, metadata):
 
 def test_write_count_excludes_no_resource_that_operators_write() -> None:
     """The write count ignores only resources that Kubernetes itself writes."""
-    assert NOT_OURS.isdisjoint({"statefulsets", "services", "configmaps", "secrets", "events", "pods"})
+    assert IGNORED_RESOURCES.isdisjoint({"statefulsets", "services", "configmaps", "secrets", "events", "pods"})

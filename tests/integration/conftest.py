@@ -1,4 +1,4 @@
-"""The API server that integration tests run against: the one of KUBECONFIG, or one without nodes made for them."""
+"""The API server for integration tests: that of KUBECONFIG, or a temporary one without nodes."""
 
 from __future__ import annotations
 
@@ -18,14 +18,14 @@ CLUSTER = "triad-it"
 
 @pytest.fixture(autouse=True)
 async def connections_closed() -> AsyncIterator[None]:
-    """Nothing of a test is left open to disturb a later one."""
+    """Wait for a test's connections to close, so that they cannot disturb a later test."""
     yield
     await connections.closed()
 
 
 @pytest.fixture(scope="session")
 def kubeconfig() -> Iterator[str]:
-    """The path of a kubeconfig. A cluster that was made for this run ends with it."""
+    """The path of a kubeconfig. A cluster that was started for this run is stopped afterwards."""
     given = os.environ.get("KUBECONFIG")
     if given:
         yield given
@@ -35,7 +35,7 @@ def kubeconfig() -> Iterator[str]:
     made = subprocess.run(
         ["make", "-s", "--no-print-directory", "cluster"], cwd=ROOT, env=environment, stdout=subprocess.PIPE, text=True
     )
-    assert made.returncode == 0, "no API server: `make cluster PARTS=control-plane` failed, its words are above"
+    assert made.returncode == 0, "no API server: `make cluster PARTS=control-plane` failed; see its output above"
     yield made.stdout.strip().splitlines()[-1]
     if not was_there:
         _local("down", environment).check_returncode()

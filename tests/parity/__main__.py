@@ -21,12 +21,12 @@ def main(task: str) -> int:
     kubeconfig = os.environ["KUBECONFIG"]
     server = Server(kubeconfig)
     server.install_types()
-    wanted = [case for case in cases() if task == "record" or not case.of_agents]
-    server.create(wanted)
+    desired = [case for case in cases() if task == "record" or not case.of_agents]
+    server.create(desired)
     try:
         with prometheus_operator(kubeconfig, LOGS / "prometheus-operator.log"):
-            server.until_reported(wanted, "Reconciled")
-        theirs = server.outputs(wanted)
+            server.until_reported(desired, "Reconciled")
+        theirs = server.outputs(desired)
         if task == "record":
             record(theirs)
             fields.record([crd for crd in types() if len(crd["spec"]["versions"]) == 1])
@@ -35,10 +35,10 @@ def main(task: str) -> int:
         server.forget()
         before = server.pods()
         with our_operator(kubeconfig, LOGS / "ours.log"):
-            server.until_reported(wanted, "ConfigurationComplete")
-        return max(_compare(theirs, server.outputs(wanted)), _restarts(before, server.pods()))
+            server.until_reported(desired, "ConfigurationComplete")
+        return max(_compare(theirs, server.outputs(desired)), _restarts(before, server.pods()))
     finally:
-        server.delete(wanted)
+        server.delete(desired)
 
 
 def _restarts(before: Mapping[str, object], after: Mapping[str, object]) -> int:

@@ -65,12 +65,12 @@ class Case:
     def namespaces(self) -> list[Manifest]:
         """Its own, and others that it brings."""
         own: Manifest = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}}
-        return [own, *(one for one in self.manifests if one["kind"] == "Namespace")]
+        return [own, *(item for item in self.manifests if item["kind"] == "Namespace")]
 
     @property
     def objects(self) -> list[Manifest]:
         """What is in them."""
-        return [one for one in self.manifests if one["kind"] != "Namespace"]
+        return [item for item in self.manifests if item["kind"] != "Namespace"]
 
     def __str__(self) -> str:
         return f"{self.subject}: {self.title}"
@@ -84,18 +84,18 @@ def cases() -> list[Case]:
 def _read(path: Path) -> Iterator[Case]:
     with path.open() as text:
         parsed = yaml.load(text, yaml.CSafeLoader)
-    for title, said in parsed.items():
-        yield _case(path.stem, title, dict(said))
+    for title, result in parsed.items():
+        yield _case(path.stem, title, dict(result))
 
 
-def _case(subject: str, title: str, said: Manifest) -> Case:
+def _case(subject: str, title: str, result: Manifest) -> Case:
     namespace = _slug(f"{subject}-{title}")
-    kind = "PrometheusAgent" if "PrometheusAgent" in said else "Prometheus"
-    wanted, versions = said.pop(kind, {}), said.pop("versions", [LATEST])
-    manifests = [_manifest(kind, _slug(v), namespace, {"version": v, **wanted}) for v in versions]
-    prometheuses = tuple((kind, one["metadata"]["name"]) for one in manifests)
-    manifests += [_placed(one, namespace) for one in said.pop("objects", [])]
-    for kind, specs in said.items():
+    kind = "PrometheusAgent" if "PrometheusAgent" in result else "Prometheus"
+    desired, versions = result.pop(kind, {}), result.pop("versions", [LATEST])
+    manifests = [_manifest(kind, _slug(v), namespace, {"version": v, **desired}) for v in versions]
+    prometheuses = tuple((kind, item["metadata"]["name"]) for item in manifests)
+    manifests += [_placed(item, namespace) for item in result.pop("objects", [])]
+    for kind, specs in result.items():
         several = specs if isinstance(specs, list) else [specs]
         manifests += [_manifest(kind, f"m{i}", namespace, spec or {}) for i, spec in enumerate(several)]
     return Case(subject, title, prometheuses, tuple(manifests))

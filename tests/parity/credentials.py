@@ -7,8 +7,8 @@ from functools import cache
 from typing import Any
 from uuid import UUID
 
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Subject
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
 from tests.parity.cases import CONFIG_MAP, SECRET
 
 YEAR = 365 * 86400.0  # seconds
@@ -18,8 +18,8 @@ YEAR = 365 * 86400.0  # seconds
 def _certificates() -> dict[str, str]:
     """Real ones: both operators look into them. They become files, so that their text is in no configuration."""
     now = time.time()
-    authority = new_authority("parity", now)
-    pair = certify(authority, Subject(common_name="prometheus", client=True), now, YEAR)
+    authority = generate_ca("parity", now)
+    pair = issue_certificate(authority, Subject(common_name="prometheus", client=True), now, YEAR)
     return {"ca": authority.certificate.decode(), "cert": pair.certificate.decode(), "key": pair.key.decode()}
 
 

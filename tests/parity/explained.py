@@ -13,6 +13,6 @@ EXPLAINED: list[dict[str, Any]] = yaml.safe_load((Path(__file__).parent / "expla
 def explained(difference: str, case: str, name: str) -> bool:
     """Whether a line of `differences` is known."""
     return any(
-        one["case"] == case and one.get("prometheus", name) == name and one["where"] in difference.split(": ")[0]
-        for one in EXPLAINED
+        item["case"] == case and item.get("prometheus", name) == name and item["where"] in difference.split(": ")[0]
+        for item in EXPLAINED
     )

@@ -42,10 +42,10 @@ def _below(schema: Mapping[str, Any]) -> Fields:
 
 def record(crds: list[Mapping[str, Any]]) -> None:
     """Write them down."""
-    said = {crd["spec"]["names"]["kind"]: fields_of(crd) for crd in crds if crd["spec"]["names"]["kind"] in KINDS}
+    result = {crd["spec"]["names"]["kind"]: fields_of(crd) for crd in crds if crd["spec"]["names"]["kind"] in KINDS}
     with RECORDED.open("w") as file:
         file.write("# Written by `make parity-record`: the fields of prometheus-operator v0.85.0's types.\n")
-        yaml.dump(said, file, yaml.CSafeDumper, default_flow_style=None, width=120)
+        yaml.dump(result, file, yaml.CSafeDumper, default_flow_style=None, width=120)
 
 
 def recorded() -> dict[str, Fields]:

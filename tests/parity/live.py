@@ -29,8 +29,8 @@ from tests.support.ports import free_port
 
 ORACLE = BUILDS["prometheus-operator"]
 MODULE = "github.com/prometheus-operator/prometheus-operator"
-AT_ONCE = 16  # requests
-PATIENCE = 300.0  # seconds for one operator and all cases
+CONCURRENCY = 16  # requests
+TIMEOUT_SECONDS = 300.0  # seconds for one operator and all cases
 
 
 class Server:
@@ -39,7 +39,7 @@ class Server:
     def __init__(self, kubeconfig: str) -> None:
         self.kubeconfig = kubeconfig
         self._api = official_config.new_client_from_config(kubeconfig)
-        self._api.configuration.connection_pool_maxsize = AT_ONCE
+        self._api.configuration.connection_pool_maxsize = CONCURRENCY
         self._core = official.CoreV1Api(self._api)
         self._custom = official.CustomObjectsApi(self._api)
 
@@ -64,13 +64,13 @@ class Server:
 
     def create(self, cases: Sequence[Case]) -> None:
         """Every case in its own namespace."""
-        self._each([one for case in cases for one in case.namespaces], self._core.create_namespace)
-        self._each([one for case in cases for one in credentials(case.namespace)], self._create)
-        self._each([one for case in cases for one in case.objects], self._create)
+        self._each([item for case in cases for item in case.namespaces], self._core.create_namespace)
+        self._each([item for case in cases for item in credentials(case.namespace)], self._create)
+        self._each([item for case in cases for item in case.objects], self._create)
 
     def delete(self, cases: Sequence[Case]) -> None:
         """Their namespaces, without waiting."""
-        names = [one["metadata"]["name"] for case in cases for one in case.namespaces]
+        names = [item["metadata"]["name"] for case in cases for item in case.namespaces]
         self._each(names, self._core.delete_namespace)
 
     def _create(self, manifest: Manifest) -> None:
@@ -87,9 +87,9 @@ class Server:
 
     def _each(self, things: Iterable[Any], do: Callable[[Any], Any]) -> None:
         """Side by side; what the API server does not take is told all at once."""
-        with ThreadPoolExecutor(AT_ONCE) as pool:
+        with ThreadPoolExecutor(CONCURRENCY) as pool:
             done = [(thing, pool.submit(do, thing)) for thing in things]
-        refused = [f"{thing}: {error}" for thing, one in done if (error := one.exception()) is not None]
+        refused = [f"{thing}: {error}" for thing, item in done if (error := item.exception()) is not None]
         if refused:
             raise ValueError("\n".join(refused))
 
@@ -98,16 +98,16 @@ class Server:
         done = set()
         for kind, version in (("Prometheus", "v1"), ("PrometheusAgent", "v1alpha1")):
             listed = self._custom.list_cluster_custom_object(API, version, _plural(kind))
-            for one in listed["items"]:
-                conditions = {c["type"]: c["status"] for c in one.get("status", {}).get("conditions", ())}
+            for item in listed["items"]:
+                conditions = {c["type"]: c["status"] for c in item.get("status", {}).get("conditions", ())}
                 if conditions.get(condition, "Unknown") != "Unknown" or conditions.get("Accepted") == "False":
-                    done.add((kind, one["metadata"]["namespace"], one["metadata"]["name"]))
+                    done.add((kind, item["metadata"]["namespace"], item["metadata"]["name"]))
         return done
 
     def until_reported(self, cases: Sequence[Case], condition: str) -> None:
         """Wait until every Prometheus has a condition, whatever it says."""
-        wanted = {(kind, case.namespace, name) for case in cases for kind, name in case.prometheuses}
-        self._until(lambda: wanted <= self._having(condition), "some were never reconciled")
+        desired = {(kind, case.namespace, name) for case in cases for kind, name in case.prometheuses}
+        self._until(lambda: desired <= self._having(condition), "some were never reconciled")
 
     def outputs(self, cases: Sequence[Case]) -> dict[Case, dict[str, Output]]:
         """What the operator wrote, by case and Prometheus."""
@@ -143,7 +143,7 @@ class Server:
             self._core.delete_collection_namespaced_secret(namespace, label_selector="managed-by=prometheus-operator")
 
     def _until(self, true: Callable[[], bool], otherwise: str) -> None:
-        end = time.monotonic() + PATIENCE
+        end = time.monotonic() + TIMEOUT_SECONDS
         while not true():
             if time.monotonic() > end:
                 raise TimeoutError(otherwise)

@@ -10,21 +10,21 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Plan
-from prom_operator import names
-from prom_operator.calls import ReadReferences
-from prom_operator.configuration.references import Reference
-from prom_operator.reads import ReferredData
+from prom_operator.config.references import Reference
+from prom_operator.server import names
+from prom_operator.server.observation.calls import ReadReferences
+from prom_operator.server.observe.references import ReferencedData
 from tests.parity.cases import Case, Manifest
 from tests.parity.credentials import credentials
 from tests.parity.outputs import Output
-from tests.support.prom.observations import Cluster, applied, text_of
+from tests.support.prom.observations import Cluster, applied, config_text
 
 At = tuple[str, str, str]
 
 
 def written(case: Case) -> dict[str, Output]:
     """By Prometheus."""
-    places = {one["metadata"]["name"]: one["metadata"].get("labels", {}) for one in case.namespaces}
+    places = {item["metadata"]["name"]: item["metadata"].get("labels", {}) for item in case.namespaces}
     cluster = Cluster(namespaces=places)
     held: dict[At, Mapping[str, str]] = {}
     for manifest in (*credentials(case.namespace), *case.objects):
@@ -57,20 +57,20 @@ def _stored(manifest: Manifest) -> Manifest:
 def _settled(cluster: Cluster, kind: str, name: str, namespace: str, held: Mapping[At, Mapping[str, str]]) -> Plan:
     """The plan once everything that is referred to was read."""
     plan = cluster.plan(name, namespace, kind)
-    wanted: tuple[Reference, ...] = next(
+    desired: tuple[Reference, ...] = next(
         (step.action.references for step in plan.steps if isinstance(step.action, ReadReferences)), ()
     )
-    for reference in wanted:
+    for reference in desired:
         data = held[reference.source, reference.namespace, reference.name]
         metadata = {
             "name": reference.name, "namespace": reference.namespace, "uid": f"uid-{reference.name}",
             "resourceVersion": "1",
         }  # fmt: skip
-        cluster.reads.keep([reference], msgspec.convert({"metadata": metadata, "data": data}, ReferredData))
-    return cluster.plan(name, namespace, kind) if wanted else plan
+        cluster.cache.store([reference], msgspec.convert({"metadata": metadata, "data": data}, ReferencedData))
+    return cluster.plan(name, namespace, kind) if desired else plan
 
 
-def _output(plan: Plan, of: names.Names, name: str) -> Output:
+def _output(plan: Plan, of: names.PrometheusNames, name: str) -> Output:
     if plan.refused:
         return Output("")
     rules: dict[str, Any] = {}
@@ -78,4 +78,4 @@ def _output(plan: Plan, of: names.Names, name: str) -> Output:
         if manifest["kind"] == "ConfigMap" and manifest["metadata"]["name"].startswith(of.rules_config_map(name, 0)):
             rules |= {re.sub(r"-uid-.*(?=\.yaml$)", "", file): text for file, text in manifest["data"].items()}
     own = any(m["kind"] == "Secret" and m["metadata"]["name"] == of.config_secret(name) for m in applied(plan))
-    return Output(text_of(plan, of.config_secret(name)) if own else "", rules)
+    return Output(config_text(plan, of.config_secret(name)) if own else "", rules)

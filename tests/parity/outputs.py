@@ -71,25 +71,25 @@ def record(outputs: Mapping[Case, Mapping[str, Output]]) -> None:
     RECORDED.mkdir(parents=True, exist_ok=True)
     for path in RECORDED.glob("*.yaml"):
         path.unlink()
-    for subject, said in subjects.items():
+    for subject, result in subjects.items():
         with (RECORDED / f"{subject}.yaml").open("w") as file:
             file.write("# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.\n")
-            yaml.dump(said, file, yaml.CSafeDumper, sort_keys=False, width=120, default_flow_style=None)
+            yaml.dump(result, file, yaml.CSafeDumper, sort_keys=False, width=120, default_flow_style=None)
 
 
-def differences(one: Any, other: Any, path: str = "") -> Iterable[str]:
+def differences(item: Any, other: Any, path: str = "") -> Iterable[str]:
     """Where two parsed texts differ: `one` is theirs, `other` is ours. The order of keys says nothing."""
-    if isinstance(one, dict) and isinstance(other, dict):
-        for key in [*one, *(k for k in other if k not in one)]:
+    if isinstance(item, dict) and isinstance(other, dict):
+        for key in [*item, *(k for k in other if k not in item)]:
             where = f"{path}.{key}" if path else str(key)
             if key not in other:
-                yield f"{where}: theirs alone: {one[key]!r}"
-            elif key not in one:
+                yield f"{where}: theirs alone: {item[key]!r}"
+            elif key not in item:
                 yield f"{where}: ours alone: {other[key]!r}"
             else:
-                yield from differences(one[key], other[key], where)
-    elif isinstance(one, list) and isinstance(other, list) and len(one) == len(other):
-        for i, pair in enumerate(zip(one, other, strict=True)):
+                yield from differences(item[key], other[key], where)
+    elif isinstance(item, list) and isinstance(other, list) and len(item) == len(other):
+        for i, pair in enumerate(zip(item, other, strict=True)):
             yield from differences(*pair, f"{path}[{i}]")
-    elif one != other or type(one) is not type(other):
-        yield f"{path}: theirs {one!r}, ours {other!r}"
+    elif item != other or type(item) is not type(other):
+        yield f"{path}: theirs {item!r}, ours {other!r}"

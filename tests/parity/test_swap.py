@@ -73,8 +73,8 @@ class Stack(Space):
 
     def reconciled(self) -> bool:
         """Theirs has said of each that it is carried out: only then can ours know that the pods may stay."""
-        said = (self.read(kind, name).get("status", {}).get("conditions", ()) for kind, name in SERVERS)
-        return all(any((c["type"], c["status"]) == ("Reconciled", "True") for c in one) for one in said)
+        result = (self.read(kind, name).get("status", {}).get("conditions", ()) for kind, name in SERVERS)
+        return all(any((c["type"], c["status"]) == ("Reconciled", "True") for c in item) for item in result)
 
     def until_kept(self) -> None:
         """Ours has looked at them, and found that their pods can stay."""

@@ -1,4 +1,4 @@
-"""The end of a test's connections."""
+"""Waits for a test's connections to close."""
 
 from __future__ import annotations
 
@@ -6,23 +6,23 @@ import asyncio
 import time
 from collections.abc import Mapping
 
-PATIENCE = 5.0  # seconds; what is open after that was never closed
+TIMEOUT_SECONDS = 5.0  # a connection that is still open after this has leaked
 
 
 def still_open() -> list[asyncio.BaseTransport]:
-    """The running event loop's connections whose sockets are open."""
+    """Return the running event loop's transports whose sockets are open."""
     known: Mapping[int, asyncio.BaseTransport] = asyncio.get_running_loop()._transports
     return [each for each in known.values() if each.get_extra_info("socket").fileno() >= 0]
 
 
 async def closed() -> None:
-    """Wait until no connection of this event loop is open, as long as that can be a matter of time.
+    """Wait, with a timeout, until this event loop has no open connection.
 
-    A request that is cancelled just as its TLS handshake has ended takes leave of the server, and that takes an answer.
-    aiohttp does not wait for it when its session is closed. A loop that ends meanwhile leaves a socket to the garbage
-    collector, which complains of it in whatever test runs then.
+    A request that is cancelled right after its TLS handshake starts a TLS shutdown, which needs a reply from the
+    server. aiohttp does not wait for that when its session closes. If the loop stops first, the garbage collector warns
+    about the socket in an unrelated test.
     """
-    end = time.monotonic() + PATIENCE
+    end = time.monotonic() + TIMEOUT_SECONDS
     while True:
         if not still_open() or time.monotonic() > end:
             return

@@ -1,6 +1,6 @@
-"""An operator from the working tree, as a process beside the cluster, that serves one namespace alone.
+"""Runs an operator from the working tree as a local process that watches one namespace.
 
-For a cluster that others use too, where nothing may be installed for everybody: `OPERATORS=outside`.
+Use `OPERATORS=outside` on a shared cluster, where nothing may be installed cluster-wide.
 """
 
 from __future__ import annotations
@@ -15,17 +15,17 @@ from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State, eventually
 from tests.support.ports import free_port
 
-READY_WITHIN = 60  # seconds
-ENDED_WITHIN = 20  # seconds
+READY_TIMEOUT_SECONDS = 60
+STOP_TIMEOUT_SECONDS = 20
 
 
-def asked_for() -> bool:
-    """Whether the operators are to run beside the cluster."""
+def outside_requested() -> bool:
+    """Return whether the operators should run outside the cluster."""
     return os.environ.get("OPERATORS") == "outside"
 
 
 class OutsideOperator:
-    """`python -m <module> run --namespace <namespace>`, started and ended as often as a test likes."""
+    """Runs `python -m <module> run --namespace <namespace>`. A test can start and stop it repeatedly."""
 
     def __init__(self, module: str, kubeconfig: str, namespace: str) -> None:
         self.module = module
@@ -39,11 +39,11 @@ class OutsideOperator:
 
     @property
     def pid(self) -> int | None:
-        """Of the process, while it runs."""
+        """The PID, while the process is running."""
         return self._process.pid if self._process is not None and self._process.poll() is None else None
 
     def start(self) -> None:
-        """Start it, if it does not run."""
+        """Start the operator unless it is running."""
         if self.pid is None:
             self.log.parent.mkdir(parents=True, exist_ok=True)
             with self.log.open("ab") as log:
@@ -52,9 +52,9 @@ class OutsideOperator:
                 )
 
     def state(self) -> State:
-        """Whether it says that it is ready."""
+        """Return the result of the readiness endpoint."""
         if self.pid is None:
-            return State(False, f"{self.module} does not run; see {self.log}")
+            return State(False, f"{self.module} is not running; see {self.log}")
         try:
             with urllib.request.urlopen(f"http://{self._address}/readyz", timeout=2) as answer:
                 return State(answer.status == 200, f"ready: {answer.status}")
@@ -62,11 +62,11 @@ class OutsideOperator:
             return State(False, str(error))
 
     def wait(self) -> None:
-        """Until it is ready. Raises NotInTime."""
-        eventually(self.state, READY_WITHIN, f"{self.module} being ready (see {self.log})")
+        """Wait until the operator is ready. Raises NotInTime."""
+        eventually(self.state, READY_TIMEOUT_SECONDS, f"{self.module} being ready (see {self.log})")
 
     def stop(self, *, abruptly: bool = False) -> None:
-        """End it, and wait until it has ended."""
+        """Stop the operator and wait until it has exited."""
         if self._process is None:
             return
         if abruptly:
@@ -74,7 +74,7 @@ class OutsideOperator:
         else:
             self._process.terminate()
         try:
-            self._process.wait(ENDED_WITHIN)
+            self._process.wait(STOP_TIMEOUT_SECONDS)
         except subprocess.TimeoutExpired:
             self._process.kill()
             self._process.wait()

@@ -5,15 +5,15 @@ Imports are compared with an allowlist, so a new client library fails the check 
 """
 
 import ast
+from functools import cache
 
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
 EFFECTFUL = {"__main__", "operator", "watches", "jobs", "act", "observe", "client", "controllers"}
-WORKLOADS = {"prometheus", "alertmanager", "thanos_ruler"}
 PURE_LIBRARIES = {
     *("__future__", "abc", "base64", "binascii", "bisect", "calendar", "collections", "contextlib", "copy"),
     *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "gzip", "hashlib"),
     *("hmac", "ipaddress", "itertools", "json", "math", "operator", "posixpath", "re", "shlex", "string", "struct"),
-    *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo"),
+    *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo", "ast"),
     *("jinja2", "msgspec", "promql_parser", "re2", "yaml"),
 }
 CLOCKS = {"now", "utcnow", "today"}
@@ -30,7 +30,7 @@ def must_be_pure(module):
     package, *parts = module.split(".")
     if parts[:1] == ["server"]:
         parts = parts[1:]
-    elif parts[:1] == ["controllers"] and WORKLOADS & set(parts[1:2]):
+    elif parts[:1] == ["controllers"] and len(parts) > 2:  # a controller that is a package has phases of its own
         parts = parts[2:]
     return package != "common" and bool(parts) and parts[0] not in EFFECTFUL
 
@@ -41,7 +41,7 @@ def violations(modules, allowed=frozenset()):
     visited, found = {chain[0] for chain in queue}, []
     for chain in queue:
         module = chain[-1]
-        for node in _executed(ast.parse(modules[module])):
+        for node in _relevant(modules[module]):
             problems = [_impurity(node)]
             for name in _imported(node, module, modules):
                 if name in modules:
@@ -52,6 +52,12 @@ def violations(modules, allowed=frozenset()):
                     problems.append(f"imports {name}")
             found += [f"{' -> '.join(chain)}:{node.lineno} {problem}" for problem in problems if problem]
     return found
+
+
+@cache
+def _relevant(source):
+    nodes = _executed(ast.parse(source))
+    return [node for node in nodes if isinstance(node, ast.Import | ast.ImportFrom) or _impurity(node)]
 
 
 def _executed(node):

@@ -1,4 +1,4 @@
-"""A real etcd and a real S3 server as processes on loopback: no cluster, ended with the test that started them."""
+"""Real etcd and S3 servers as loopback processes. They need no cluster and stop with the test."""
 
 from __future__ import annotations
 
@@ -16,17 +16,17 @@ from deploy.local.builds import BUILDS, build_all
 from tests.support.ports import free_port
 
 ACCESS, SECRET = "loopback", "loopback-secret"
-READY_WITHIN = 30  # seconds
+READY_TIMEOUT_SECONDS = 30
 
 
 def program(module: str, name: str) -> Path:
-    """A program of the local cluster's builds; built if the cache has none."""
+    """Return the path of one of the local cluster's programs, and build it if it is not cached."""
     build_all([BUILDS[module]])
     return BUILDS[module].output / name
 
 
 class Process:
-    """One program with a port of its own."""
+    """A server process with its own port."""
 
     def __init__(self, words: list[str], port: int, log: Path, environment: dict[str, str] | None = None) -> None:
         self.port = port
@@ -36,20 +36,20 @@ class Process:
         self._process: subprocess.Popen[bytes] | None = None
 
     def start(self, *flags: str) -> None:
-        """Start it, with these flags after its own, and wait until it listens."""
+        """Start the server with additional flags, and wait until it listens."""
         with self._log.open("ab") as log:
             self._process = subprocess.Popen(
                 [*self._words, *flags], stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self._environment
             )
-        eventually(self._listens, READY_WITHIN, f"{self._words[0]} listening (see {self._log})")
+        eventually(self._listens, READY_TIMEOUT_SECONDS, f"{self._words[0]} listening (see {self._log})")
 
     def _listens(self) -> State:
         with socket.socket() as probe:
             listens = probe.connect_ex(("127.0.0.1", self.port)) == 0
-        return State(listens, "listens" if listens else "does not listen")
+        return State(listens, "listens" if listens else "not listening")
 
     def stop(self, how: signal.Signals = signal.SIGKILL) -> None:
-        """End it; at once, as a machine that is gone, unless said otherwise."""
+        """Stop the server. The default signal simulates a machine failure."""
         if self._process is not None:
             self._process.send_signal(signal.SIGCONT)
             self._process.send_signal(how)
@@ -58,7 +58,7 @@ class Process:
 
 
 class Etcd(Process):
-    """One member, a cluster of its own."""
+    """A single-member etcd cluster."""
 
     def __init__(self, folder: Path, module: str = "etcd-3.6.16") -> None:
         port, peer = free_port(), free_port()
@@ -76,12 +76,12 @@ class Etcd(Process):
         super().__init__(words, port, folder / "etcd.log")
 
     def ctl(self, *words: str) -> str:
-        """etcdctl; returns what it prints."""
+        """Run etcdctl and return its output."""
         command = [str(self._etcdctl), f"--endpoints={self.url}", *words]
         return subprocess.run(command, check=True, capture_output=True, timeout=60).stdout.decode()
 
     def fill(self, keys: int, value_bytes: int = 100_000) -> None:
-        """Put keys with values that do not compress."""
+        """Write keys with incompressible values."""
         with grpc.insecure_channel(self.url.removeprefix("http://")) as channel:
             stub = rpc.KVStub(channel)
             for number in range(keys):
@@ -89,7 +89,7 @@ class Etcd(Process):
 
 
 class S3(Process):
-    """versitygw over a folder, with one bucket."""
+    """A versitygw server with one bucket, backed by a directory."""
 
     bucket = "snaps"
 
@@ -113,20 +113,20 @@ class S3(Process):
         (self.keys / "secret-key").write_text(SECRET + "\n")
 
     def may_only_read(self) -> None:
-        """From the next start on nobody writes."""
+        """Make the server read-only from its next start."""
         self._environment["VGW_READ_ONLY"] = "true"
 
     def files(self) -> list[str]:
-        """Keys of the bucket's objects."""
+        """Return the keys of the bucket's objects."""
         root = self.root / self.bucket
         found = (p for p in root.rglob("*") if p.is_file())
         return sorted(p.relative_to(root).as_posix() for p in found if ".sgwtmp" not in p.parts)
 
     def half_uploads(self) -> list[str]:
-        """Parts of uploads that never ended."""
+        """Return the parts of incomplete multipart uploads."""
         parts = self.root / self.bucket / ".sgwtmp" / "multipart"
         return sorted(p.as_posix() for p in parts.rglob("*") if p.is_file()) if parts.exists() else []
 
     def path(self, key: str) -> Path:
-        """The file that holds an object."""
+        """Return the file that stores an object."""
         return self.root / self.bucket / key

@@ -1,4 +1,4 @@
-"""Waiting for an operator's work, closely: a test is over as soon as it is done."""
+"""Polling at short intervals, so that a test ends as soon as the operator is done."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ from deploy.install.waiting import MARGIN, NotInTime
 
 
 def eventually(true: Callable[[], Any], otherwise: Callable[[], Any] = lambda: "", seconds: float = 20) -> Any:
-    """The first truthy answer. Raises NotInTime with the last state where none comes."""
+    """Return the first truthy result. Raises NotInTime with the last state on timeout."""
     end = time.monotonic() + seconds * MARGIN
     while not (answer := true()):
         if time.monotonic() > end:
-            raise NotInTime(f"still not so after {seconds * MARGIN:g} s: {otherwise()}")
+            raise NotInTime(f"condition not met after {seconds * MARGIN:g} s: {otherwise()}")
         time.sleep(0.02)
     return answer

@@ -8,25 +8,25 @@ from collections import Counter
 from deploy.install.cluster import Cluster
 
 WRITES = frozenset({"POST", "PUT", "PATCH", "APPLY", "DELETE", "DELETECOLLECTION"})
-# Leases are renewed for ever by design; reviews are POST requests that change nothing; a node's own heartbeat, and the
-# tokens that the kubelet renews for pods, go on on any cluster.
-NOT_OURS = frozenset({"leases", "tokenreviews", "subjectaccessreviews", "nodes", "serviceaccounts"})
+# These writes occur on any idle cluster: Lease renewals, reviews (POST requests that change nothing), node heartbeats,
+# and the kubelet's token renewals.
+IGNORED_RESOURCES = frozenset({"leases", "tokenreviews", "subjectaccessreviews", "nodes", "serviceaccounts"})
 _LABEL = re.compile(r'(\w+)="([^"]*)"')
 
 
-def counted(metrics: str) -> Counter[tuple[str, str]]:
-    """Write requests by verb and resource, from the text of the API server's /metrics."""
+def parse_write_counts(metrics: str) -> Counter[tuple[str, str]]:
+    """Parse the API server's /metrics text into write counts by verb and resource."""
     writes: Counter[tuple[str, str]] = Counter()
     for line in metrics.splitlines():
         if not line.startswith("apiserver_request_total{"):
             continue
         labels, _, value = line.rpartition(" ")
         found = dict(_LABEL.findall(labels))
-        if found["verb"] in WRITES and found["resource"] not in NOT_OURS:
+        if found["verb"] in WRITES and found["resource"] not in IGNORED_RESOURCES:
             writes[found["verb"], found["resource"]] += int(float(value))
     return writes
 
 
 def write_requests(cluster: Cluster) -> Counter[tuple[str, str]]:
-    """Write requests since the API server started."""
-    return counted(cluster.request("GET", "/metrics").decode())
+    """Return the write counts since the API server started."""
+    return parse_write_counts(cluster.request("GET", "/metrics").decode())

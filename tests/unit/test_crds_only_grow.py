@@ -7,8 +7,8 @@ import importlib
 
 import pytest
 
-from common.resources.compatibility import shrinks
-from common.resources.crd import crds_of
+from common.resources.compatibility import breaking_changes
+from common.resources.crd import build_crds
 from common.version import VERSION
 from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 
@@ -17,10 +17,10 @@ from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 @pytest.mark.parametrize("release", sorted({VERSION, *(folder.name for folder in CRDS.iterdir())}))
 def test_types_only_grow(release, package):
     operator = importlib.import_module(f"{package}.operator").OPERATOR
-    today = {crd["metadata"]["name"]: crd for crd in crds_of((*operator.kinds, *operator.dependents))}
+    today = {crd["metadata"]["name"]: crd for crd in build_crds((*operator.kinds, *operator.dependents))}
     released = read_lines(CRDS / release / f"{package}.jsonl")
     assert released
     for before in released:
         name = before["metadata"]["name"]
         assert name in today, f"{name} is gone"
-        assert shrinks(before, today[name]) == []
+        assert breaking_changes(before, today[name]) == []

@@ -10,19 +10,18 @@ from msgspec.structs import replace
 
 from common.control.cli import main
 from common.control.plan import Delete
-from common.kube.compare import HASH, stamped
+from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.kube.objects import StatefulSet
-from common.workload.image import DEFAULT
-from common.workload.registry import Registry
-from es_operator import pods as es_pods
-from es_operator.objects import workloads
+from common.workload.registry import DEFAULT_OPERATOR_IMAGE, Registry
+from es_operator.api.versions import image_tag
+from es_operator.observation.environment import Environment
+from es_operator.observe import workloads as es_pods
 from es_operator.operator import OPERATOR as ES
-from es_operator.rules.upgrade import release
-from es_operator.surroundings import Surroundings
-from es_operator.versions import tag_of
+from es_operator.rules.scaling import desired_workloads
+from es_operator.rules.upgrade import target_release
+from etcd_operator.objects.restore import cleanup_job, ensure_job
+from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
 from etcd_operator.operator import OPERATOR as ETCD
-from etcd_operator.restore.jobs import begin, tidying_job
-from etcd_operator.restore.seen import RestoreSeen, RunSeen
 from prom_operator.operator import OPERATOR as PROM
 from tests.support.es import observations as es
 from tests.support.etcd.observations import cluster
@@ -82,7 +81,9 @@ def test_every_pod_pulls_from_the_mirror(operator, path, edit, repositories, tmp
 
     pods = list(pod_specs(json.loads(capsys.readouterr().out)))
     images = {c["image"] for pod in pods for c in pod["containers"] + pod.get("initContainers", [])}
-    assert {image.rpartition(":")[0] for image in images - {DEFAULT}} == {f"{MIRROR}/{name}" for name in repositories}
+    assert {image.rpartition(":")[0] for image in images - {DEFAULT_OPERATOR_IMAGE}} == {
+        f"{MIRROR}/{name}" for name in repositories
+    }
     assert all(pod["imagePullSecrets"].count({"name": "login"}) == 1 for pod in pods)
 
 
@@ -103,28 +104,31 @@ def test_new_mirror_restarts_one_prometheus_shard_at_a_time():
 
 def test_pending_etcd_job_is_recreated_only_when_the_pull_secrets_change():
     def job(registry):
-        return tidying_job(replace(cluster("abc"), restores=RestoreSeen(image=DEFAULT, registry=registry)), "db-0")
+        return cleanup_job(
+            replace(cluster("abc"), restores=RestoreObservation(image=DEFAULT_OPERATOR_IMAGE, registry=registry)),
+            "db-0",
+        )
 
-    registry = Registry(pull_secrets=("login",), operator_image=DEFAULT)
-    applied = stamped(registry.manifest(job(registry)))["metadata"]["annotations"][HASH]
-    pending = RunSeen(name="job", id="r1", part="tidy", complaint="ImagePullBackOff", applied=applied)
-    assert begin(job(registry), pending, "") == ()
-    (step,) = begin(job(replace(registry, pull_secrets=("corrected",))), pending, "")
+    registry = Registry(pull_secrets=("login",), operator_image=DEFAULT_OPERATOR_IMAGE)
+    applied = with_applied_hash(registry.manifest(job(registry)))["metadata"]["annotations"][APPLIED_HASH]
+    pending = ObservedRestoreJob(name="job", id="r1", part="tidy", complaint="ImagePullBackOff", applied=applied)
+    assert ensure_job(job(registry), pending, "") == ()
+    (step,) = ensure_job(job(replace(registry, pull_secrets=("corrected",))), pending, "")
     assert isinstance(step.action, Delete)
 
 
 def test_elasticsearch_with_a_blocked_downgrade_leaves_a_removed_mirror():
     registry = Registry(mirror=MIRROR)
-    mirrored = es.running(around=Surroundings(registry=registry))
-    (manifest,) = map(registry.manifest, workloads(mirrored, release(mirrored)))
-    live = es_pods.stateful_set(msgspec.json.decode(msgspec.json.encode(manifest), type=StatefulSet))
+    mirrored = es.running(around=Environment(registry=registry))
+    (manifest,) = map(registry.manifest, desired_workloads(mirrored, target_release(mirrored)))
+    live = es_pods.parse_stateful_set(msgspec.json.decode(msgspec.json.encode(manifest), type=StatefulSet))
 
-    blocked = release(es.asks_for(es.replaced(es.running(), workloads=(live,)), es.spec_of(version="7.17.29")))
+    blocked = target_release(es.asks_for(es.replaced(es.running(), workloads=(live,)), es.spec_of(version="7.17.29")))
 
-    assert blocked.held.code == "DowngradeRefused"
+    assert blocked.blocker.code == "DowngradeRefused"
     assert blocked.image == f"docker.elastic.co/{ELASTICSEARCH}:8.19.0"
 
 
 def test_elasticsearch_version_is_read_from_a_mirrored_tag():
-    assert tag_of(f"{MIRROR}/{ELASTICSEARCH}:8.19.0@sha256:ab") == "8.19.0"
-    assert tag_of(f"{MIRROR}/{ELASTICSEARCH}") == ""
+    assert image_tag(f"{MIRROR}/{ELASTICSEARCH}:8.19.0@sha256:ab") == "8.19.0"
+    assert image_tag(f"{MIRROR}/{ELASTICSEARCH}") == ""

@@ -5,11 +5,15 @@ After a move or a rename, add the old name to common/aliases.toml. Leave the bas
 
 import importlib
 import inspect
+import subprocess
+import sys
 
+import msgspec
 import pytest
 
 from common.compat import ALIASES
 from tests.upgrade.baseline import PYTHON, read_lines
+from tests.upgrade.release import ROOT
 from tests.upgrade.surface import members, parameters
 
 MODULES = [
@@ -58,3 +62,44 @@ def test_released_names_keep_working(module_name, names):
                 incompatibility(getattr(value, member, None), signature) if found else "missing"
             )
     assert {name: problem for name, problem in problems.items() if problem} == {}
+
+
+def test_old_plan_fields_are_accepted_and_read():
+    from common.control.plan import News, Plan
+
+    event = News("Normal", "Started", "Started")
+    plan = Plan(look_again=5, news=(event,), figures={"size": 1})
+    assert plan == Plan(requeue_after=5, events=(event,), metrics={"size": 1})
+    assert (plan.look_again, plan.news, plan.figures) == (5, (event,), {"size": 1})
+    assert msgspec.structs.replace(plan, look_again=None).requeue_after is None
+    assert msgspec.structs.replace(plan, requeue_after=1).look_again == 1
+
+
+def test_old_modules_parameters_and_members_reach_the_new_ones():
+    from common.control import roles
+    from common.control.operator import Reconciler
+    from common.control.plan import Refused
+
+    assert roles.Role is Reconciler
+    refused = Refused("Invalid", "Invalid size", look_again=3)
+    assert refused.look_again == refused.requeue_after == 3
+    refused.look_again = 4
+    assert refused.requeue_after == 4
+
+
+def test_a_star_import_includes_the_old_names():
+    names = {}
+    exec("from common.control.roles import *\nfrom common.control.plan import *", names)
+    assert {"Role", "Roles", "no_calls", "News", "together", "Plan"} <= names.keys()
+
+
+def test_an_unknown_name_is_still_an_error():
+    with pytest.raises(ImportError, match="cannot import name 'Nothing'"):
+        from common.control.roles import Nothing  # noqa: F401
+    with pytest.raises(ModuleNotFoundError):
+        importlib.import_module("common.control.nothing")
+
+
+@pytest.mark.parametrize("module", ["etcd_operator.api.care", "es_operator.client", "prom_operator.observe"])
+def test_an_old_module_can_be_the_first_import(module):
+    subprocess.run([sys.executable, "-c", f"from {module} import *"], cwd=ROOT, check=True)

@@ -12,8 +12,8 @@ import pytest
 import yaml
 
 from common.control.cli import main
-from common.kube.objects import Meta
-from es_operator.keystore.secure_settings import secure_settings
+from common.kube.objects import ObjectMeta
+from es_operator.objects.keystore import secure_settings_entries
 from tests.upgrade.baseline import ANNOTATION_PREFIX, PODS, RELEASED_IMAGE, read_cases, read_lines, workloads
 
 NEW_IMAGE = "localhost/triad:upgraded"
@@ -83,5 +83,5 @@ def test_an_upgrade_leaves_the_workloads_unchanged(path, case, manifests, tmp_pa
 
 def test_the_digest_of_secure_settings_is_that_of_0_1_0():
     """It goes into the pod template, but `plan` does not compute it."""
-    secret = SimpleNamespace(metadata=Meta(name="settings"), data={"b": b"2", "a": b"1"})
-    assert secure_settings([secret], "seed")[1].digest == "26cf9bada050a759"
+    secret = SimpleNamespace(metadata=ObjectMeta(name="settings"), data={"b": b"2", "a": b"1"})
+    assert secure_settings_entries([secret], "seed")[1].digest == "26cf9bada050a759"

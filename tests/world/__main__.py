@@ -1,4 +1,4 @@
-"""`python -m tests.world`: many seeds, and the story of the first that broke something."""
+"""`python -m tests.world`: run many seeded simulations and print the trace of the first that breaks an invariant."""
 
 from __future__ import annotations
 
@@ -13,57 +13,61 @@ from typing import Any
 
 from tests.support.simulation.es.course import ES
 from tests.support.simulation.etcd.course import ETCD
-from tests.support.simulation.play import Course
 from tests.support.simulation.run import replay, run
+from tests.support.simulation.scenario import Scenario
 
-COURSES: dict[str, Course[Any]] = {course.name: course for course in (ETCD, ES)}
+COURSES: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ES)}
 
 
 def main() -> int:
-    """Returns the process's exit code."""
+    """Run the simulations and return the exit code."""
     parser = argparse.ArgumentParser(prog="tests.world", description=__doc__)
-    parser.add_argument("course", nargs="*", default=list(COURSES), help="of which applications; all if none is named")
-    parser.add_argument("--seeds", type=int, default=500, help="how many")
-    parser.add_argument("--first", type=int, default=0, help="the first of them")
-    parser.add_argument("--steps", type=int, default=100, help="steps of each")
-    parser.add_argument("--seed", type=int, help="replay this one, and tell its story")
+    parser.add_argument("course", nargs="*", default=list(COURSES), help="applications to simulate (default: all)")
+    parser.add_argument("--seeds", type=int, default=500, help="number of seeds")
+    parser.add_argument("--first", type=int, default=0, help="first seed")
+    parser.add_argument("--steps", type=int, default=100, help="number of steps per seed")
+    parser.add_argument("--seed", type=int, help="replay this seed and print its trace")
     given = parser.parse_args()
     courses = [COURSES[name] for name in given.course]
     if given.seed is not None:
-        return max([_tell(course, given.seed, given.steps) for course in courses])
-    return max([_try(course, range(given.first, given.first + given.seeds), given.steps) for course in courses])
+        return max([_replay(scenario, given.seed, given.steps) for scenario in courses])
+    return max(
+        [_run_seeds(scenario, range(given.first, given.first + given.seeds), given.steps) for scenario in courses]
+    )
 
 
-def _tell(course: Course[Any], seed: int, steps: int) -> int:
-    story, error = replay(course, seed, steps)
-    print(story)
+def _replay(scenario: Scenario[Any], seed: int, steps: int) -> int:
+    trace, error = replay(scenario, seed, steps)
+    print(trace)
     if error is not None:
         traceback.print_exception(error)
     return error is not None
 
 
-def _try(course: Course[Any], seeds: range, steps: int) -> int:
+def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
     began, processes = time.perf_counter(), os.cpu_count() or 1
     with ProcessPoolExecutor(processes) as pool:
         shares = [seeds[i::processes] for i in range(processes)]
         broken = {
-            k: v for share in pool.map(_share, repeat(course.name), shares, repeat(steps)) for k, v in share.items()
+            k: v
+            for share in pool.map(_run_batch, repeat(scenario.name), shares, repeat(steps))
+            for k, v in share.items()
         }
     took = time.perf_counter() - began
-    print(f"{course.name}: {len(seeds)} seeds of {steps} steps in {took:.1f} s; {len(broken)} broke an invariant")
+    print(f"{scenario.name}: {len(seeds)} seeds of {steps} steps in {took:.1f} s; {len(broken)} broke an invariant")
     if broken:
         first = min(broken)
-        print(f"\nThe story of seed {first} (python -m tests.world {course.name} --seed {first} --steps {steps}):")
-        print(replay(course, first, steps)[0])
+        print(f"\nTrace of seed {first} (python -m tests.world {scenario.name} --seed {first} --steps {steps}):")
+        print(replay(scenario, first, steps)[0])
         print(f"\n{len(broken)} of {len(seeds)} seeds broke an invariant:")
     for seed, error in sorted(broken.items())[:20]:
-        print(f"  {course.name} --seed {seed}: {error}")
+        print(f"  {scenario.name} --seed {seed}: {error}")
     return bool(broken)
 
 
-def _share(course: str, seeds: range, steps: int) -> dict[int, str]:
-    """What broke, by seed, in words: an error with its whole world does not travel between processes."""
-    return {seed: f"{type(e).__name__}: {e}" for seed, e in run(COURSES[course], seeds, steps).items()}
+def _run_batch(scenario: str, seeds: range, steps: int) -> dict[int, str]:
+    """Return the failures by seed as text, because an error that holds its world cannot be pickled."""
+    return {seed: f"{type(e).__name__}: {e}" for seed, e in run(COURSES[scenario], seeds, steps).items()}
 
 
 if __name__ == "__main__":

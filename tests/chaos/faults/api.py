@@ -1,37 +1,37 @@
-"""Faults between the operator and the API server: either is gone, or hears nothing of the other."""
+"""Faults of the operator, the API server and the connection between them."""
 
 from __future__ import annotations
 
-from tests.chaos.faults.fault import Draw, Fault, Inflicted
+from tests.chaos.faults.fault import Draw, Fault, InjectedFault
 from tests.chaos.node import freeze, thaw
-from tests.chaos.target import NotNow, Target
+from tests.chaos.target import NotApplicable, Target
 
 
-def kill_operator(target: Target, draw: Draw) -> Inflicted:
-    """The operator ends between two of its writes, whichever they are."""
-    return Inflicted(target.operator.kill())
+def kill_operator(target: Target, draw: Draw) -> InjectedFault:
+    """Kill the operator at an arbitrary point between two writes."""
+    return InjectedFault(target.operator.kill())
 
 
-def cut_operator_off(target: Target, draw: Draw) -> Inflicted:
-    """Its connections are reset, or fall silent."""
+def cut_operator_off(target: Target, draw: Draw) -> InjectedFault:
+    """Reset the operator's connections to the API server, or drop their packets."""
     if not target.operator.can_be_cut_off():
-        raise NotNow("the operator's network is out of reach")
+        raise NotApplicable("the operator's network is not accessible")
     silently = draw.variant < 0.5
     try:
         target.operator.cut_off(silently=silently)
     except ProcessLookupError as error:
         target.operator.reconnect()
-        raise NotNow(str(error)) from None
-    how = "packets vanish" if silently else "connections are reset"
-    return Inflicted(f"{target.operator.name} cut off from the API server ({how})", target.operator.reconnect)
+        raise NotApplicable(str(error)) from None
+    how = "packets are dropped" if silently else "connections are reset"
+    return InjectedFault(f"{target.operator.name} cut off from the API server ({how})", target.operator.reconnect)
 
 
-def pause_api_server(target: Target, draw: Draw) -> Inflicted:
-    """The API server stands still, for everybody."""
+def pause_api_server(target: Target, draw: Draw) -> InjectedFault:
+    """Suspend the API server, which affects all of its clients."""
     assert target.node is not None
     pid = target.node.component("kube-apiserver")
     freeze(pid)
-    return Inflicted("the API server stands still (SIGSTOP)", lambda: thaw(pid))
+    return InjectedFault("API server suspended (SIGSTOP)", lambda: thaw(pid))
 
 
 FAULTS = (

@@ -1,4 +1,4 @@
-"""What a fault is: something that is done to the cluster, for a while or at once, and can be undone."""
+"""The definition of a fault: an instant or lasting disruption of the cluster that can be reverted."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from tests.chaos.target import Target
 
 
 class Draw(NamedTuple):
-    """What the seed decided of one fault, before anything was looked at. Each is between 0 and 1."""
+    """The random values of one fault, each between 0 and 1. They depend on the seed only."""
 
     place: float
-    """Which of the members."""
+    """Selects the member."""
     duration: float
     variant: float
 
 
 @dataclass
-class Inflicted:
-    """What was done."""
+class InjectedFault:
+    """A fault that has been injected."""
 
     text: str
     undo: Callable[[], None] = lambda: None
-    """Ends it. Can be done twice, and where what it was done to is gone."""
+    """Reverts the fault. It is idempotent, and works even if the target is gone."""
 
 
 @dataclass(frozen=True)
@@ -32,19 +32,19 @@ class Fault:
     """One kind of fault."""
 
     name: str
-    inflict: Callable[[Target, Draw], Inflicted]
-    """Raises NotNow where it cannot be done as things are."""
+    inject: Callable[[Target, Draw], InjectedFault]
+    """Raises NotApplicable if the current state does not allow the fault."""
     seconds: tuple[float, float] = (0.0, 0.0)
-    """For how long, at least and at most; none for what is done at once."""
+    """The minimum and maximum duration; zero for an instant fault."""
     weight: int = 2
     local: bool = False
-    """Only on a local cluster: it is done to the node, or from within its networks."""
+    """Whether the fault needs the node or the pod networks of a local cluster."""
     shared: bool = True
-    """Nobody else on the cluster is touched."""
+    """Whether the fault is safe on a shared cluster."""
     alone: bool = False
-    """Never while another fault lasts, nor before all was well again."""
+    """Whether the fault needs a healthy cluster with no other active fault."""
 
     def lasts(self, draw: Draw) -> float:
-        """Seconds."""
+        """Return the duration in seconds."""
         least, most = self.seconds
         return least + draw.duration * (most - least)

@@ -1,4 +1,4 @@
-"""Faults of members: pods and processes that die, processes that stand still, volumes that are lost."""
+"""Faults of etcd members: deleted pods, killed or suspended processes, and lost volumes."""
 
 from __future__ import annotations
 
@@ -9,62 +9,62 @@ from typing import Any
 
 from kubernetes.client.exceptions import ApiException
 
-from tests.chaos.faults.fault import Draw, Fault, Inflicted
+from tests.chaos.faults.fault import Draw, Fault, InjectedFault
 from tests.chaos.node import freeze, thaw
-from tests.chaos.target import NotNow, Target
+from tests.chaos.target import NotApplicable, Target
 
 
-def kill_pod(target: Target, draw: Draw) -> Inflicted:
-    """Delete a member's pod: with its own grace period, or with none."""
+def kill_pod(target: Target, draw: Draw) -> InjectedFault:
+    """Delete a member's pod, with or without its grace period."""
     pod = target.pod_at(draw.place)
     grace = 0 if draw.variant < 0.6 else None
     _delete(target, pod["metadata"], grace)
-    return Inflicted(f"pod {_name(pod)} deleted" + ("" if grace is None else " without grace"))
+    return InjectedFault(f"pod {_name(pod)} deleted" + ("" if grace is None else " without grace"))
 
 
-def kill_leader(target: Target, draw: Draw) -> Inflicted:
-    """The same to the leader's."""
+def kill_leader(target: Target, draw: Draw) -> InjectedFault:
+    """Delete the leader's pod without a grace period."""
     pod = target.leader()
     _delete(target, pod["metadata"], 0)
-    return Inflicted(f"pod {_name(pod)}, the leader's, deleted without grace")
+    return InjectedFault(f"leader pod {_name(pod)} deleted without grace")
 
 
-def kill_all_pods(target: Target, draw: Draw) -> Inflicted:
-    """As when a node pool restarts [coreos/etcd-operator #1972: taken for lost, and data with it]."""
+def kill_all_pods(target: Target, draw: Draw) -> InjectedFault:
+    """Delete all pods, as a node pool restart does. This lost data in coreos/etcd-operator #1972."""
     pods = target.pods()
     for pod in pods:
         _delete(target, pod["metadata"], 0 if draw.variant < 0.5 else None)
-    return Inflicted(f"all {len(pods)} pods deleted at once")
+    return InjectedFault(f"all {len(pods)} pods deleted at once")
 
 
-def kill_process(target: Target, draw: Draw) -> Inflicted:
-    """SIGKILL to etcd in a container, as when the kernel is out of memory."""
+def kill_process(target: Target, draw: Draw) -> InjectedFault:
+    """Send SIGKILL to one etcd process, as the OOM killer does."""
     pod = target.pod_at(draw.place)
     os.kill(target.process(pod), signal.SIGKILL)
-    return Inflicted(f"etcd of {_name(pod)} killed (SIGKILL)")
+    return InjectedFault(f"etcd of {_name(pod)} killed (SIGKILL)")
 
 
-def kill_all_processes(target: Target, draw: Draw) -> Inflicted:
-    """The same to all at one moment, as when a rack loses power."""
+def kill_all_processes(target: Target, draw: Draw) -> InjectedFault:
+    """Send SIGKILL to all etcd processes at once, as in a power failure."""
     pods = target.pods()
     for pid in [target.process(pod) for pod in pods]:
         os.kill(pid, signal.SIGKILL)
-    return Inflicted(f"etcd of all {len(pods)} members killed at once (SIGKILL)")
+    return InjectedFault(f"etcd of all {len(pods)} members killed at once (SIGKILL)")
 
 
-def stall_process(target: Target, draw: Draw) -> Inflicted:
-    """A member stands still: it holds its connections and answers nothing, as on a disk that hangs."""
+def stall_process(target: Target, draw: Draw) -> InjectedFault:
+    """Suspend a member. It keeps its connections open and does not respond, as with a hung disk."""
     pod = target.leader() if draw.variant < 0.5 else target.pod_at(draw.place)
     pid = target.process(pod)
     freeze(pid)
-    return Inflicted(f"etcd of {_name(pod)} stands still (SIGSTOP)", lambda: thaw(pid))
+    return InjectedFault(f"etcd of {_name(pod)} suspended (SIGSTOP)", lambda: thaw(pid))
 
 
-def lose_volume(target: Target, draw: Draw) -> Inflicted:
-    """Claim and pod of one member, which can never come back under its ID; only where the others are a majority."""
+def lose_volume(target: Target, draw: Draw) -> InjectedFault:
+    """Delete a member's PVC and pod, if the others have quorum. The member cannot return under its ID."""
     pod = target.pod_at(draw.place)
-    if not target.others_can_do_without(pod):
-        raise NotNow(f"the members besides {_name(pod)} are no majority")
+    if not target.has_quorum_without(pod):
+        raise NotApplicable(f"the members other than {_name(pod)} have no quorum")
     claims = [
         volume["persistentVolumeClaim"]["claimName"]
         for volume in pod["spec"]["volumes"]
@@ -74,7 +74,7 @@ def lose_volume(target: Target, draw: Draw) -> Inflicted:
         target.cluster.delete("v1", "PersistentVolumeClaim", target.etcd.namespace, claim)
     _delete(target, pod["metadata"], 0)
     target.volumes_lost.add(_name(pod))
-    return Inflicted(f"the volume of {_name(pod)} lost, and its pod")
+    return InjectedFault(f"PVC and pod of {_name(pod)} deleted")
 
 
 def _delete(target: Target, metadata: Mapping[str, Any], grace: int | None) -> None:

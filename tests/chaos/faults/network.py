@@ -1,11 +1,11 @@
-"""Partitions: one member is cut off, from its peers or from everybody, by the packet filter of its own pod."""
+"""Network partitions: packet filter rules in a member's pod isolate it from its peers or from all traffic."""
 
 from __future__ import annotations
 
 from collections.abc import Sequence
 
-from tests.chaos.faults.fault import Draw, Fault, Inflicted
-from tests.chaos.node import cut, mend
+from tests.chaos.faults.fault import Draw, Fault, InjectedFault
+from tests.chaos.node import add_filter_rules, clear_filter_rules
 from tests.chaos.target import Target
 
 PEERS = "2380"
@@ -18,39 +18,39 @@ TO_PEERS = (
 EVERYTHING = (("INPUT", "!", "-i", "lo", "-j", "DROP"), ("OUTPUT", "!", "-o", "lo", "-j", "DROP"))
 
 
-def partition_member(target: Target, draw: Draw) -> Inflicted:
-    """Any member."""
+def partition_member(target: Target, draw: Draw) -> InjectedFault:
+    """Partition a random member."""
     pod = target.pod_at(draw.place)
     return _partition(target, pod["metadata"]["name"], target.process(pod), draw)
 
 
-def partition_leader(target: Target, draw: Draw) -> Inflicted:
-    """The leader: it must give up its office, and its clients must find out."""
+def partition_leader(target: Target, draw: Draw) -> InjectedFault:
+    """Partition the leader, which must step down so that its clients move to another member."""
     pod = target.leader()
     return _partition(target, f"{pod['metadata']['name']}, the leader,", target.process(pod), draw)
 
 
-def _partition(target: Target, name: str, pid: int, draw: Draw) -> Inflicted:
+def _partition(target: Target, name: str, pid: int, draw: Draw) -> InjectedFault:
     text, rules = _rules(draw.variant)
-    network = cut(pid, rules)
+    network = add_filter_rules(pid, rules)
     open_ = [network]
 
     def undo() -> None:
         if open_:
-            mend(open_.pop())
+            clear_filter_rules(open_.pop())
 
-    return Inflicted(f"{name} {text}", undo)
+    return InjectedFault(f"{name} {text}", undo)
 
 
 def _rules(variant: float) -> tuple[str, Sequence[Sequence[str]]]:
-    """Clients still reach a member that is cut off from its peers alone: the harder case for them."""
+    """Choose the filter rules. A partition from peers only is harder for clients, which still reach the member."""
     if variant < 0.4:
         return "cut off from its peers", (*FROM_PEERS, *TO_PEERS)
     if variant < 0.6:
-        return "no longer hears its peers", FROM_PEERS
+        return "cannot receive from its peers", FROM_PEERS
     if variant < 0.7:
-        return "is no longer heard by its peers", TO_PEERS
-    return "cut off from everybody", EVERYTHING
+        return "cannot send to its peers", TO_PEERS
+    return "cut off from all traffic", EVERYTHING
 
 
 FAULTS = (

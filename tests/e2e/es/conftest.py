@@ -73,9 +73,9 @@ class Search:
             words = "; ".join(f"{t} {c['status']} {c['reason']}: {c['message']}" for t, c in conditions.items())
             wanted = sum(s["count"] for s in found["spec"]["nodeSets"])
             rests = (status.get("phase"), status.get("health"), status.get("nodes")) == ("Running", "green", wanted)
-            seen = status.get("observedGeneration") == found["metadata"]["generation"]
+            observed = status.get("observedGeneration") == found["metadata"]["generation"]
             still = conditions.get("Progressing", {}).get("status") == "False"
-            said = bool(seen and rests and still and len(self.ready()) == wanted)
+            said = bool(observed and rests and still and len(self.ready()) == wanted)
             return State(said and also() and self.answers() == ("green", wanted), words)
 
         eventually(settled, SETTLED_WITHIN, f"{self.name} at rest")

@@ -11,7 +11,7 @@ from elasticsearch import ApiError, TransportError
 from elasticsearch import Elasticsearch as OfficialClient
 
 from tests.chaos.writer import BACKOFF
-from tests.support.clients.figures import Figures
+from tests.support.clients.metrics import ClientMetrics
 
 PAUSE = 0.1  # seconds between two searches
 NEWEST = [{"number": {"order": "desc", "unmapped_type": "long"}}]  # there may be no document yet
@@ -28,7 +28,7 @@ class Searcher(threading.Thread):
         self._client = client.options(max_retries=0)
         self._index = index
         self._over = threading.Event()
-        self.figures = Figures()
+        self.figures = ClientMetrics()
 
     def __enter__(self) -> Self:
         self.start()

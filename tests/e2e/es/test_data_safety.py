@@ -2,7 +2,7 @@
 
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
-from es_operator.observation import ALLOCATION
+from es_operator.observation.settings import ALLOCATION_SETTING
 from tests.e2e.es.conftest import SETTLED_WITHIN
 from tests.e2e.es.test_snapshots import ALL, await_phase, await_reason
 
@@ -65,7 +65,7 @@ def test_replicas_recover_if_the_operator_is_uninstalled_during_a_rolling_restar
     eventually(lambda: State(len(search.ready()) == 1, "both pods are ready"), SETTLED_WITHIN, "the first restart")
 
     def allocation():
-        return rest.ask("GET", "/_cluster/settings?flat_settings=true")["persistent"].get(ALLOCATION)
+        return rest.ask("GET", "/_cluster/settings?flat_settings=true")["persistent"].get(ALLOCATION_SETTING)
 
     assert allocation() == "primaries"
     try:

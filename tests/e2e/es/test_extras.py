@@ -9,7 +9,7 @@ from typing import Any
 
 import pytest
 
-from common.workload.quantity import to_bytes
+from common.kube.quantity import to_bytes
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import SECRET, Bucket
 from tests.e2e.es.conftest import SETTLED_WITHIN, Search

@@ -11,10 +11,10 @@ import pytest
 from elasticsearch import ApiError, AuthenticationException, AuthorizationException
 from elasticsearch import Elasticsearch as OfficialClient
 
-from common.certificates import notes
-from common.pki.certify import certify
-from common.pki.pair import Pair, Subject
-from common.pki.read import chain, facts
+from common.certificates import secret_annotations
+from common.certificates.generate import issue_certificate
+from common.certificates.parse import parse_certificate, parse_chain
+from common.certificates.spec import KeyPair, Subject
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import KIND, V1, Search
@@ -37,7 +37,7 @@ def held(search: Search, name: str, key: str) -> bytes:
 
 def shown(search: Search) -> str:
     """Fingerprint of the certificate that clients see."""
-    return facts(ssl.get_server_certificate((search.address(), 9200)).encode()).fingerprint
+    return parse_certificate(ssl.get_server_certificate((search.address(), 9200)).encode()).fingerprint
 
 
 def asks(search: Search, user: str, password: str, path: str = "/_cluster/health") -> str:
@@ -61,7 +61,7 @@ def becomes(true: Callable[[], bool], what: str) -> None:
 
 
 def trusted(search: Search) -> set[str]:
-    return {fact.key_id for fact in chain(held(search, "find-es-http-tls", "ca.crt"))}
+    return {fact.key_id for fact in parse_chain(held(search, "find-es-http-tls", "ca.crt"))}
 
 
 def test_passwords_certificates_and_their_authority_change_and_no_request_fails(search: Search) -> None:
@@ -101,17 +101,22 @@ def test_passwords_certificates_and_their_authority_change_and_no_request_fails(
 
 def expire(search: Search, name: str) -> str:
     """Leave a Secret as time would: the same certificate by the same authority, but over. Returns its fingerprint."""
-    authority = Pair(held(search, "find-es-ca", "tls.crt"), held(search, "find-es-ca", "tls.key"))
-    good = facts(held(search, name, "tls.crt"))
+    authority = KeyPair(held(search, "find-es-ca", "tls.crt"), held(search, "find-es-ca", "tls.key"))
+    good = parse_certificate(held(search, name, "tls.crt"))
     subject = Subject(common_name=good.common_name, names=good.names, server=True, client=True)
-    pair = certify(authority, subject, time.time() - 120, 60)
-    said = notes.of_leaf(facts(pair.certificate), "", 0)
+    pair = issue_certificate(authority, subject, time.time() - 120, 60)
+    said = secret_annotations.leaf_annotations(parse_certificate(pair.certificate), "", 0)
     patch = {
-        "metadata": {"annotations": {key: said[key] for key in (notes.NOT_BEFORE, notes.NOT_AFTER, notes.FINGERPRINT)}},
+        "metadata": {
+            "annotations": {
+                key: said[key]
+                for key in (secret_annotations.NOT_BEFORE, secret_annotations.NOT_AFTER, secret_annotations.FINGERPRINT)
+            }
+        },
         "stringData": {"tls.crt": pair.certificate.decode(), "tls.key": pair.key.decode()},
     }
     search.cluster.patch("v1", "Secret", search.namespace, name, patch)
-    return said[notes.FINGERPRINT]
+    return said[secret_annotations.FINGERPRINT]
 
 
 @pytest.mark.long

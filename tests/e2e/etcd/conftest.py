@@ -14,7 +14,7 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.installed import Installed
 from tests.support.clients.connection import Dial
 from tests.support.clients.load import Load, Mix
-from tests.support.clients.secured import secured
+from tests.support.clients.tls import tls_dial
 from tests.support.operator_process import OutsideOperator
 
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
@@ -99,7 +99,7 @@ class Etcd:
     def dial(self, secret: str = "") -> Dial:
         """As the cluster's users dial it: through the Service, over TLS where a Secret is named."""
         target = f"{self.address()}:{CLIENT_PORT}"
-        return secured(self.cluster, self.namespace, self.name, target, secret) if secret else Dial((target,))
+        return tls_dial(self.cluster, self.namespace, self.name, target, secret) if secret else Dial((target,))
 
     @contextmanager
     def clients(self, mix: Mix | None = None, secret: str = "") -> Iterator[Load]:

@@ -9,13 +9,13 @@ from typing import Any, TypeVar
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
-from etcd_operator.client import Answer, Session, TooSoon, Unanswered, session
+from etcd_operator.client.cluster import EtcdError, MemberStatus, Session, UnhealthyClusterError, session
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
-from tests.support.clients.connection import Dial, Try
+from tests.support.clients.connection import Attempt, Dial
 from tests.support.clients.connection import Session as Connection
 
 X = TypeVar("X")
-LIMITS = Try(5.0, True)
+LIMITS = Attempt(5.0, True)
 SPOILER = "docker.io/library/busybox:1.36"
 
 
@@ -29,7 +29,7 @@ def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
     return asyncio.run(asked())
 
 
-def status(etcd: Etcd, pod: str) -> Answer:
+def status(etcd: Etcd, pod: str) -> MemberStatus:
     """What the member in a pod says of itself."""
     return ask(etcd, pod, lambda member: member.status())
 
@@ -68,7 +68,7 @@ def add_stranger(etcd: Etcd, url: str) -> int:
     def added() -> State:
         try:
             ids.append(ask(etcd, pod, lambda member: member.add_learner(url)))
-        except TooSoon as error:
+        except UnhealthyClusterError as error:
             return State(False, str(error))
         return State(True, "")
 
@@ -83,7 +83,7 @@ def remove(etcd: Etcd, pod: str) -> None:
     def removed() -> State:
         try:
             ask(etcd, through, lambda member: member.remove(id_))
-        except Unanswered as error:
+        except EtcdError as error:
             return State("not found" in str(error), str(error))
         return State(True, "")
 

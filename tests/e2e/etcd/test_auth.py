@@ -10,8 +10,8 @@ import grpc
 from aetcd import rpc
 from aetcd.rpc import rpc_pb2_grpc
 
-from common.pki.certify import certify
-from common.pki.pair import Pair, Subject
+from common.certificates.generate import issue_certificate
+from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.etcd.test_tls import read
@@ -32,7 +32,7 @@ class User:
         own = read(etcd, "db-client-tls")
         ca = read(etcd, "db-ca")
         subject = Subject(common_name=common_name or "nobody", client=True)
-        mine = certify(Pair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 600)
+        mine = issue_certificate(KeyPair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 600)
         options = (("grpc.ssl_target_name_override", f"db-client.{etcd.namespace}.svc"), ("grpc.enable_http_proxy", 0))
         credentials = grpc.ssl_channel_credentials(own["ca.crt"], mine.key, mine.certificate)
         self._channel = grpc.secure_channel(f"{etcd.address()}:2379", credentials, options=options)

@@ -16,8 +16,8 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.bench import table
-from tests.e2e.etcd.by_hand import by_hand
 from tests.e2e.etcd.conftest import Etcd
+from tests.e2e.etcd.unmanaged_cluster import by_hand
 from tests.support.clients.load import Load, Mix
 
 OLD, NEW = "3.5.35", "3.6.16"

@@ -8,10 +8,10 @@ import pytest
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
-from etcd_operator.client import Unanswered
+from etcd_operator.client.cluster import EtcdError
 from tests.e2e.etcd import members
 from tests.e2e.etcd.conftest import Etcd
-from tests.support.clients.connection import NOT_TAKEN
+from tests.support.clients.connection import PROPOSAL_DROPPED
 
 VERSION = "3.6.16"
 STORAGE = {"size": "256Mi"}
@@ -61,7 +61,7 @@ def test_what_compaction_freed_is_given_back_while_clients_go_on(etcd: Etcd) -> 
             try:
                 members.compact(etcd)
                 found = sizes(etcd)
-            except Unanswered as error:
+            except EtcdError as error:
                 return State(False, str(error))
             return State(all(size < 30 for size in found.values()), str(found))
 
@@ -69,7 +69,7 @@ def test_what_compaction_freed_is_given_back_while_clients_go_on(etcd: Etcd) -> 
         etcd.settle(3)
     print(load.figures.summary())
     # A slow disk keeps a member away for longer than two tries take; nobody is to be told anything worse than that.
-    assert [why for why in load.figures.failures if not why.startswith(AWAY) and NOT_TAKEN not in why] == []
+    assert [why for why in load.figures.failures if not why.startswith(AWAY) and PROPOSAL_DROPPED not in why] == []
 
 
 def claims(etcd: Etcd) -> list[dict[str, Any]]:

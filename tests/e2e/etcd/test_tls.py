@@ -10,9 +10,9 @@ import grpc
 import pytest
 from aetcd import rpc
 
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Pair, Subject
-from common.pki.read import chain, facts
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.parse import parse_certificate, parse_chain
+from common.certificates.spec import KeyPair, Subject
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import V1BETA2, Etcd, Outside
@@ -76,7 +76,7 @@ def restarted(etcd: Etcd) -> dict[str, str]:
 
 
 def trusted(etcd: Etcd) -> set[str]:
-    return {fact.key_id for fact in chain(read(etcd, CLIENT)["ca.crt"])}
+    return {fact.key_id for fact in parse_chain(read(etcd, CLIENT)["ca.crt"])}
 
 
 def test_only_who_shows_a_certificate_is_let_in_and_no_client_passes_for_a_member(etcd: Etcd) -> None:
@@ -85,12 +85,12 @@ def test_only_who_shows_a_certificate_is_let_in_and_no_client_passes_for_a_membe
     await_entrance(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
     assert not is_let_in(etcd, None)
     assert not is_let_in(etcd, grpc.ssl_channel_credentials(own["ca.crt"]))
-    stranger = certify(
-        new_authority("etcd db", time.time()), Subject(common_name="root", client=True), time.time(), 600
+    stranger = issue_certificate(
+        generate_ca("etcd db", time.time()), Subject(common_name="root", client=True), time.time(), 600
     )
     assert not is_let_in(etcd, grpc.ssl_channel_credentials(own["ca.crt"], stranger.key, stranger.certificate))
-    mine = certify(
-        Pair(authority["tls.crt"], authority["tls.key"]), Subject(common_name="app", client=True), time.time(), 600
+    mine = issue_certificate(
+        KeyPair(authority["tls.crt"], authority["tls.key"]), Subject(common_name="app", client=True), time.time(), 600
     )
     await_entrance(etcd, grpc.ssl_channel_credentials(own["ca.crt"], mine.key, mine.certificate))
     with etcd.clients(secret=CLIENT):
@@ -103,7 +103,10 @@ def test_only_who_shows_a_certificate_is_let_in_and_no_client_passes_for_a_membe
 @pytest.mark.long
 def test_a_renewed_certificate_restarts_nobody(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
-    before, pods = {name: facts(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}, restarted(etcd)
+    before, pods = (
+        {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES},
+        restarted(etcd),
+    )
     with etcd.clients(secret=CLIENT) as load:
         for name in LEAVES:
             etcd.cluster.delete("v1", "Secret", etcd.namespace, name)
@@ -113,7 +116,7 @@ def test_a_renewed_certificate_restarts_nobody(etcd: Etcd) -> None:
             return State(all(found), "not made yet")
 
         eventually(made_anew, 60)
-        after = {name: facts(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
+        after = {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
         assert set(after.values()).isdisjoint(before.values())
         time.sleep(75)  # until the kubelet has brought them into the pods
         etcd.settle(3)
@@ -131,7 +134,7 @@ def test_an_authority_is_changed_and_no_request_fails(etcd: Etcd, operator: Inst
         operator.kill()
 
         def all_certified() -> State:
-            issuers = {facts(read(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
+            issuers = {parse_certificate(read(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
             return State(issuers.isdisjoint({old}), f"{issuers}; {etcd.condition('Progressing').get('message')}")
 
         eventually(all_certified, 300)
@@ -157,10 +160,10 @@ def test_the_secrets_of_2018_work_as_they_are_and_a_missing_key_is_named(
     make_images(kubeconfig, f"etcd-{version}")
     etcd = Etcd(cluster, namespace, V1BETA2)
     now = time.time()
-    authority = new_authority("corp", now)
+    authority = generate_ca("corp", now)
 
     def secret(name: str, form: str, subject: Subject) -> None:
-        pair = certify(authority, subject, now, 3600)
+        pair = issue_certificate(authority, subject, now, 3600)
         make(
             etcd,
             name,
@@ -170,7 +173,7 @@ def test_the_secrets_of_2018_work_as_they_are_and_a_missing_key_is_named(
     names = (*(f"*.db.{namespace}.{domain}" for domain in domains), f"db-client.{namespace}.svc", "localhost")
     secret("peers", "peer", Subject(common_name="peer", names=names, server=True, client=True))
     secret("mine", "etcd-client", Subject(common_name="operator", client=True))
-    pair = certify(authority, Subject(common_name="server", names=names, server=True, client=True), now, 3600)
+    pair = issue_certificate(authority, Subject(common_name="server", names=names, server=True, client=True), now, 3600)
     make(etcd, "servers", {"server.crt": pair.certificate, "server-ca.crt": authority.certificate})
     tls = {"static": {"member": {"peerSecret": "peers", "serverSecret": "servers"}, "operatorSecret": "mine"}}
     manifest = {"apiVersion": V1BETA2, "kind": etcd.kind, "metadata": {"name": "db"}}

@@ -11,7 +11,7 @@ from deploy.install.cluster import Cluster
 from deploy.install.operators import operators as all_operators
 from deploy.install.waiting import State, eventually
 from deploy.local import settings
-from tests.e2e.conftest import FAILED, NAMESPACE_GONE_WITHIN
+from tests.e2e.conftest import FAILED, NAMESPACE_DELETION_SECONDS
 from tests.e2e.dump import dump
 from tests.e2e.nodes.workers import Workers
 
@@ -36,7 +36,7 @@ def namespace(cluster: Cluster, workers: Workers) -> Iterator[str]:
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}})
     yield name
     cluster.delete("v1", "Namespace", None, name)
-    eventually(lambda: State(not cluster.list_("v1", "Pod", name), f"{name} has pods"), NAMESPACE_GONE_WITHIN)
+    eventually(lambda: State(not cluster.list_("v1", "Pod", name), f"{name} has pods"), NAMESPACE_DELETION_SECONDS)
 
 
 @pytest.fixture(autouse=True)

@@ -5,8 +5,8 @@ from __future__ import annotations
 import base64
 import time
 
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Subject
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.conftest import Server
 
@@ -18,8 +18,8 @@ SECURE = "https:prometheus-p-0"
 def give_certificate(server: Server) -> None:
     """Secret web, for the name by which the agent asks."""
     now = time.time()
-    authority = new_authority("web", now)
-    pair = certify(authority, Subject(common_name="p", names=(SERVICE,), server=True), now, 3600)
+    authority = generate_ca("web", now)
+    pair = issue_certificate(authority, Subject(common_name="p", names=(SERVICE,), server=True), now, 3600)
     held = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": authority.certificate}
     data = {name: base64.b64encode(value).decode() for name, value in held.items()}
     server.cluster.apply(
@@ -47,8 +47,8 @@ def test_what_an_agent_scrapes_arrives_by_https(server: Server) -> None:
     agent = {"apiVersion": "monitoring.coreos.com/v1alpha1", "kind": "PrometheusAgent", "metadata": {"name": "p"}}
     server.cluster.apply({**agent, "spec": spec}, server.namespace)
     server.wait()
-    wanted = f'up{{job="{server.namespace}/agents", prometheus="{server.namespace}/p"}} == 1'
-    eventually(lambda: State(bool(server.query(wanted, SECURE)), "nothing has arrived yet"), 120)
+    desired = f'up{{job="{server.namespace}/agents", prometheus="{server.namespace}/p"}} == 1'
+    eventually(lambda: State(bool(server.query(desired, SECURE)), "nothing has arrived yet"), 120)
     # A reload goes by HTTPS too.
     server.edit(podMonitorSelector={"matchLabels": None})
     job = f"podMonitor/{server.namespace}/agents/0"

@@ -76,7 +76,7 @@ def test_a_firing_rule_reaches_its_team(cluster: Cluster, server: Server) -> Non
 
     def told() -> State:
         alerts = [alertmanager.ask(i, "alerts") for i in range(2)]
-        found = [[r["name"] for a in one for r in a["receivers"]] for one in alerts]
+        found = [[r["name"] for a in item for r in a["receivers"]] for item in alerts]
         return State(found == [[f"{server.namespace}/team/us"]] * 2, f"receivers {found}")
 
     eventually(told, 90)

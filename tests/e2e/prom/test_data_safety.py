@@ -2,7 +2,7 @@
 
 import time
 
-from common.control.claim_protection import PRUNE_PROTECTION
+from common.control.pvc_protection import PRUNE_PROTECTION
 from deploy.install.waiting import State, eventually
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 from tests.e2e.recreation import backup
@@ -17,7 +17,7 @@ def await_condition(server, type_, status):
     def current():
         resource = server.resource()
         conditions = resource.get("status", {}).get("conditions", ())
-        found = next((one for one in conditions if one["type"] == type_), {})
+        found = next((item for item in conditions if item["type"] == type_), {})
         return found if found.get("observedGeneration") == resource["metadata"]["generation"] else {}
 
     eventually(lambda: State(current().get("status") == status, str(current())), TIMEOUT_SECONDS, f"{type_}={status}")
@@ -93,7 +93,7 @@ def test_an_invalid_edit_blocks_only_itself(server):
 
     def outage_warnings():
         events = cluster.list_("v1", "Event", namespace)
-        return [one for one in events if one["type"] == "Warning" and one.get("action") == "Available"]
+        return [item for item in events if item["type"] == "Warning" and item.get("action") == "Available"]
 
     eventually(lambda: State(bool(outage_warnings()), "no Warning"), TIMEOUT_SECONDS)
     assert len(outage_warnings()) == 1

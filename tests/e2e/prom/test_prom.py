@@ -6,13 +6,13 @@ import statistics
 import time
 from typing import Any
 
-from common.workload.quantity import to_bytes
+from common.kube.quantity import to_bytes
 from deploy.install.cluster import Cluster, pod_is_ready
 from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.bench.table import keep
 from tests.e2e.prom.conftest import Server
-from tests.support.prom.large_monitors import heavy
+from tests.support.prom.large_monitors import large_monitor
 
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
 ITSELF = {
@@ -78,7 +78,7 @@ def test_a_configuration_that_outgrows_its_secret_is_divided_and_stays_live(serv
     server.wait()
     names = [f"m{n}" for n in range(10)]
     for n, name in enumerate(names):
-        server.apply("PodMonitor", name, {**ITSELF, "podMetricsEndpoints": [heavy(n)]})
+        server.apply("PodMonitor", name, {**ITSELF, "podMetricsEndpoints": [large_monitor(n)]})
     eventually(divided, 120)
     server.wait()
     eventually(lambda: scraped(*names), 60)
@@ -118,12 +118,12 @@ def test_certificates_are_where_jobs_look_for_them_and_rules_see_their_namespace
     def refused() -> State:
         """The API server knows nobody here: its certificate was believed, then."""
         targets = server.ask("/api/v1/targets")["activeTargets"]
-        said = [target["lastError"] for target in targets]
-        return State(len(said) == 1 and "HTTP status 40" in said[0], f"{said}")
+        result = [target["lastError"] for target in targets]
+        return State(len(result) == 1 and "HTTP status 40" in result[0], f"{result}")
 
     eventually(refused, 60)
     eventually(lambda: State(bool(server.query("stolen")), "the rule has no result yet"), 60)
-    assert {one["metric"]["tenant"] for one in server.query("stolen")} == {server.namespace}
+    assert {item["metric"]["tenant"] for item in server.query("stolen")} == {server.namespace}
 
 
 def test_resize_up_and_down(server: Server) -> None:

@@ -33,13 +33,13 @@ def samples(server: Server, until: str) -> dict[str, Any]:
     """Every sample of the targets in the ten minutes before a time, by series."""
     at = str(datetime.fromisoformat(until).timestamp())
     found = server.ask("/api/v1/query", query=f'{{job="{server.namespace}/itself"}}[10m]', time=at)["result"]
-    return {str(sorted(one["metric"].items())): one["values"] for one in found}
+    return {str(sorted(item["metric"].items())): item["values"] for item in found}
 
 
 def scraped_twice(server: Server) -> State:
     """`samplesUntil` is in whole seconds, so the last scrape lies just after it: there has to be one before."""
     found = server.ask("/api/v1/query", query=f'sum_over_time(up{{job="{server.namespace}/itself"}}[10m])')["result"]
-    return State(any(float(one["value"][1]) >= 2 for one in found), f"scrapes: {found}")
+    return State(any(float(item["value"][1]) >= 2 for item in found), f"scrapes: {found}")
 
 
 def test_another_prometheus_starts_with_the_data_of_a_snapshot(server: Server, bucket: Bucket) -> None:
@@ -47,14 +47,14 @@ def test_another_prometheus_starts_with_the_data_of_a_snapshot(server: Server, b
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait()
     eventually(lambda: scraped_twice(server), 60)
-    wish = {"prometheusName": server.name, "destination": bucket.destination()}
-    (taken,) = ask_for(server, "PrometheusSnapshot", "one", wish)["snapshots"]
+    request = {"prometheusName": server.name, "destination": bucket.destination()}
+    (taken,) = ask_for(server, "PrometheusSnapshot", "one", request)["snapshots"]
     assert bucket.objects(f"{server.namespace}/p/shard-0/2") == [taken["key"], f"{taken['key']}.json"]
 
     again = Server(server.cluster, server.namespace, "again")
     template = {"storage": STORAGE, "serviceAccountName": "prometheus"}
-    wish = {"prometheusName": again.name, "source": {"snapshotName": "one"}, "template": template}
-    assert ask_for(server, "PrometheusRestore", "again", wish)["keys"] == [taken["key"]]
+    request = {"prometheusName": again.name, "source": {"snapshotName": "one"}, "template": template}
+    assert ask_for(server, "PrometheusRestore", "again", request)["keys"] == [taken["key"]]
     again.wait()
     before = samples(server, taken["samplesUntil"])
     assert len(before) > 100

@@ -59,8 +59,8 @@ class Querier:
     def knows(self, replicas: set[str]) -> State:
         """It has reached the sidecars of these replicas, by their external labels, and no others."""
         sidecars = self.ask("/api/v1/stores").get("sidecar") or []
-        found = {labels["prometheus_replica"] for one in sidecars for labels in one["labelSets"]}
-        return State(found == replicas, f"it knows {found}: {[one['lastError'] for one in sidecars]}")
+        found = {labels["prometheus_replica"] for item in sidecars for labels in item["labelSets"]}
+        return State(found == replicas, f"it knows {found}: {[item['lastError'] for item in sidecars]}")
 
 
 def secret(server: Server, name: str, text: str) -> None:
@@ -81,7 +81,7 @@ def test_sidecars_answer_a_querier_and_upload_blocks(server: Server, bucket: Buc
     def seen_once() -> State:
         """Each target, though both replicas scrape it."""
         found = querier.ask("/api/v1/query", query="up == 1")["result"]
-        pods = sorted(one["metric"]["pod"] for one in found)
+        pods = sorted(item["metric"]["pod"] for item in found)
         return State(pods == sorted(replicas), f"{found}")
 
     eventually(seen_once, 60)
@@ -115,11 +115,11 @@ def test_a_ruler_asks_whom_its_secret_names_now_and_tells_alertmanager(cluster: 
 
     def health(of: str) -> State:
         """What each ruler says of the rule."""
-        said = []
+        result = []
         for pod in cluster.pods(server.namespace, "thanos-ruler=t"):
             groups = cluster.ask_pod(server.namespace, pod["metadata"]["name"], PORT, "/api/v1/rules")["data"]["groups"]
-            said.append([rule["health"] for group in groups for rule in group["rules"]])
-        return State(said == [[of]] * 2, f"{said}")
+            result.append([rule["health"] for group in groups for rule in group["rules"]])
+        return State(result == [[of]] * 2, f"{result}")
 
     eventually(lambda: health("err"), READY_WITHIN, "rulers that ask nobody")
     eventually(lambda: querier.knows({"prometheus-p-0"}), 60)
@@ -129,7 +129,7 @@ def test_a_ruler_asks_whom_its_secret_names_now_and_tells_alertmanager(cluster: 
     def told() -> State:
         """Once, though two rulers say so."""
         alerts = [alert["labels"] for alert in alertmanager.ask(0, "alerts")]
-        names = [(one["alertname"], one.get("from"), one.get("pod")) for one in alerts]
+        names = [(item["alertname"], item.get("from"), item.get("pod")) for item in alerts]
         return State(names == [("Up", "ruler", "prometheus-p-0")], f"{alerts}")
 
     eventually(told, 60)

@@ -46,12 +46,12 @@ def moment() -> float:
 def history(server: Server, pod: str, until: float) -> dict[str, list[list[object]]]:
     """Every sample of `up` that a replica has up to a time, by series."""
     found = server.ask("/api/v1/query", pod, query="up[1h]", time=str(until))["result"]
-    return {str(sorted(one["metric"].items())): one["values"] for one in found}
+    return {str(sorted(item["metric"].items())): item["values"] for item in found}
 
 
 def longest_gap(*replicas: dict[str, list[list[object]]]) -> float:
     """Seconds without a sample in any of them."""
-    times = sorted({float(str(at)) for one in replicas for values in one.values() for at, _ in values})
+    times = sorted({float(str(at)) for item in replicas for values in item.values() for at, _ in values})
     return max(after - before for before, after in itertools.pairwise(times))
 
 
@@ -85,9 +85,9 @@ def runs(server: Server, version: str) -> None:
     for pod in (p["metadata"]["name"] for p in server.pods()):
         assert server.ask("/api/v1/status/buildinfo", pod)["version"] == version
         assert server.ask("/api/v1/status/runtimeinfo", pod)["reloadConfigSuccess"] is True
-        said = server.configuration(pod)
+        result = server.configuration(pod)
         known = {setting for setting, since in SINCE.items() if numbers(version) >= numbers(since)}
-        assert {setting for setting in SINCE if f"{setting}:" in said} == known
+        assert {setting for setting in SINCE if f"{setting}:" in result} == known
 
 
 def test_the_ladder_loses_no_sample(server: Server) -> None:
@@ -110,7 +110,7 @@ def test_the_ladder_loses_no_sample(server: Server) -> None:
         runs(server, version)
         assert {pod: history(server, pod, now) for pod in REPLICAS} == before
     whole = {pod: history(server, pod, time.time()) for pod in REPLICAS}
-    alone = {pod: longest_gap(one) for pod, one in whole.items()}
+    alone = {pod: longest_gap(item) for pod, item in whole.items()}
     together = longest_gap(*whole.values())
     print(f"longest time without a sample: {together:.1f} s; in one replica {alone}, which was away for {away}")
     assert together < HOLE
@@ -132,8 +132,8 @@ def test_the_way_back_from_3_is_refused_with_the_step_between_and_then_loses_no_
     def refused() -> State:
         conditions = {c["type"]: c for c in server.resource()["status"]["conditions"]}
         found = conditions["Accepted"]
-        wanted = found["reason"] == "DowngradeNotPossible" and "go back to 2.55.0 first" in found["message"]
-        return State(wanted, str(found))
+        desired = found["reason"] == "DowngradeNotPossible" and "go back to 2.55.0 first" in found["message"]
+        return State(desired, str(found))
 
     eventually(refused, 60)
     assert server.pods()[0]["metadata"]["uid"] == pod["uid"]

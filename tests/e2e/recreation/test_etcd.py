@@ -5,15 +5,15 @@ import time
 import grpc
 from aetcd import rpc
 
-from common.pki.certify import certify
-from common.pki.pair import Pair, Subject
+from common.certificates.generate import issue_certificate
+from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 from tests.e2e.etcd.test_tls import read
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
 from tests.e2e.recreation.scenario import survive_recreation
 from tests.support.clients.connection import OPTIONS
-from tests.support.clients.watcher import after
+from tests.support.clients.watcher import prefix_end
 
 SIZE = 3
 
@@ -44,7 +44,7 @@ class EtcdApplication(Application):
         ca = read(self.etcd, "db-ca")
         # No etcd user has this name, so only the password grants access.
         subject = Subject(common_name="nobody", client=True)
-        client = certify(Pair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 3600)
+        client = issue_certificate(KeyPair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 3600)
         self.credentials = grpc.ssl_channel_credentials(ca["tls.crt"], client.key, client.certificate)
         self.password = read(self.etcd, "db-root")["password"].decode()
         eventually(self.logs_in, 60, "a login as root")
@@ -81,7 +81,7 @@ class EtcdApplication(Application):
 
     def stored(self, run):
         prefix = f"/{run}/".encode()
-        request = rpc.RangeRequest(key=prefix, range_end=after(prefix))
+        request = rpc.RangeRequest(key=prefix, range_end=prefix_end(prefix))
         return {int(one.value) for one in rpc.KVStub(self.channel).Range(request, timeout=30, metadata=self.token).kvs}
 
 

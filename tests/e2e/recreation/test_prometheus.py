@@ -6,9 +6,9 @@ import time
 import urllib.request
 from urllib.parse import urlencode
 
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
 from common.kube.tls import verify_like_kubectl
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Subject
 from tests.e2e.prom.conftest import GROUP, PORT, Server, account
 from tests.e2e.prom.test_prom import STORAGE
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, Application
@@ -53,9 +53,9 @@ class PrometheusApplication(Application):
         self.run_once("PrometheusRestore", "back", restore)
 
     def create_certificate(self):
-        ca = new_authority("test", time.time())
+        ca = generate_ca("test", time.time())
         subject = Subject(common_name="prometheus", names=("prometheus",), server=True)
-        pair = certify(ca, subject, time.time(), 3600)
+        pair = issue_certificate(ca, subject, time.time(), 3600)
         data = {"tls.crt": pair.certificate.decode(), "tls.key": pair.key.decode()}
         secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "tls"}, "stringData": data}
         self.cluster.apply(secret, self.namespace)

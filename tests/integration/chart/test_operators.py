@@ -6,9 +6,9 @@ import sys
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.resource import Resource
-from common.resources.crd import crd_of
+from common.resources.crd import build_crd
 from common.resources.register import RegistrationError, register
 from etcd_operator.api.v1 import KIND
 from tests.integration.chart.commands import DEPLOY, MONITORING, OPERATORS, REPOSITORY, parse, run
@@ -110,7 +110,9 @@ async def test_missing_crds_are_named_with_the_remedy(release, monkeypatch):
     release.install(watchNamespaces=[release.namespace], crds={"install": False})
     monkeypatch.setenv("TRIAD_INSTALL_CRDS", "false")
     groups = ("data.triad.dev", "absent.triad.dev")
-    crds = [crd_of([dataclasses.replace(KIND, resource=Resource(group, "v1", "Ghost", "ghosts"))]) for group in groups]
-    async with Client(access_from(release.kubeconfig_of("etcd-operator"))) as client:
+    crds = [
+        build_crd([dataclasses.replace(KIND, resource=Resource(group, "v1", "Ghost", "ghosts"))]) for group in groups
+    ]
+    async with Client(load_client_config(release.kubeconfig_of("etcd-operator"))) as client:
         with pytest.raises(RegistrationError, match=r"ghosts.data.triad.dev, ghosts.absent.triad.dev.*kubectl apply"):
             await register(client, crds, "etcd-operator")

@@ -13,7 +13,7 @@ import pytest
 from kubernetes import client as official
 from kubernetes import config as official_config
 
-from tests.integration.control.cut import Wire
+from tests.support.relay import ApiServerRelay
 from tests.support.waiting import eventually
 from tests.toy.operator import BOX
 
@@ -64,10 +64,10 @@ class Process:
 
 
 @pytest.fixture
-def wire(kubeconfig: str, tmp_path: Path) -> Iterator[Wire]:
-    wire = Wire(kubeconfig, tmp_path)
-    yield wire
-    wire.close()
+def relay(kubeconfig: str) -> Iterator[ApiServerRelay]:
+    relay = ApiServerRelay(kubeconfig)
+    yield relay
+    relay.close()
 
 
 @pytest.fixture

@@ -3,8 +3,8 @@
 import pytest
 
 from common.control import accepted_spec, one_shot
-from common.control.claim_protection import PRUNE_PROTECTION
-from common.kube.resource import CLAIM, CONFIG_MAP, EVENT, STATEFUL_SET
+from common.control.pvc_protection import PRUNE_PROTECTION
+from common.kube.resource import CONFIG_MAP, EVENT, PVC, STATEFUL_SET
 from common.workload import names
 from deploy.install.cluster import Cluster
 from tests.support.vault.operator import FOREIGN, GROUP, LEGACY_RESTORE, NAME, RESTORE, SNAPSHOT, VAULT
@@ -152,9 +152,9 @@ def test_pvcs_are_protected_from_pruning_and_keep_the_users_own_setting(user, op
     user.create(VAULT.resource, "db", spec={})
     own = {"argocd.argoproj.io/sync-options": "Prune=confirm"}
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    user.create(CLAIM, "data-db-0", names.labels(NAME, "vault", VAULT.key, "db"), own, spec=spec)
+    user.create(PVC, "data-db-0", names.labels(NAME, "vault", VAULT.key, "db"), own, spec=spec)
     expected = (PRUNE_PROTECTION | own).items()
-    eventually(lambda: user.get(CLAIM, "data-db-0")["metadata"]["annotations"].items() >= expected)
+    eventually(lambda: user.get(PVC, "data-db-0")["metadata"]["annotations"].items() >= expected)
 
 
 def test_a_deleted_crd_stops_no_other_kind_and_is_served_again_when_it_is_back(user, operator):

@@ -5,7 +5,7 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from common.pki.read import facts
+from common.certificates.parse import parse_certificate
 from tests.integration.es.conftest import OLD, Clusters
 from tests.support.waiting import eventually
 
@@ -53,7 +53,10 @@ def test_a_deleted_secret_is_made_anew_with_another_password(clusters: Clusters)
     eventually(made_anew)
     after = secrets(clusters)
     assert after["c-es-elastic-user"]["password"] != before["c-es-elastic-user"]["password"]
-    assert facts(after["c-es-http-tls"]["tls.crt"]).names == facts(before["c-es-http-tls"]["tls.crt"]).names
+    assert (
+        parse_certificate(after["c-es-http-tls"]["tls.crt"]).names
+        == parse_certificate(before["c-es-http-tls"]["tls.crt"]).names
+    )
     assert after["c-es-ca"] == before["c-es-ca"]
 
 
@@ -62,10 +65,10 @@ def test_no_password_is_where_everybody_reads_it(clusters: Clusters, operator: A
     eventually(lambda: "c-es-all" in clusters.stateful_sets())
     held = [v.decode() for name, data in secrets(clusters).items() for k, v in data.items() if k == "password"]
     assert len(held) == 2
-    seen = [operator.read_text(), str(clusters.read("c")), str(clusters.owned("c"))]
-    seen.append(str(clusters.core.list_namespaced_event(clusters.namespace).items))
+    observed = [operator.read_text(), str(clusters.read("c")), str(clusters.owned("c"))]
+    observed.append(str(clusters.core.list_namespaced_event(clusters.namespace).items))
     for password in held:
-        assert not any(password in text for text in seen)
+        assert not any(password in text for text in observed)
 
 
 def test_a_cluster_without_tls_has_neither_certificates_nor_users_and_says_so(clusters: Clusters) -> None:

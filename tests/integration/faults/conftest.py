@@ -1,4 +1,4 @@
-"""The API server's access, and a node for the pods of all tests."""
+"""Fixtures for API server access and for the node that runs all test pods."""
 
 from __future__ import annotations
 
@@ -9,42 +9,42 @@ from pathlib import Path
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import Access, access_from
-from common.resources.crd import crds_of
+from common.kube.config import ClientConfig, load_client_config
+from common.resources.crd import build_crds
 from common.resources.register import register
 from deploy.local.builds import BUILDS, build_all
 from es_operator.operator import OPERATOR as ELASTICSEARCH
 from etcd_operator.operator import OPERATOR as ETCD
-from tests.integration.faults.etcds import VERSIONS, EtcdStage
-from tests.integration.faults.plays import Made
+from tests.integration.faults.etcd_harness import VERSIONS, EtcdHarness
+from tests.integration.faults.scenarios import HarnessFactory
 from tests.support.kubelet.node import Node
 from tests.support.servers import S3
 
 
 @pytest.fixture(scope="session")
-def access(kubeconfig: str) -> Access:
-    return access_from(kubeconfig)
+def access(kubeconfig: str) -> ClientConfig:
+    return load_client_config(kubeconfig)
 
 
 @pytest.fixture
-async def node(access: Access) -> AsyncIterator[str]:
-    """Its name. The types are there too: a start that registers them is no part of what is compared."""
+async def node(access: ClientConfig) -> AsyncIterator[str]:
+    """The node's name. The CRDs are installed first, so that their registration is not part of any comparison."""
     async with Client(access) as client:
         for operator in (ETCD, ELASTICSEARCH):
-            await register(client, crds_of((*operator.kinds, *operator.dependents)), operator.name)
+            await register(client, build_crds((*operator.kinds, *operator.dependents)), operator.name)
     async with Node(access, f"faults-{uuid.uuid4().hex[:8]}") as node:
         yield node.name
 
 
 @pytest.fixture(scope="session")
 def members() -> None:
-    """What the played kubelet starts is built before anything waits for it."""
+    """Build the programs that the fake kubelet runs, before any timeout starts."""
     build_all(BUILDS[f"etcd-{version}"] for version in VERSIONS)
 
 
 @pytest.fixture
-def made(access: Access, node: str, members: None, tmp_path: Path) -> Made:
-    return lambda: EtcdStage(access, node, tmp_path)
+def made(access: ClientConfig, node: str, members: None, tmp_path: Path) -> HarnessFactory:
+    return lambda: EtcdHarness(access, node, tmp_path)
 
 
 @pytest.fixture

@@ -1,4 +1,4 @@
-"""The kubelet that is played runs Jobs' pods as a real one does: the Job controller, which is real, is the judge."""
+"""The fake kubelet runs Job pods like a real one, as judged by the real Job controller."""
 
 from __future__ import annotations
 
@@ -12,13 +12,13 @@ import msgspec
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from common.kube.resource import JOB, NAMESPACE, POD, SECRET
-from tests.support.faults.state import Whole
+from tests.support.faults.state import FullObject
 from tests.support.kubelet.kubelet import Kubelet
 
 IMAGE = "shell"
-WITHIN = 30.0  # seconds
+TIMEOUT_SECONDS = 30.0
 VOLUMES: list[dict[str, Any]] = [
     {"name": "shared", "emptyDir": {}}, {"name": "keys", "secret": {"secretName": "keys"}},
 ]  # fmt: skip
@@ -34,8 +34,8 @@ class Jobs:
         self.client = client
         self._namespace = namespace
 
-    async def run(self, main: str, *inits: dict[str, Any], **spec: Any) -> tuple[str, Whole]:
-        """Until the Job controller says how it ended; that word, and the last pod."""
+    async def run(self, main: str, *inits: dict[str, Any], **spec: Any) -> tuple[str, FullObject]:
+        """Run a Job until it finishes, and return its final condition and its last pod."""
         containers = [container("main", main)]
         pod = {"restartPolicy": "Never", "initContainers": inits, "containers": containers, "volumes": VOLUMES}
         manifest = {
@@ -43,14 +43,14 @@ class Jobs:
             "spec": {"template": {"spec": pod}, **spec},
         }  # fmt: skip
         await self.client.create(manifest, JOB)
-        async with asyncio.timeout(WITHIN):
-            while not (ended := await self._ended()):  # noqa: ASYNC110 - another process says it
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            while not (ended := await self._ended()):  # noqa: ASYNC110 - polls another process
                 await asyncio.sleep(0.1)
-        pods, _ = await self.client.list_(POD, self._namespace, Whole)
+        pods, _ = await self.client.list_(POD, self._namespace, FullObject)
         return ended, max(pods, key=lambda p: (p.metadata.creation_timestamp, p.metadata.name))
 
     async def pods(self) -> int:
-        return len((await self.client.list_(POD, self._namespace, Whole))[0])
+        return len((await self.client.list_(POD, self._namespace, FullObject))[0])
 
     async def _ended(self) -> str:
         raw = await self.client.get(JOB, self._namespace, "job")
@@ -64,7 +64,7 @@ def container(name: str, script: str, **more: Any) -> dict[str, Any]:
 
 
 @pytest.fixture
-async def jobs(access: Access, node: str, tmp_path: Path) -> AsyncIterator[Jobs]:
+async def jobs(access: ClientConfig, node: str, tmp_path: Path) -> AsyncIterator[Jobs]:
     namespace = f"kubelet-{uuid.uuid4().hex[:8]}"
     async with Client(access) as client:
         await client.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": namespace}})
@@ -75,12 +75,12 @@ async def jobs(access: Access, node: str, tmp_path: Path) -> AsyncIterator[Jobs]
         await client.delete(NAMESPACE, None, namespace)
 
 
-def terminated(pod: Whole, name: str, of: str = "containerStatuses") -> dict[str, Any]:
+def terminated(pod: FullObject, name: str, of: str = "containerStatuses") -> dict[str, Any]:
     found: dict[str, Any] = next(c["state"]["terminated"] for c in pod.status[of] if c["name"] == name)
     return found
 
 
-async def test_one_after_the_other_on_shared_volumes_and_the_last_word_is_told(jobs: Jobs) -> None:
+async def test_containers_run_in_order_share_volumes_and_report_termination_message(jobs: Jobs) -> None:
     first = container("first", "cat /keys/key > /shared/word")
     ended, pod = await jobs.run("cat /shared/word > /dev/termination-log", first)
     assert (ended, pod.status["phase"]) == ("Complete", "Succeeded")
@@ -88,21 +88,21 @@ async def test_one_after_the_other_on_shared_volumes_and_the_last_word_is_told(j
     assert terminated(pod, "first", "initContainerStatuses")["exitCode"] == 0
 
 
-async def test_what_runs_beside_is_there_first_and_ends_with_the_others(jobs: Jobs) -> None:
+async def test_sidecar_starts_first_and_stops_with_the_main_container(jobs: Jobs) -> None:
     beside = container("beside", "touch /shared/here; exec sleep 1000", restartPolicy="Always")
     ended, pod = await jobs.run("until [ -e /shared/here ]; do sleep 0.1; done", beside)
     assert (ended, pod.status["phase"]) == ("Complete", "Succeeded")
     assert "terminated" in next(iter(pod.status["initContainerStatuses"]))["state"]
 
 
-async def test_an_exit_code_fails_the_pod_and_nothing_starts_it_again(jobs: Jobs) -> None:
+async def test_nonzero_exit_code_fails_the_pod_without_restart(jobs: Jobs) -> None:
     ended, pod = await jobs.run("echo no such luck; exit 1", backoffLimit=0)
     assert (ended, pod.status["phase"], await jobs.pods()) == ("Failed", "Failed", 1)
     assert terminated(pod, "main")["exitCode"] == 1
     assert "message" not in terminated(pod, "main")
 
 
-async def test_an_init_container_that_fails_ends_the_pod_and_its_log_is_told_if_asked_for(
+async def test_failed_init_container_fails_the_pod_and_falls_back_to_its_log(
     jobs: Jobs,
 ) -> None:
     policy = {"rules": [{"action": "FailJob", "onExitCodes": {"operator": "In", "values": [2]}}]}

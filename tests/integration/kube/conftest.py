@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.resource import NAMESPACE
 
 Requests = list[tuple[str, str]]
@@ -22,7 +22,7 @@ def requests() -> Requests:
 
 @pytest.fixture
 async def client(kubeconfig: str, requests: Requests) -> AsyncIterator[Client]:
-    async with Client(access_from(kubeconfig), lambda method, code: requests.append((method, code))) as client:
+    async with Client(load_client_config(kubeconfig), lambda method, code: requests.append((method, code))) as client:
         yield client
 
 

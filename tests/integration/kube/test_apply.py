@@ -11,10 +11,10 @@ import yaml
 
 from common.kube.apply import Applier
 from common.kube.client import Client
-from common.kube.codec import codec_of
-from common.kube.compare import differences, stamped
-from common.kube.errors import Invalid, Taken
-from common.kube.objects import Body
+from common.kube.codec import codec_for
+from common.kube.compare import differences, with_applied_hash
+from common.kube.errors import Invalid, NameTaken
+from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, SECRET, resource_of
 from common.kube.store import Store
 
@@ -32,7 +32,7 @@ def config_map(namespace: str, **data: str) -> Json:
 
 def body_store() -> Store[Any]:
     store: Store[Any] = Store()
-    store.decode = codec_of(Body).decode
+    store.decode = codec_for(RawObject).decode
     return store
 
 
@@ -42,9 +42,9 @@ def writes(requests: list[tuple[str, str]]) -> int:
 
 @pytest.mark.parametrize("manifest", MANIFESTS, ids=lambda m: f"{m['kind']}-{m['metadata']['name']}")
 async def test_what_was_applied_is_as_wanted(client: Client, namespace: str, manifest: Json) -> None:
-    wanted = stamped(in_namespace(manifest, namespace))
+    wanted = with_applied_hash(in_namespace(manifest, namespace))
     await client.apply(wanted, "test")
-    live = await client.get_as(resource_of(manifest), namespace, manifest["metadata"]["name"], Body)
+    live = await client.get_as(resource_of(manifest), namespace, manifest["metadata"]["name"], RawObject)
     assert list(differences(wanted, live)) == []
 
 
@@ -68,8 +68,8 @@ async def test_applying_the_same_again_leaves_the_version(client: Client, namesp
     Of what controllers write a status to meanwhile, the generation tells it.
     """
     for manifest in MANIFESTS:
-        wanted = stamped(in_namespace(manifest, namespace))
-        first, again = [msgspec.json.decode(await client.apply(wanted, "test"), type=Body) for _ in range(2)]
+        wanted = with_applied_hash(in_namespace(manifest, namespace))
+        first, again = [msgspec.json.decode(await client.apply(wanted, "test"), type=RawObject) for _ in range(2)]
         assert first.metadata.generation == again.metadata.generation, manifest["kind"]
         if not first.metadata.generation and manifest["kind"] != "PersistentVolumeClaim":
             assert first.metadata.resource_version == again.metadata.resource_version, manifest["kind"]
@@ -129,7 +129,7 @@ async def test_a_refused_secret_is_not_quoted(client: Client, namespace: str) ->
 
 async def test_what_somebody_else_made_under_the_name_is_left_alone(client: Client, namespace: str) -> None:
     theirs = await client.create(config_map(namespace, a="theirs"))
-    with pytest.raises(Taken, match="ConfigMap x is there already"):
+    with pytest.raises(NameTaken, match="ConfigMap x is there already"):
         await Applier(client, "test", {CONFIG_MAP: body_store()}).apply(config_map(namespace, a="ours"))
     assert await client.get(CONFIG_MAP, namespace, "x") == theirs
 

@@ -9,7 +9,7 @@ import msgspec
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.errors import Conflict, Forbidden, Invalid, NotFound, Unreachable
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, POD, SECRET, STATEFUL_SET, Resource
@@ -24,13 +24,15 @@ def other_authority(tmp_path: Path) -> bytes:
 
 
 async def test_a_server_with_another_authority_is_not_talked_to(kubeconfig: str, other_authority: bytes) -> None:
-    async with Client(msgspec.structs.replace(access_from(kubeconfig), ca_data=other_authority)) as client:
+    async with Client(msgspec.structs.replace(load_client_config(kubeconfig), ca_data=other_authority)) as client:
         with pytest.raises(Unreachable, match="certificate verify failed"):
             await client.get(POD, "default", "x")
 
 
 async def test_a_server_with_another_name_is_not_talked_to(kubeconfig: str) -> None:
-    async with Client(msgspec.structs.replace(access_from(kubeconfig), server_name="elsewhere.example")) as client:
+    async with Client(
+        msgspec.structs.replace(load_client_config(kubeconfig), server_name="elsewhere.example")
+    ) as client:
         with pytest.raises(Unreachable, match="certificate verify failed"):
             await client.get(POD, "default", "x")
 
@@ -84,7 +86,7 @@ async def test_refusals_have_classes(client: Client, kubeconfig: str, namespace:
     with pytest.raises(Invalid, match=r"metadata\.name"):
         bad = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "No!", "namespace": namespace}}
         await client.create(bad)
-    nobody = msgspec.structs.replace(access_from(kubeconfig), user="nobody", groups=("one", "two"))
+    nobody = msgspec.structs.replace(load_client_config(kubeconfig), user="nobody", groups=("one", "two"))
     async with Client(nobody) as other:
         with pytest.raises(Forbidden, match="nobody"):
             await other.list_(POD, namespace, Object)

@@ -6,15 +6,15 @@ import os
 import subprocess
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.resource import NAMESPACE
 from deploy.local.tools import tool
 from tests.support.kube.authentication import Plugin
-from tests.unit.kube.test_config import kubeconfig as write_kubeconfig
+from tests.unit.common.kube.test_config import kubeconfig as write_kubeconfig
 
 
 async def test_a_plugin_in_a_list_of_files_works_as_with_kubectl(kubeconfig, tmp_path):
-    admin, plugin = access_from(kubeconfig), Plugin(tmp_path)
+    admin, plugin = load_client_config(kubeconfig), Plugin(tmp_path)
     await admin.authenticate()
     cluster = {"server": admin.server, "certificate-authority-data": base64.b64encode(admin.ca_data).decode()}
     (tmp_path / "empty").touch()
@@ -25,7 +25,7 @@ async def test_a_plugin_in_a_list_of_files_works_as_with_kubectl(kubeconfig, tmp
     ]
     environment = {"KUBECONFIG": os.pathsep.join(files), "PATH": os.environ["PATH"], "HOME": str(tmp_path)}
     codes = []
-    async with Client(access_from(environment=environment), lambda _, code: codes.append(code)) as client:
+    async with Client(load_client_config(environment=environment), lambda _, code: codes.append(code)) as client:
         certificate, key = ((pem or b"").decode() for pem in (admin.certificate, admin.key))
         plugin.answer({"token": admin.token, "clientCertificateData": certificate, "clientKeyData": key})
         ours = await client.get(NAMESPACE, None, "default")

@@ -15,12 +15,12 @@ from common.kube import client as client_module
 from common.kube import informer as informer_module
 from common.kube.client import Client
 from common.kube.codec import Bookmark
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.errors import Gone
 from common.kube.informer import Informer, Watch
-from common.kube.objects import Body, Object
+from common.kube.objects import Object, RawObject
 from common.kube.resource import CONFIG_MAP, SECRET
-from tests.integration.kube.proxy import proxied
+from tests.support.relay import relayed_access
 
 OURS = "app=kube-it"
 
@@ -34,7 +34,7 @@ def config_map(namespace: str, name: str, **data: str) -> dict[str, Any]:
 async def following(
     client: Client, namespaces: Sequence[str | None], watch: Watch[Any] | None = None
 ) -> AsyncIterator[Informer[Any]]:
-    informer: Informer[Any] = Informer(client, watch or Watch(CONFIG_MAP, Body, OURS), namespaces)
+    informer: Informer[Any] = Informer(client, watch or Watch(CONFIG_MAP, RawObject, OURS), namespaces)
     task = asyncio.create_task(informer.run())
     try:
         async with asyncio.timeout(10):
@@ -74,7 +74,7 @@ async def test_the_answer_of_a_write_is_not_told_again_by_the_watch(client: Clie
         informer.on_change.append(lambda old, new: told.append(new.metadata.name if new else "-"))
         for number in range(20):
             answer = await client.apply(config_map(namespace, f"x{number:02}", a="1"), "test")
-            informer.store.put(msgspec.json.decode(answer, type=Body))
+            informer.store.put(msgspec.json.decode(answer, type=RawObject))
         await client.apply(config_map(namespace, "last"), "test")
         await until(lambda: "last" in told)
         assert told == [f"x{number:02}" for number in range(20)] + ["last"]
@@ -101,7 +101,7 @@ async def test_several_namespaces(client: Client, new_namespace: Callable[[], Aw
 async def test_metadata_only_brings_no_payload(client: Client, namespace: str) -> None:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x", "namespace": namespace}}
     await client.create({**secret, "stringData": {"k": "v"}})
-    async with following(client, [namespace], Watch(SECRET, Body, only_metadata=True)) as informer:
+    async with following(client, [namespace], Watch(SECRET, RawObject, only_metadata=True)) as informer:
         assert [o.data for o in informer.store.all()] == [msgspec.UNSET]
         await client.create({**secret, "metadata": {"name": "y", "namespace": namespace}, "stringData": {"k": "v"}})
         await until(lambda: names(informer) == ["x", "y"])
@@ -109,7 +109,7 @@ async def test_metadata_only_brings_no_payload(client: Client, namespace: str) -
 
 
 async def test_many_pages(client: Client, namespace: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(client_module, "PAGE", 7)
+    monkeypatch.setattr(client_module, "PAGE_SIZE", 7)
     await asyncio.gather(*(client.apply(config_map(namespace, f"x{n:03}"), "test") for n in range(100)))
     items, version = await client.list_(CONFIG_MAP, namespace, Object, OURS)
     assert sorted(o.metadata.name for o in items) == [f"x{n:03}" for n in range(100)]
@@ -146,13 +146,13 @@ async def test_nothing_is_lost_while_connections_break(
 
     And the changes it told, taken one after another, lead there too.
     """
-    monkeypatch.setattr(informer_module, "FIRST_PAUSE", 0.005)
-    monkeypatch.setattr(informer_module, "LONGEST_PAUSE", 0.01)
+    monkeypatch.setattr(informer_module, "INITIAL_BACKOFF_SECONDS", 0.005)
+    monkeypatch.setattr(informer_module, "MAX_BACKOFF_SECONDS", 0.01)
     dice = random.Random(seed)
     told: dict[str, str] = {}
     breaks: list[str] = []
 
-    def note(old: Body | None, new: Body | None) -> None:
+    def note(old: RawObject | None, new: RawObject | None) -> None:
         seen = new or old
         assert seen is not None
         if told.pop(seen.metadata.name, None) != (old.metadata.resource_version if old else None):
@@ -160,7 +160,7 @@ async def test_nothing_is_lost_while_connections_break(
         if new is not None:
             told[new.metadata.name] = new.metadata.resource_version
 
-    async with proxied(access_from(kubeconfig)) as (proxy, through), Client(through) as shaky:  # noqa: SIM117
+    async with relayed_access(load_client_config(kubeconfig)) as (relay, through), Client(through) as shaky:  # noqa: SIM117
         async with following(shaky, [namespace]) as informer:
             informer.on_change.append(note)
             for number in range(300):
@@ -170,11 +170,11 @@ async def test_nothing_is_lost_while_connections_break(
                 else:
                     await client.apply(config_map(namespace, name, n=str(number)), "test")
                 if dice.random() < 0.15:
-                    proxy.cut()
+                    relay.cut()
             items, _ = await client.list_(CONFIG_MAP, namespace, Object, OURS)
             there = {o.metadata.name: o.metadata.resource_version for o in items}
             known = lambda: {o.metadata.name: o.metadata.resource_version for o in informer.store.all()}  # noqa: E731
             await until(lambda: known() == there)
             assert told == there
             assert breaks == []
-            assert proxy.cuts >= 10
+            assert relay.cuts >= 10

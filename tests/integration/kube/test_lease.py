@@ -8,15 +8,15 @@ import msgspec
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.errors import Conflict
-from common.kube.lease import Election
+from common.kube.lease import LeaderElection
 from common.kube.resource import LEASE
-from tests.integration.kube.proxy import proxied
+from tests.support.relay import relayed_access
 
 
-def election(client: Client, namespace: str, name: str) -> Election:
-    return Election(client, namespace, "op", name, lease_seconds=2, renew_seconds=1.2, retry_seconds=0.1)
+def election(client: Client, namespace: str, name: str) -> LeaderElection:
+    return LeaderElection(client, namespace, "op", name, lease_seconds=2, renew_seconds=1.2, retry_seconds=0.1)
 
 
 async def test_leadership_passes_on_at_shutdown(client: Client, namespace: str) -> None:
@@ -54,27 +54,20 @@ async def test_who_is_cut_off_stops_before_the_other_begins(client: Client, kube
         at[what] = clock()
         began.set()
 
-    async with proxied(access_from(kubeconfig)) as (proxy, through), Client(through) as shaky:
+    async with relayed_access(load_client_config(kubeconfig)) as (relay, through), Client(through) as shaky:
         one = asyncio.create_task(
             election(shaky, namespace, "one").run(lambda: note("one leads"), lambda: note("one lost"))
         )
         await asyncio.wait_for(began.wait(), 5)
         began.clear()
         two = asyncio.create_task(election(client, namespace, "two").run(lambda: note("two leads"), lambda: None))
-
-        async def keep_cutting() -> None:
-            while True:
-                proxy.cut()
-                await asyncio.sleep(0.001)
-
-        cutting = asyncio.create_task(keep_cutting())
+        relay.disconnect()
         async with asyncio.timeout(10):
             await one
             while "two leads" not in at:  # noqa: ASYNC110
                 await asyncio.sleep(0.01)
-        for task in (cutting, two):
-            task.cancel()
-        await asyncio.gather(cutting, two, return_exceptions=True)
+        two.cancel()
+        await asyncio.gather(two, return_exceptions=True)
     assert at["one lost"] < at["two leads"]
 
 

@@ -118,18 +118,18 @@ class Space:
 
     def versions(self) -> dict[str, str]:
         """The resourceVersion of everything that an operator could write."""
-        seen: dict[str, str] = {}
+        observed: dict[str, str] = {}
         for listed in (
             self.core.list_namespaced_secret(self.name),
             self.core.list_namespaced_config_map(self.name),
             self.core.list_namespaced_service(self.name),
             self.apps.list_namespaced_stateful_set(self.name),
         ):
-            seen |= {f"{type(o).__name__}/{o.metadata.name}": o.metadata.resource_version for o in listed.items}
+            observed |= {f"{type(o).__name__}/{o.metadata.name}": o.metadata.resource_version for o in listed.items}
         for plural in PLURALS.values():
             listed = self._custom.list_namespaced_custom_object(GROUP, "v1", self.name, plural)
-            seen |= {f"{plural}/{o['metadata']['name']}": o["metadata"]["resourceVersion"] for o in listed["items"]}
-        return seen
+            observed |= {f"{plural}/{o['metadata']['name']}": o["metadata"]["resourceVersion"] for o in listed["items"]}
+        return observed
 
 
 def found(read: Callable[[], Any]) -> Any:

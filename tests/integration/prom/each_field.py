@@ -10,7 +10,7 @@ from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
 from prom_operator.api.monitors import PodMonitorSpec, ProbeSpec, ServiceMonitorSpec
 from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.v1 import PrometheusSpec
-from tests.integration.prom.grown import grown
+from tests.integration.prom.field_variants import field_variants
 from tests.parity.cases import API, COMMON, VERSION_OF, Case, Manifest
 from tests.parity.ours import written
 
@@ -45,7 +45,9 @@ def check(version: str, folder: Path, texts: dict[str, str]) -> None:
 def assert_monitor_fields_accepted(version: str, tmp_path: Path) -> None:
     """All in one file, where one that is wrong costs all others."""
     monitors = [
-        manifest(kind, field, spec) for kind, type_ in MONITORS.items() for field, spec in grown(kind, type_).items()
+        manifest(kind, field, spec)
+        for kind, type_ in MONITORS.items()
+        for field, spec in field_variants(kind, type_).items()
     ]
     text = configuration(version, COMMON["Prometheus"], *monitors)
     assert text.count("job_name:") > len(monitors) / 2, "too many are left out to tell much"
@@ -53,7 +55,7 @@ def assert_monitor_fields_accepted(version: str, tmp_path: Path) -> None:
 
 
 def assert_server_fields_accepted(version: str, tmp_path: Path) -> None:
-    specs = grown("Prometheus", PrometheusSpec)
+    specs = field_variants("Prometheus", PrometheusSpec)
     texts = {field: configuration(version, spec) for field, spec in specs.items()}
     taken = {field: text for field, text in texts.items() if text}
     assert len(taken) > len(specs) / 2, "too many are refused to tell much"

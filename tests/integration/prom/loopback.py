@@ -40,4 +40,4 @@ class Prometheus(Process):
         query = urllib.parse.urlencode({"query": f"{expression}[10m]", "time": str(until)})
         with urllib.request.urlopen(f"{self.url}/api/v1/query?{query}", timeout=20) as answer:
             found = json.load(answer)["data"]["result"]
-        return {json.dumps(one["metric"], sort_keys=True): one["values"] for one in found}
+        return {json.dumps(item["metric"], sort_keys=True): item["values"] for item in found}

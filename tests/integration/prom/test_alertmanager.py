@@ -72,9 +72,9 @@ def test_teams_come_with_their_credentials_in_either_version(alerting: Alerting)
 def test_the_own_configuration_changes_and_a_wrong_one_changes_nothing(alerting: Alerting) -> None:
     space = alerting.space
 
-    def say(receiver: str, wanted: str) -> dict[str, Any]:
+    def say(receiver: str, desired: str) -> dict[str, Any]:
         return {
-            "stringData": {"alertmanager.yaml": f"route: {{receiver: {wanted}}}\nreceivers: [{{name: {receiver}}}]\n"}
+            "stringData": {"alertmanager.yaml": f"route: {{receiver: {desired}}}\nreceivers: [{{name: {receiver}}}]\n"}
         }
 
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "alertmanager-a"}, **say("x", "x")})

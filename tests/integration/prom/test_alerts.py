@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from common.resources.decode import decode
-from prom_operator.alerting_rules.rule_file import RuleSet, rule_file
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
-from prom_operator.configuration.version import Version
+from prom_operator.config.rule_files.generate import SelectedRule, rule_file
+from prom_operator.config.version import Version
 from tests.integration.prom.test_promtool import promtool  # noqa: F401 - a fixture
 
 MONITORING = Path(__file__).parents[3] / "deploy" / "monitoring"
@@ -28,7 +28,7 @@ def alerts_of(text: str) -> set[str]:
 @pytest.mark.parametrize("file", sorted(MONITORING.glob("*.yaml")), ids=lambda file: file.stem)
 def test_alerts(file: Path, promtool: str, tmp_path: Path) -> None:  # noqa: F811
     resource = decode(PROMETHEUS_RULE_KIND, yaml.safe_load(file.read_text()))
-    written = rule_file(RuleSet("default", file.stem, "u", resource.spec), Version(3, 5, 0), "")
+    written = rule_file(SelectedRule("default", file.stem, "u", resource.spec), Version(3, 5, 0), "")
     assert isinstance(written, str), written
     (tmp_path / file.name).write_text(written)
     played = (PLAYED / file.name).read_text()
@@ -36,10 +36,10 @@ def test_alerts(file: Path, promtool: str, tmp_path: Path) -> None:  # noqa: F81
     done = subprocess.run([promtool, "test", "rules", tmp_path / "test.yaml"], capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
     rung = {
-        one["alertname"]
+        item["alertname"]
         for t in yaml.safe_load(played)["tests"]
-        for one in t["alert_rule_test"]
-        if one.get("exp_alerts")
+        for item in t["alert_rule_test"]
+        if item.get("exp_alerts")
     }
     assert rung == alerts_of(written)
     undocumented = {alert for alert in rung if f"### {alert}\n" not in DOCUMENTED.read_text()}

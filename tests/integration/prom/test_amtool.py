@@ -13,7 +13,7 @@ from hypothesis import strategies as st
 from deploy.local.builds import BUILDS, build_all
 from tests.integration.prom import alertmanagers
 from tests.integration.prom.test_promtool import folder, slow  # noqa: F401 - a fixture
-from tests.support.prom.alertmanager import cluster, text_of
+from tests.support.prom.alertmanager import cluster, config_text
 from tests.support.prom.observations import alertmanager_config
 
 pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, amtool is built first
@@ -43,4 +43,4 @@ def test_any_alertmanager_configs(amtool: str, folder: Path, specs: list[dict[st
     complete = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
     for reason in complete.message.split("; ") if complete.status == "False" else ["taken"]:
         event(reason.partition("AlertmanagerConfig")[2][15:70] or reason[:20])
-    check(amtool, folder, text_of(plan))
+    check(amtool, folder, config_text(plan))

@@ -17,13 +17,13 @@ from hypothesis import HealthCheck, Phase, event, given, settings
 from hypothesis import strategies as st
 
 from deploy.local.builds import BUILDS, build_all
-from prom_operator.configuration.references import Reference
-from prom_operator.reads import ReferredData
+from prom_operator.config.references import Reference
+from prom_operator.server.observe.references import ReferencedData
 from tests.integration.prom import resources
 from tests.integration.prom.mutations import mutated
 from tests.parity.cases import Case
 from tests.parity.ours import written
-from tests.support.prom.observations import EVERYTHING, Cluster, applied, prometheus, resource, text_of
+from tests.support.prom.observations import EVERYTHING, Cluster, applied, config_text, prometheus, resource
 
 pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, promtool is built first
 
@@ -67,9 +67,9 @@ def world(spec: dict[str, Any], manifests: list[dict[str, Any]]) -> Cluster:
             "metadata": {"name": "s", "namespace": "default", "uid": "uid-s", "resourceVersion": "1"},
             "data": SECRET_DATA,
         },
-        ReferredData,
+        ReferencedData,
     )
-    cluster.reads.keep([Reference("Secret", "default", "s", key) for key in ("k", "missing")], answer)
+    cluster.cache.store([Reference("Secret", "default", "s", key) for key in ("k", "missing")], answer)
     return cluster
 
 
@@ -92,7 +92,7 @@ def test_any_monitors(
     manifests = numbered("ServiceMonitor", services) + numbered("PodMonitor", pods)
     plan = world({"version": version}, manifests).plan()
     assert not plan.refused
-    text = text_of(plan)
+    text = config_text(plan)
     event(f"jobs: {min(3, text.count('job_name:'))} or more")
     check(promtool, "config", folder, [text], "--syntax-only")
 
@@ -103,7 +103,7 @@ def test_any_prometheus(promtool: str, folder: Path, spec: dict[str, Any], servi
     plan = world(spec, numbered("ServiceMonitor", services)).plan()
     event("refused" if plan.refused else "taken")
     if not plan.refused:
-        check(promtool, "config", folder, [text_of(plan)], "--syntax-only")
+        check(promtool, "config", folder, [config_text(plan)], "--syntax-only")
 
 
 @slow

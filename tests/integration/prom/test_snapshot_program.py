@@ -93,10 +93,10 @@ def programs(tmp_path: Path, server: Prometheus, s3: S3) -> Programs:
 def test_a_new_server_answers_from_a_snapshot_as_the_old_one(programs: Programs, tmp_path: Path) -> None:
     s3 = programs.s3
     time.sleep(2)  # some samples more
-    said = programs.snapshot(owner_uid="u")
-    assert said["exit"] == 0
+    result = programs.snapshot(owner_uid="u")
+    assert result["exit"] == 0
     assert programs.left() == [], "hard links would keep old blocks on the disk"
-    key, _, size, *_ = said["taken"]
+    key, _, size, *_ = result["taken"]
     manifest = json.loads(s3.path(f"{key}.json").read_text())
     assert (manifest["size"], manifest["version"]) == (size, "3.5.0")
     again = Prometheus(tmp_path / "again", scrapes=False)
@@ -125,12 +125,12 @@ def test_what_is_wrong_is_named_and_leaves_nothing(programs: Programs, tmp_path:
         ({"credentials": wrong}, "AccessDenied", 2),
         ({"s3_endpoint": f"http://127.0.0.1:{free_port()}"}, "EndpointUnreachable", 1),
     ):
-        said = programs.snapshot(owner_uid="u", **options)
-        assert (said["reason"], said["exit"]) == (reason, code)
+        result = programs.snapshot(owner_uid="u", **options)
+        assert (result["reason"], result["exit"]) == (reason, code)
     assert (programs.s3.files(), programs.left()) == ([], [])
     assert programs.snapshot(owner_uid="u")["exit"] == 0
-    said = programs.snapshot(owner_uid="another")
-    assert (said["reason"], said["exit"]) == ("PrefixTaken", 2)
+    result = programs.snapshot(owner_uid="another")
+    assert (result["reason"], result["exit"]) == ("PrefixTaken", 2)
     assert programs.restore(tmp_path / "wrong", prefix="m/none")["reason"] == "VolumeNotEmpty"
     empty = tmp_path / "empty"
     empty.mkdir()
@@ -158,10 +158,10 @@ def test_a_server_without_its_admin_api_is_left_alone(tmp_path: Path, s3: S3) ->
     server = Prometheus(tmp_path / "server", admin=False)
     server.start()
     try:
-        said = Programs(tmp_path, server, s3).snapshot(owner_uid="u")
+        result = Programs(tmp_path, server, s3).snapshot(owner_uid="u")
     finally:
         server.stop()
-    assert (said["reason"], said["exit"]) == ("AdminAPIOff", 2)
+    assert (result["reason"], result["exit"]) == ("AdminAPIOff", 2)
 
 
 def test_retention_is_by_schedule_and_a_damaged_snapshot_is_not_restored(programs: Programs, tmp_path: Path) -> None:
@@ -189,8 +189,8 @@ def test_a_tar_of_anything_else_writes_nothing_outside(programs: Programs, tmp_p
     with tarfile.open(hostile, "w") as archive:
         archive.add(tmp_path / "file", "../escaped")
     manifest = programs.s3.path(f"{key}.json")
-    said = json.loads(manifest.read_text())
-    manifest.write_text(json.dumps({**said, "size": hostile.stat().st_size}))
+    result = json.loads(manifest.read_text())
+    manifest.write_text(json.dumps({**result, "size": hostile.stat().st_size}))
     shutil.copyfile(hostile, programs.s3.path(key))
     into = tmp_path / "into"
     into.mkdir()

@@ -11,9 +11,9 @@ import pytest
 from kubernetes import config as official_config
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.resource import CRD, Resource
-from common.resources.crd import crds_of
+from common.resources.crd import build_crds
 from common.resources.register import register
 from tests.support.kube.sample_types import KIND, OLD_KIND
 
@@ -23,7 +23,7 @@ OLD = dataclasses.replace(OLD_KIND, resource=Resource("old.sample.triad.dev", "v
 
 @pytest.fixture
 async def client(kubeconfig: str) -> AsyncIterator[Client]:
-    async with Client(access_from(kubeconfig)) as connection:
+    async with Client(load_client_config(kubeconfig)) as connection:
         yield connection
 
 
@@ -37,10 +37,10 @@ def api(kubeconfig: str) -> Iterator[Any]:
 @pytest.fixture(scope="module")
 def registered(kubeconfig: str) -> Iterator[None]:
     """Once for a module: the API server holds a create up for two seconds after a CRD was established."""
-    crds = crds_of([KIND, OLD])
+    crds = build_crds([KIND, OLD])
 
     async def with_client(act: Callable[[Client], Awaitable[None]]) -> None:
-        async with Client(access_from(kubeconfig)) as client:
+        async with Client(load_client_config(kubeconfig)) as client:
             await act(client)
 
     async def remove_all(client: Client) -> None:

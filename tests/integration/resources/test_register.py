@@ -13,15 +13,15 @@ from typing import Any
 import pytest
 
 from common.kube.client import Client
-from common.kube.config import access_from
+from common.kube.config import load_client_config
 from common.kube.errors import Forbidden
 from common.kube.resource import CRD, Resource
-from common.resources.crd import crd_of
+from common.resources.crd import build_crd
 from common.resources.register import RegistrationError, register
 from tests.integration.resources.conftest import remove
 from tests.support.kube.sample_types import KIND, OLD_KIND
 
-OURS = crd_of([KIND, OLD_KIND])
+OURS = build_crd([KIND, OLD_KIND])
 NAME: str = OURS["metadata"]["name"]
 MANAGER = "sample-operator"
 RBAC = "rbac.authorization.k8s.io"
@@ -64,7 +64,7 @@ async def test_two_replicas_may_start_at_once(client: Client) -> None:
 
 
 async def test_an_older_one_grows(client: Client) -> None:
-    await register(client, [crd_of([KIND])], MANAGER)
+    await register(client, [build_crd([KIND])], MANAGER)
     await register(client, [OURS], MANAGER)
     assert [v["name"] for v in (await live(client))["spec"]["versions"]] == ["v1", "v1beta1"]
 
@@ -81,7 +81,7 @@ async def test_what_somebody_took_out_of_it_is_mended(client: Client) -> None:
 
 async def test_somebody_elses_is_left_alone(client: Client, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO, "common.resources.register")
-    theirs = copy.deepcopy(crd_of([KIND]))
+    theirs = copy.deepcopy(build_crd([KIND]))
     del theirs["metadata"]["labels"]
     await client.create(theirs)
     before = await live(client)
@@ -91,10 +91,10 @@ async def test_somebody_elses_is_left_alone(client: Client, caplog: pytest.LogCa
 
 
 async def test_a_newer_operators_is_left_alone(client: Client) -> None:
-    newer = crd_of([dataclasses.replace(KIND, revision=9), OLD_KIND])
+    newer = build_crd([dataclasses.replace(KIND, revision=9), OLD_KIND])
     await register(client, [newer], MANAGER)
     before = await live(client)
-    await register(client, [crd_of([KIND])], MANAGER)
+    await register(client, [build_crd([KIND])], MANAGER)
     assert (await live(client))["metadata"] == before["metadata"]
 
 
@@ -123,7 +123,7 @@ async def may(client: Client, *verbs: str) -> None:
 @pytest.fixture
 async def restricted(client: Client, kubeconfig: str) -> AsyncIterator[Client]:
     """As an operator that was given no more than some namespaces."""
-    access = access_from(kubeconfig)
+    access = load_client_config(kubeconfig)
     access.user = "sample"
     async with Client(access) as connection:
         yield connection
@@ -136,7 +136,7 @@ async def test_without_the_right_to_read_crds_they_are_taken_as_installed(restri
 
 
 async def test_without_the_right_to_change_them_they_stay_as_they_are(client: Client, restricted: Client) -> None:
-    await register(client, [crd_of([KIND])], MANAGER)
+    await register(client, [build_crd([KIND])], MANAGER)
     before = await live(client)
     await may(client, "get", "list", "watch")
     await until_allowed(restricted)
@@ -168,6 +168,6 @@ async def test_a_name_that_is_taken_is_told(client: Client) -> None:
     same_kind = dataclasses.replace(KIND, resource=Resource("sample.triad.dev", "v1", "Sample", "specimens"))
     try:
         with pytest.raises(RegistrationError, match=r"specimens\.sample\.triad\.dev.*Sample"):
-            await register(client, [crd_of([same_kind])], MANAGER)
+            await register(client, [build_crd([same_kind])], MANAGER)
     finally:
         await remove(client, "specimens.sample.triad.dev")

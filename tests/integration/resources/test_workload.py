@@ -12,9 +12,8 @@ import pytest
 from common.kube.client import Client
 from common.kube.errors import Forbidden
 from common.kube.resource import DISRUPTION_BUDGET, NAMESPACE, POD, SERVICE_ACCOUNT
-from common.workload.budget import disruption_budget
+from common.workload.manifests import container_security, disruption_budget, pod_security
 from common.workload.names import labels, selector
-from common.workload.security import container_security, pod_security
 
 
 @pytest.fixture

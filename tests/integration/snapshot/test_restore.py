@@ -14,10 +14,10 @@ from typing import Any
 import msgspec
 import pytest
 
+from common.snapshot.catalog import HOLD_SECONDS, HOLD_SUFFIX
 from common.snapshot.failure import Failure
-from common.snapshot.hold import HELD, HELD_SECONDS
-from etcd_operator.restore.check import Beside, alone, compare
-from etcd_operator.restore.outcome import Chosen
+from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data, verify_single_member
+from etcd_operator.observation.restore_result import SelectedSnapshot
 from tests.integration.snapshot.conftest import ROOT, Snapshots
 from tests.support.ports import free_port
 from tests.support.servers import Etcd
@@ -175,9 +175,9 @@ def test_retention_leaves_what_is_put_back(volume: Volume, snapshots: Snapshots,
         assert snapshots.take(keep=1)["exit"] == 0
         assert snapshots.s3.path(chosen).exists() is kept
         if kept:
-            long_ago = time.time() - HELD_SECONDS
-            os.utime(snapshots.s3.path(chosen + HELD), (long_ago, long_ago))
-    assert not snapshots.s3.path(chosen + HELD).exists()
+            long_ago = time.time() - HOLD_SECONDS
+            os.utime(snapshots.s3.path(chosen + HOLD_SUFFIX), (long_ago, long_ago))
+    assert not snapshots.s3.path(chosen + HOLD_SUFFIX).exists()
 
 
 def test_who_may_only_read_restores_all_the_same(snapshots: Snapshots, tmp_path: Path) -> None:
@@ -186,7 +186,7 @@ def test_who_may_only_read_restores_all_the_same(snapshots: Snapshots, tmp_path:
     snapshots.s3.may_only_read()
     snapshots.s3.start()
     assert choose(snapshots, tmp_path, f"--key={key}")["exit"] == 0
-    assert not snapshots.s3.path(key + HELD).exists()
+    assert not snapshots.s3.path(key + HOLD_SUFFIX).exists()
 
 
 def test_what_cannot_be_restored_is_refused_in_a_word(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
@@ -210,9 +210,9 @@ def test_an_etcd_that_asks_who_is_there_is_known_by_what_it_tells_everybody(etcd
     etcd.ctl("user", "grant-role", "root", "root")
     member = json.loads(etcd.ctl("member", "list", "--write-out=json"))["members"][0]["ID"]
     etcd.ctl("auth", "enable")
-    beside = Beside(etcd.port, patience=3.0)
-    assert alone(beside, member) == 4
-    chosen = Chosen(bucket="b", key="k", size=1, sha256="", revision=4, hash_kv=1)
-    assert compare(beside, chosen) == 4
+    beside = LocalEtcd(etcd.port, patience=3.0)
+    assert verify_single_member(beside, member) == 4
+    chosen = SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=4, hash_kv=1)
+    assert verify_restored_data(beside, chosen) == 4
     with pytest.raises(Failure):
-        compare(beside, msgspec.structs.replace(chosen, revision=5))
+        verify_restored_data(beside, msgspec.structs.replace(chosen, revision=5))

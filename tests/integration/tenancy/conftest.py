@@ -6,7 +6,7 @@ from contextlib import ExitStack, closing
 import pytest
 from kubernetes.config import new_client_from_config
 
-from common.resources.crd import crds_of
+from common.resources.crd import build_crds
 from deploy.install.cluster import Cluster
 from tests.integration.tenancy.chart import POLICIES, ROLES, objects, render
 from tests.integration.tenancy.kinds import GUARDED, KINDS, VERSIONS
@@ -40,7 +40,7 @@ def install(kubeconfig, namespace):
         def exists(crd):
             return cluster.get(crd["apiVersion"], crd["kind"], None, crd["metadata"]["name"])
 
-        missing = [crd for crd in crds_of(VERSIONS) if not exists(crd)]
+        missing = [crd for crd in build_crds(VERSIONS) if not exists(crd)]
         cleanup.callback(eventually, lambda: not any(map(exists, missing)), seconds=60)
         apply(*missing)
         yield apply

@@ -1,6 +1,6 @@
-"""Clients of an etcd cluster that write, read and watch while something happens to it, and then judge what they saw.
+"""etcd clients that write, read and watch during a disruption, and then check the recorded history.
 
-`Load` runs them; `connection` is how they dial and retry; `checks` say what a history may not hold. What is checked is
-what etcd promises (https://etcd.io/docs/latest/learning/api_guarantees/): acknowledged writes last, requests are
-linearizable, watches miss nothing and come in order.
+`Load` runs the clients, `connection` dials and retries, and `checks` verifies etcd's API guarantees
+(https://etcd.io/docs/latest/learning/api_guarantees/): acknowledged writes are durable, requests are linearizable, and
+watches are complete and ordered.
 """

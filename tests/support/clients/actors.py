@@ -1,4 +1,4 @@
-"""The clients at work: each is one loop over one connection, and writes down what it did."""
+"""The client workloads. Each is a loop over one connection that records its operations."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from dataclasses import dataclass, field
 
 from aetcd import rpc
 
-from tests.support.clients.connection import Client, Failed
+from tests.support.clients.connection import Client, RequestFailed
 from tests.support.clients.history import Entry, History, Operation
 
 BACKOFF = 0.1  # seconds after a request that failed twice
@@ -19,30 +19,30 @@ KEPT_REVISIONS = 300
 
 @dataclass
 class Actor:
-    """What they have in common: a client, a place for their keys, and a pace."""
+    """The base of all workloads: a client, a key prefix and a request rate."""
 
     client: Client
     history: History
     prefix: bytes
     pause: float
-    """Seconds from the begin of one request to the begin of the next, where it is answered by then."""
+    """Seconds between the starts of two requests, provided that the first has completed."""
     working: asyncio.Event = field(default_factory=asyncio.Event)
-    """Set when the first request was answered."""
+    """Set after the first response."""
 
     async def run(self, stop: asyncio.Event) -> None:
-        """Work until `stop`; the request under way is brought to its end."""
+        """Send requests until `stop` is set. The request in flight is completed."""
         await _pause(stop, random.random() * self.pause)
         while not stop.is_set():
             began = time.monotonic()
             try:
                 await self.once()
                 self.working.set()
-            except Failed:
+            except RequestFailed:
                 await _pause(stop, BACKOFF)
             await _pause(stop, began + self.pause - time.monotonic())
 
     async def once(self) -> None:
-        """One request, or one that belongs to another."""
+        """Perform one operation."""
         raise NotImplementedError
 
 
@@ -53,7 +53,7 @@ async def _pause(stop: asyncio.Event, seconds: float) -> None:
 
 @dataclass
 class LedgerWriter(Actor):
-    """Plain puts, as most users write: each to a key of its own, so that each must be there at the end."""
+    """Sends unconditional puts, each to a new key, so that every key must exist at the end."""
 
     number: int = 0
 
@@ -74,15 +74,17 @@ class LedgerWriter(Actor):
 
 @dataclass
 class RegisterWriter(Actor):
-    """The only writer of one key, which counts upwards: a put only happens where the key holds less."""
+    """The only writer of one key. It counts upwards, and each put requires a smaller stored value."""
 
     number: int = 0
     there: bool = False
-    """The key was seen: one that is not there compares with no value, so the first put asks for that instead."""
+    """Whether the key is known to exist. A value comparison fails on a missing key, so the first
+    put tests for absence.
+    """
 
     @property
     def key(self) -> bytes:
-        """Its key."""
+        """The key that this client writes."""
         return self.prefix + self.client.name.encode()
 
     async def once(self) -> None:
@@ -108,8 +110,8 @@ class RegisterWriter(Actor):
         if said.succeeded:
             self._note(number, invoked, returned, said.header.revision)
             return
-        # The first of two tries was carried out after all, or an earlier number that was given up; or something is
-        # wrong: the read says which.
+        # Either the first attempt or an abandoned earlier write took effect, or there is a violation. The read shows
+        # which.
         found = said.responses[0].response_range.kvs
         at, token = decoded(found[0].value) if found else (0, "nobody")
         self._note(number, invoked, returned if at == number else None, found[0].mod_revision if found else 0)
@@ -123,12 +125,12 @@ class RegisterWriter(Actor):
 
 @dataclass
 class Counter(Actor):
-    """One of several that add to one number: each only where it has not changed since it was read."""
+    """One of several clients that increment a shared counter with compare-and-swap."""
 
     attempt: int = 0
 
     async def once(self) -> None:
-        """Read, then write one more if nobody else did meanwhile."""
+        """Read the counter, and increment it unless another client has changed it."""
         key = self.prefix + b"counter"
         number, revision = await read(self.client, self.history, key)
         token = f"{self.client.name}.{self.attempt}"
@@ -160,12 +162,12 @@ class Counter(Actor):
         if whose == token:
             note(returned, int(found[0].mod_revision))
         elif tries > 1:
-            note(None)  # the first try may have been carried out, and somebody else have gone on from there
+            note(None)  # the first attempt may have succeeded, followed by another client's write
 
 
 @dataclass
 class Reader(Actor):
-    """Linearizable reads of keys that others write, in turn."""
+    """Sends linearizable reads to the other clients' keys in turn."""
 
     keys: tuple[bytes, ...] = ()
     turn: int = 0
@@ -178,10 +180,10 @@ class Reader(Actor):
 
 @dataclass
 class Compactor(Actor):
-    """Throws history away from time to time, as Kubernetes does: watchers that fall far behind must start over."""
+    """Compacts periodically, as Kubernetes does, so that lagging watchers must start over."""
 
     async def once(self) -> None:
-        """All but the latest revisions."""
+        """Compact all but the latest revisions."""
         newest = max((e.revision for e in self.history.ledger[-100:]), default=0)
         if newest > KEPT_REVISIONS:
             request = rpc.CompactionRequest(revision=newest - KEPT_REVISIONS)
@@ -189,7 +191,7 @@ class Compactor(Actor):
 
 
 async def read(client: Client, history: History, key: bytes) -> tuple[int, int]:
-    """The number that a key holds, and the revision that it was written in; (0, 0) where it is not there."""
+    """Return a key's number and modification revision, or (0, 0) if the key does not exist."""
     invoked = time.monotonic()
     said, _ = await client.ask(lambda session, limits: session.range(rpc.RangeRequest(key=key), limits))
     number, token = decoded(said.kvs[0].value) if said.kvs else (0, "nobody")
@@ -200,11 +202,11 @@ async def read(client: Client, history: History, key: bytes) -> tuple[int, int]:
 
 
 def encoded(number: int, token: str) -> bytes:
-    """A value; as bytes, larger numbers are greater."""
+    """Encode a value so that byte order matches numeric order."""
     return b"%012d %s" % (number, token.encode())
 
 
 def decoded(value: bytes) -> tuple[int, str]:
-    """Number and token of a value."""
+    """Return the number and the token of a value."""
     number, _, token = value.partition(b" ")
     return int(number), token.decode()

@@ -1,7 +1,7 @@
-"""As much of etcd as these clients use, in memory: honest, or with one of the faults that they are there to find.
+"""An in-memory fake of the etcd API that the clients use, optionally with a fault that they must detect.
 
-It serves from threads: gRPC's asyncio has one poller for the whole process, and where two event loops share it, an
-answer can lie unread until something else wakes one of them.
+It serves from threads. gRPC's asyncio support has one poller per process, and when two event loops share it, a response
+can stay unread until something else wakes one of them.
 """
 
 from __future__ import annotations
@@ -16,16 +16,16 @@ import grpc
 from aetcd import rpc
 from aetcd.rpc import kv_pb2, rpc_pb2_grpc
 
-LIE_AFTER = 60
-"""Revisions that are honest, so that every client has begun."""
-LIES = 5
-"""Then it is honest again, so that the end of the run is told to everybody."""
-THREADS = 32  # one for each watch, and for each request under way
+FAULT_AFTER_REVISIONS = 60
+"""The number of correct revisions before the fault starts, so that every client is running."""
+FAULT_COUNT = 5
+"""The number of faulty responses. The store then behaves again, so that every client can finish."""
+THREADS = 32  # one per watch and per request in flight
 Handler = Callable[["Store", Any, Any], Any]
 
 
-def alone(handler: Handler) -> Handler:
-    """One request at a time, as a store applies them."""
+def serialized(handler: Handler) -> Handler:
+    """Make a handler process one request at a time."""
 
     @wraps(handler)
     def locked(store: Store, request: Any, context: Any) -> Any:
@@ -36,7 +36,7 @@ def alone(handler: Handler) -> Handler:
 
 
 class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
-    """`fault` names what goes wrong once LIE_AFTER revisions are there."""
+    """The fake store. `fault` names the misbehavior that starts after FAULT_AFTER_REVISIONS revisions."""
 
     def __init__(self, fault: str = "") -> None:
         self.fault = fault
@@ -47,7 +47,7 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         self.changed = threading.Condition()
         self.ended = False
         self.occasions = 0
-        self.lies = 0
+        self.injected = 0
         self._server = grpc.server(ThreadPoolExecutor(THREADS))
         rpc_pb2_grpc.add_KVServicer_to_server(self, self._server)
         rpc_pb2_grpc.add_WatchServicer_to_server(self, self._server)
@@ -63,19 +63,19 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         self._server.stop(0).wait()
 
     def wake(self) -> None:
-        """Let every watch look again."""
+        """Wake all watches."""
         with self.changed:
             self.changed.notify_all()
 
-    def lie(self, fault: str, every: int = 7) -> bool:
-        """Whether to lie now."""
-        if self.fault != fault or self.revision < LIE_AFTER or self.lies >= LIES:
+    def should_fail(self, fault: str, every: int = 7) -> bool:
+        """Return whether to inject the fault into this request."""
+        if self.fault != fault or self.revision < FAULT_AFTER_REVISIONS or self.injected >= FAULT_COUNT:
             return False
         with self.changed:
             self.occasions += 1
-            lies = self.occasions % every == 0
-            self.lies += lies
-            return lies
+            injected = self.occasions % every == 0
+            self.injected += injected
+            return injected
 
     def header(self) -> Any:
         return rpc.ResponseHeader(revision=self.revision)
@@ -89,31 +89,31 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
         self.puts.append(kv)
         self.changed.notify_all()
 
-    @alone
+    @serialized
     def Put(self, request: Any, context: Any) -> Any:
-        if self.lie("refuses"):
+        if self.should_fail("refuses"):
             context.abort(grpc.StatusCode.UNAVAILABLE, "etcdserver: leader changed")
-        if self.lie("drops proposals"):
+        if self.should_fail("drops proposals"):
             context.abort(grpc.StatusCode.UNKNOWN, "raft proposal dropped")
-        self.write(request.key, request.value, kept=not self.lie("forgets"))
+        self.write(request.key, request.value, kept=not self.should_fail("forgets"))
         answer = rpc.PutResponse(header=self.header())
-        if self.lie("answers too late"):
+        if self.should_fail("answers too late"):
             context.abort(grpc.StatusCode.UNAVAILABLE, "etcdserver: request timed out")
         return answer
 
-    @alone
+    @serialized
     def Range(self, request: Any, context: Any) -> Any:
         kvs = [
             kv for key, kv in sorted(self.now.items()) if key == request.key or request.key <= key < request.range_end
         ]
-        if not request.range_end and kvs and self.lie("reads old values"):
+        if not request.range_end and kvs and self.should_fail("reads old values"):
             kvs = [kv for kv in (self.before[request.key],) if kv is not None]
         header = self.header()
-        if self.lie("answers from a fork"):
+        if self.should_fail("answers from a fork"):
             header = rpc.ResponseHeader(revision=self.revision - 20)
         return rpc.RangeResponse(header=header, kvs=kvs[: request.limit or None], more=0 < request.limit < len(kvs))
 
-    @alone
+    @serialized
     def Txn(self, request: Any, context: Any) -> Any:
         (compare,) = request.compare
         there = self.now.get(compare.key)
@@ -123,7 +123,7 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
             holds = there is None
         else:
             holds = (there.mod_revision if there else 0) == compare.mod_revision
-        if holds or self.lie("compares with nothing", every=1):  # where it holds, nobody could tell
+        if holds or self.should_fail("compares with nothing", every=1):  # undetectable if the comparison holds anyway
             put = request.success[0].request_put
             self.write(put.key, put.value)
             return rpc.TxnResponse(header=self.header(), succeeded=True)
@@ -139,22 +139,22 @@ class Store(rpc_pb2_grpc.KVServicer, rpc_pb2_grpc.WatchServicer):
             at = next(missed, len(self.puts))
             created = rpc.WatchResponse(header=self.header(), created=True)
         yield created
-        while new := self.news(at, context):
+        while new := self.new_events(at, context):
             at += len(new)
-            if self.lie("breaks watches", every=29):
+            if self.should_fail("breaks watches", every=29):
                 context.abort(grpc.StatusCode.UNAVAILABLE, "no leader")
-            if self.lie("compacts", every=29):
+            if self.should_fail("compacts", every=29):
                 yield rpc.WatchResponse(canceled=True, compact_revision=new[-1].mod_revision + 1)
                 return
             events = [kv_pb2.Event(kv=kv) for kv in new if create.key <= kv.key < create.range_end]
-            if not events or self.lie("swallows events"):
+            if not events or self.should_fail("swallows events"):
                 continue
-            if self.lie("repeats events"):
+            if self.should_fail("repeats events"):
                 events *= 2
             yield rpc.WatchResponse(header=self.header(), events=events)
 
-    def news(self, at: int, context: Any) -> list[Any]:
-        """What was written since; nothing once nobody listens any more."""
+    def new_events(self, at: int, context: Any) -> list[Any]:
+        """Return the events since a revision, or none after the client has disconnected."""
         with self.changed:
             self.changed.wait_for(lambda: len(self.puts) > at or self.ended or not context.is_active())
             return self.puts[at:]

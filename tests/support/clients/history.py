@@ -1,4 +1,4 @@
-"""What clients did and what they were told: written down while it happens, judged afterwards."""
+"""The clients' requests and responses, recorded during a run and checked afterwards."""
 
 from __future__ import annotations
 
@@ -9,32 +9,32 @@ from typing import Literal
 
 @dataclass(frozen=True, slots=True)
 class Operation:
-    """One request as its client saw it, both tries of a retried one together.
+    """One request from the client's point of view, including its retry.
 
-    Times are of one monotonic clock for all clients, in seconds. A write whose outcome nobody knows has `returned`
-    None: it may have taken effect at any moment since it began, may still do so, or may never.
+    Times are seconds of a monotonic clock that all clients share. `returned` is None for a write with an unknown
+    outcome, which may take effect at any time after its start, or never.
     """
 
     kind: Literal["write", "read"]
     key: bytes
     number: int
-    """Values carry numbers that only grow, so that their order is known without asking etcd."""
+    """Values carry increasing numbers, so that their order is known without asking etcd."""
     token: str
-    """Tells writes of one number apart."""
+    """Distinguishes writes of the same number."""
     invoked: float
     returned: float | None
     revision: int = 0
-    """The store's revision in the answer's header; for a write that took effect it is the write's own."""
+    """The revision in the response header. For a successful write it is the revision of that write."""
 
     @property
     def acknowledged(self) -> bool:
-        """The client was told that it took effect."""
+        """Whether the client received a successful response."""
         return self.returned is not None
 
 
 @dataclass(frozen=True, slots=True)
 class Entry:
-    """One put of the ledger: a key of its own that is never written again."""
+    """One put of the ledger, to a key that is never written again."""
 
     key: bytes
     value: bytes
@@ -45,13 +45,13 @@ class Entry:
 
     @property
     def acknowledged(self) -> bool:
-        """The client was told that it is there."""
+        """Whether the client received a successful response."""
         return self.returned is not None
 
 
 @dataclass(frozen=True, slots=True)
 class Event:
-    """A put as a watch told it."""
+    """A put as a watch delivered it."""
 
     revision: int
     key: bytes
@@ -60,32 +60,32 @@ class Event:
 
 @dataclass(slots=True)
 class Stream:
-    """All that one watcher was told, over all the connections that it needed."""
+    """All events that one watcher received, across reconnects."""
 
     begun_at: int = 0
-    """The first revision that it was to be told of."""
+    """The first revision that the watch should deliver."""
     events: list[Event] = field(default_factory=list)
     compacted: list[tuple[int, int]] = field(default_factory=list)
-    """Revisions (first, last) that etcd had thrown away before the watcher could resume: told by etcd, so no hole."""
+    """The revision ranges (first, last) that etcd reported as compacted on resume. They do not count as gaps."""
     connections: int = 0
 
     def has_compacted(self, revision: int) -> bool:
-        """Whether etcd said that this revision's event is no longer to be had."""
+        """Return whether etcd reported this revision as compacted."""
         return any(first <= revision <= last for first, last in self.compacted)
 
 
 @dataclass(slots=True)
 class History:
-    """Everything of one run."""
+    """The records of one run."""
 
     operations: list[Operation] = field(default_factory=list)
     ledger: list[Entry] = field(default_factory=list)
     streams: dict[str, Stream] = field(default_factory=dict)
     stored: dict[bytes, tuple[bytes, int]] = field(default_factory=dict)
-    """What was in the store at the end: value and revision by key."""
+    """The final contents of the store: value and revision by key."""
 
     def by_key(self) -> Iterator[tuple[bytes, list[Operation]]]:
-        """The registers' operations, key by key."""
+        """Yield the register operations grouped by key."""
         keys: dict[bytes, list[Operation]] = {}
         for operation in self.operations:
             keys.setdefault(operation.key, []).append(operation)

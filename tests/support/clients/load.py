@@ -1,10 +1,10 @@
-"""All the clients together, in a thread of their own, so that tests and the chaos run go on as they are meanwhile.
+"""Runs all clients in a background thread while a test or the chaos run disrupts the cluster.
 
     with Load(Dial(("10.96.0.7:2379",))) as load:
         ...  # what an operator does
     print(load.figures.summary())
 
-At the end everything is read back and judged; what is wrong raises Broken.
+On exit the store is read back and the history is checked. A violation raises ConsistencyViolation.
 """
 
 from __future__ import annotations
@@ -24,51 +24,51 @@ from aetcd import rpc
 
 from tests.support.clients.actors import Actor, Compactor, Counter, LedgerWriter, Reader, RegisterWriter
 from tests.support.clients.checks import violations
-from tests.support.clients.connection import Client, Dial, Failed, Session, Try
-from tests.support.clients.figures import Figures
+from tests.support.clients.connection import Attempt, Client, Dial, RequestFailed, Session
 from tests.support.clients.history import History, Stream
-from tests.support.clients.watcher import Watcher, after
+from tests.support.clients.metrics import ClientMetrics
+from tests.support.clients.watcher import Watcher, prefix_end
 
-STARTED_WITHIN = 60.0  # seconds until every client had its first answer
-ENDED_WITHIN = 20.0  # seconds for the requests under way, and for watchers to be told the rest
-READ_WITHIN = 60.0  # seconds to read everything back, and be answered, once the cluster is well
+START_TIMEOUT_SECONDS = 60.0  # for every client's first response
+STOP_TIMEOUT_SECONDS = 20.0  # for requests in flight, and for watchers to catch up
+READ_TIMEOUT_SECONDS = 60.0  # to read everything back once the cluster is healthy
 PAGE = 5000
 SHOWN = 10
 
 
-class Broken(AssertionError):
-    """The cluster did not keep what etcd promises."""
+class ConsistencyViolation(AssertionError):
+    """The cluster violated one of etcd's API guarantees."""
 
     def __init__(self, found: list[str]) -> None:
         self.found = found
         more = f"\n  and {len(found) - SHOWN} more" if len(found) > SHOWN else ""
-        super().__init__(f"{len(found)} broken promises:\n  " + "\n  ".join(found[:SHOWN]) + more)
+        super().__init__(f"{len(found)} consistency violations:\n  " + "\n  ".join(found[:SHOWN]) + more)
 
 
 @dataclass(frozen=True)
 class Mix:
-    """How many clients of each sort, and how busy they are."""
+    """The number of clients of each type and their request rates."""
 
     writes_per_second: float = 50.0
-    """Over all writers of the ledger."""
+    """The total rate of all ledger writers."""
     writers: int = 4
     registers: int = 2
     counters: int = 2
     readers: int = 2
     watchers: int = 2
     compact_seconds: float = 15.0
-    """Between two compactions; 0 for none."""
+    """The compaction interval; 0 disables compaction."""
     others_per_second: float = 5.0
-    """Of each other client."""
+    """The rate of each other client."""
 
 
 class Load:
     """The clients of one cluster."""
 
     def __init__(self, dial: Dial, mix: Mix | None = None, *, run: str | None = None) -> None:
-        self.figures = Figures()
+        self.figures = ClientMetrics()
         self.history = History()
-        self.patience = STARTED_WITHIN
+        self.patience = START_TIMEOUT_SECONDS
         self._clients = 0
         self._dial = dial
         self._mix = mix or Mix()
@@ -93,17 +93,17 @@ class Load:
         self._stop.set()
         self._thread.join()
         if error is not None:
-            return  # that is what is to be told
+            return  # reported to the caller
         if self._problem is not None:
             raise self._problem
         self.judge()
 
     def judge(self) -> None:
-        """Raises Broken where a promise was not kept."""
+        """Check the history. Raises ConsistencyViolation."""
         if found := violations(self.history):
-            raise Broken(found)
+            raise ConsistencyViolation(found)
         if not self.figures.writes:
-            raise Broken(["no write was ever acknowledged"])
+            raise ConsistencyViolation(["no write was ever acknowledged"])
 
     def _in_thread(self) -> None:
         try:
@@ -127,14 +127,14 @@ class Load:
             await asyncio.to_thread(self._stop.wait)
             self.figures.ended = time.monotonic()
             stop.set()
-            _, late = await asyncio.wait(working, timeout=ENDED_WITHIN)
+            _, late = await asyncio.wait(working, timeout=STOP_TIMEOUT_SECONDS)
             for task in late:
                 task.cancel()
             for outcome in await asyncio.gather(*working, return_exceptions=True):
                 if isinstance(outcome, Exception):
                     raise outcome
             await self._read_back()
-            await self._until_told(watchers)
+            await self._wait_for_watchers(watchers)
         finally:
             stop.set()
             for task in watching:
@@ -147,10 +147,10 @@ class Load:
             async with asyncio.timeout(self.patience):
                 await asyncio.gather(*waits)
         except TimeoutError:
-            raise Broken([f"not every client was answered within {self.patience:g} s"]) from None
+            raise ConsistencyViolation([f"not every client was answered within {self.patience:g} s"]) from None
 
     def _client(self, name: str) -> Client:
-        # Each begins with another target, as clients that pick one at random would.
+        # Each client starts with a different target, as if it had picked one at random.
         self._clients += 1
         return Client(name, self._dial, self.figures, first=self._clients - 1)
 
@@ -182,26 +182,28 @@ class Load:
         return watchers
 
     async def _read_back(self) -> None:
-        """Everything in the store, in pages of one revision; a cluster that is still unwell is given some time."""
-        deadline = time.monotonic() + READ_WITHIN
-        client = Client("verdict", self._dial, Figures())
+        """Read the whole store in pages at one revision, with retries while the cluster recovers."""
+        deadline = time.monotonic() + READ_TIMEOUT_SECONDS
+        client = Client("verdict", self._dial, ClientMetrics())
         try:
             while True:
                 try:
                     self.history.stored = await _stored(client, self._prefix + b"ledger/")
                     return
-                except Failed as failure:
+                except RequestFailed as failure:
                     if time.monotonic() > deadline:
-                        raise Broken([f"nothing could be read back within {READ_WITHIN:g} s: {failure}"]) from None
+                        raise ConsistencyViolation(
+                            [f"nothing could be read back within {READ_TIMEOUT_SECONDS:g} s: {failure}"]
+                        ) from None
                     await asyncio.sleep(1)
         finally:
             await client.close()
 
-    async def _until_told(self, watchers: list[Watcher]) -> None:
-        """Until the watchers know of the last entry; whoever never hears of it has a broken stream."""
+    async def _wait_for_watchers(self, watchers: list[Watcher]) -> None:
+        """Wait until the watchers have received the last entry. One that never does fails the stream check."""
         last = max((e.revision for e in self.history.ledger), default=0)
         with suppress(TimeoutError):
-            async with asyncio.timeout(ENDED_WITHIN):
+            async with asyncio.timeout(STOP_TIMEOUT_SECONDS):
                 await asyncio.gather(*(w.until(last) for w in watchers))
 
 
@@ -209,7 +211,7 @@ async def _stored(client: Client, prefix: bytes) -> dict[bytes, tuple[bytes, int
     found: dict[bytes, tuple[bytes, int]] = {}
     key, revision = prefix, 0
     while True:
-        request = rpc.RangeRequest(key=key, range_end=after(prefix), limit=PAGE, revision=revision)
+        request = rpc.RangeRequest(key=key, range_end=prefix_end(prefix), limit=PAGE, revision=revision)
         said, _ = await client.ask(partial(_range, request))
         found |= {bytes(kv.key): (bytes(kv.value), int(kv.mod_revision)) for kv in said.kvs}
         if not said.more:
@@ -217,5 +219,5 @@ async def _stored(client: Client, prefix: bytes) -> dict[bytes, tuple[bytes, int
         key, revision = bytes(said.kvs[-1].key) + b"\0", revision or int(said.header.revision)
 
 
-async def _range(request: Any, session: Session, limits: Try) -> Any:
+async def _range(request: Any, session: Session, limits: Attempt) -> Any:
     return await session.range(request, limits)

@@ -1,4 +1,4 @@
-"""A watch as a careful user keeps it: resumed after the last revision that was seen, whatever breaks."""
+"""A watch that resumes from the last received revision after any failure."""
 
 from __future__ import annotations
 
@@ -26,10 +26,10 @@ class Watcher:
     resume_at: int = 0
     working: asyncio.Event = field(default_factory=asyncio.Event)
     told: asyncio.Event = field(default_factory=asyncio.Event)
-    """Set whenever there is news."""
+    """Set whenever events arrive."""
 
     async def run(self) -> None:
-        """Watch until it is cancelled."""
+        """Watch until cancelled."""
         while True:
             with suppress(rpc.AioRpcError, TimeoutError):  # the member is gone, or has lost its leader
                 await self._connected()
@@ -38,13 +38,13 @@ class Watcher:
 
     @property
     def seen(self) -> int:
-        """The revision up to which it was told everything of which there are events."""
+        """The revision up to which all events have been received."""
         return self.stream.events[-1].revision if self.stream.events else 0
 
     async def _connected(self) -> None:
-        """Over one connection, until it breaks or the watch is cancelled."""
+        """Watch on one connection until it breaks or the watch is cancelled."""
         create = rpc.WatchCreateRequest(
-            key=self.prefix, range_end=after(self.prefix), start_revision=self.resume_at
+            key=self.prefix, range_end=prefix_end(self.prefix), start_revision=self.resume_at
         )  # fmt: skip
         call = self.client.session.watch()
         try:
@@ -60,22 +60,22 @@ class Watcher:
             with suppress(asyncio.CancelledError):
                 call.cancel()
 
-    def _take(self, said: Any) -> bool:
-        """What one response tells. False when there will be no more."""
-        if not isinstance(said, rpc.WatchResponse):
+    def _take(self, response: Any) -> bool:
+        """Process one response. Return False if the stream has ended."""
+        if not isinstance(response, rpc.WatchResponse):
             return False  # the end of the stream
-        if said.compact_revision:
-            # Told, so no hole; a user would read the present state and go on from there.
-            self.stream.compacted.append((self.resume_at, said.compact_revision - 1))
-            self.resume_at = said.compact_revision
+        if response.compact_revision:
+            # A reported compaction is not a gap. An application would read the current state and continue from there.
+            self.stream.compacted.append((self.resume_at, response.compact_revision - 1))
+            self.resume_at = response.compact_revision
             return False
-        if said.canceled:
+        if response.canceled:
             return False
-        if said.created:
+        if response.created:
             self.working.set()
             if not self.resume_at:
-                self.resume_at = self.stream.begun_at = int(said.header.revision) + 1
-        for event in said.events:
+                self.resume_at = self.stream.begun_at = int(response.header.revision) + 1
+        for event in response.events:
             kv = event.kv
             self.stream.events.append(Event(int(kv.mod_revision), bytes(kv.key), bytes(kv.value)))
             self.resume_at = int(kv.mod_revision) + 1
@@ -83,12 +83,12 @@ class Watcher:
         return True
 
     async def until(self, revision: int) -> None:
-        """Until it was told of a revision."""
+        """Wait until the watch has reached a revision."""
         while self.seen < revision:
             self.told.clear()
             await self.told.wait()
 
 
-def after(prefix: bytes) -> bytes:
-    """The end of the range of keys with a prefix."""
+def prefix_end(prefix: bytes) -> bytes:
+    """Return the range end for the keys with a prefix."""
     return prefix[:-1] + bytes((prefix[-1] + 1,))

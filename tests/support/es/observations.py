@@ -6,26 +6,25 @@ from typing import Any
 
 import msgspec
 
-from common.control.operator import Key
+from common.control.key import Key
 from common.control.plan import Call, Plan
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
 from es_operator.analyze import analyze
 from es_operator.api import enterprises_v1, v1
 from es_operator.api.v1 import ElasticsearchClusterSpec
-from es_operator.caches import _notes
-from es_operator.exclusions import Exclusions
-from es_operator.health import Health
-from es_operator.keystore.notes import KeystoreSeen
-from es_operator.layout import layout_of
-from es_operator.nodes import Node
-from es_operator.observation import EXCLUDED, Cluster, Copy, Observation, Pod, Record, Workload
-from es_operator.rules.upgrade import image_of
-from es_operator.surroundings import Surroundings
-from es_operator.versions import version_of
-from es_operator.watermark import Disk
+from es_operator.api.versions import parse_version
+from es_operator.objects.names import layout_of
+from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy
+from es_operator.observation.environment import Environment
+from es_operator.observation.settings import EXCLUDE_SETTING, Disk, Exclusions
+from es_operator.observation.state import ClusterRecord, KeystoreState
+from es_operator.observation.workloads import Pod, Workload
+from es_operator.observe.cache import _legacy_options
+from es_operator.rules.upgrade import desired_image
 
-KEYSTORE = KeystoreSeen(formats=frozenset({4, 5, 6, 7}))
+KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))
 """There, in every format, and without any keys."""
 UUID = "b0s2nPz-RbqvXyLQmE0TNw"
 OLD, NEW = "rev-1", "rev-2"
@@ -61,8 +60,8 @@ def new(spec: dict[str, Any] | None = None, kind: str = "v1", name: str = "c", *
         meta=found.metadata,
         hub=hub,
         layout=layout_of(key, found, hub),
-        version=version_of(hub.version),
-        notes=_notes(found),
+        version=parse_version(hub.version),
+        notes=_legacy_options(found),
         now=NOW,
         **more,
     )
@@ -76,66 +75,66 @@ def pod(name: str, group: str, **more: Any) -> Pod:
 
 def running(spec: dict[str, Any] | None = None, kind: str = "v1", **more: Any) -> Observation:
     """A healthy cluster that is as its resource says: every node ready and joined, the first master elected."""
-    seen = new(spec, kind)
-    assert seen.version is not None
+    observed = new(spec, kind)
+    assert observed.version is not None
     workloads: list[Workload] = []
     pods: list[Pod] = []
     nodes: list[Node] = []
-    for group in seen.layout.groups:
+    for group in observed.layout.groups:
         size = str(group.node_set.storage.size)
         workloads.append(
             Workload(
                 group.name, f"uid-{group.name}", "7", group.count, NEW, size, group.storage_class, group.workload,
-                seen.version, image_of(seen.hub, seen.version),
+                observed.version, desired_image(observed.hub, observed.version),
             )
         )  # fmt: skip
         for name in group.nodes:
             pods.append(pod(name, group.name))
             letters = "".join(role[0] for role in group.node_set.roles) or "-"
             first = group.node_set.master and not any(n.elected for n in nodes)
-            nodes.append(Node(name, f"id-{name}", letters, first, str(seen.version)))
-    cluster = Cluster(uuid=UUID, health=Health("green", len(nodes), len(nodes)), nodes=tuple(nodes), copies=())
-    record = Record(cluster_uuid=UUID, version=seen.version)
-    return replaced(seen, workloads=tuple(workloads), pods=tuple(pods), cluster=cluster, record=record, **more)
+            nodes.append(Node(name, f"id-{name}", letters, first, str(observed.version)))
+    cluster = ClusterState(uuid=UUID, health=Health("green", len(nodes), len(nodes)), nodes=tuple(nodes), copies=())
+    record = ClusterRecord(cluster_uuid=UUID, version=observed.version)
+    return replaced(observed, workloads=tuple(workloads), pods=tuple(pods), cluster=cluster, record=record, **more)
 
 
-def replaced(seen: Observation, **changes: Any) -> Observation:
+def replaced(observed: Observation, **changes: Any) -> Observation:
     """The same with some fields changed; what was worked out before is worked out anew."""
-    fields = {name: getattr(seen, name) for name in Observation.__struct_fields__}
+    fields = {name: getattr(observed, name) for name in Observation.__struct_fields__}
     return Observation(**{**fields, **changes})
 
 
-def asks_for(seen: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
+def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
     """The same cluster after its resource was edited."""
     wanted = new(spec, kind)
-    return replaced(seen, hub=wanted.hub, layout=wanted.layout, version=wanted.version, notes=wanted.notes)
+    return replaced(observed, hub=wanted.hub, layout=wanted.layout, version=wanted.version, notes=wanted.notes)
 
 
-def with_cluster(seen: Observation, **changes: Any) -> Observation:
-    assert seen.cluster is not None
-    return replaced(seen, cluster=msgspec.structs.replace(seen.cluster, **changes))
+def with_cluster(observed: Observation, **changes: Any) -> Observation:
+    assert observed.cluster is not None
+    return replaced(observed, cluster=msgspec.structs.replace(observed.cluster, **changes))
 
 
 def health(status: str, **numbers: int) -> Health:
     return msgspec.convert({"status": status, **numbers}, Health)
 
 
-def outdated(seen: Observation, *names: str) -> Observation:
+def outdated(observed: Observation, *names: str) -> Observation:
     """These pods (all, when none is named) are of an older template."""
-    pods = tuple(msgspec.structs.replace(p, revision=OLD) if not names or p.name in names else p for p in seen.pods)
-    return replaced(seen, pods=pods)
+    pods = tuple(msgspec.structs.replace(p, revision=OLD) if not names or p.name in names else p for p in observed.pods)
+    return replaced(observed, pods=pods)
 
 
-def copies(index: str, *nodes: str, state: str = "STARTED") -> tuple[Copy, ...]:
+def copies(index: str, *nodes: str, state: str = "STARTED") -> tuple[ShardCopy, ...]:
     """One shard of an index, with a copy on each of these nodes; "" is an unassigned one."""
     return tuple(
-        Copy(index, "0", state if node else "UNASSIGNED", node, primary=i == 0) for i, node in enumerate(nodes)
+        ShardCopy(index, "0", state if node else "UNASSIGNED", node, primary=i == 0) for i, node in enumerate(nodes)
     )
 
 
 def emptying(*nodes: str) -> dict[str, str]:
     """The setting by which shards leave nodes that the operator empties."""
-    return {EXCLUDED: Exclusions().emptying(nodes) or ""}
+    return {EXCLUDE_SETTING: Exclusions().with_drained(nodes) or ""}
 
 
 def disk(node: str, used_by_shards: int = 0, used: int = 10, total: int = 100) -> Disk:
@@ -147,15 +146,15 @@ def calls(plan: Plan) -> list[Call]:
     return [s.action for s in plan.steps if isinstance(s.action, Call)]
 
 
-def next_calls(seen: Observation) -> list[Call]:
-    return calls(analyze(seen))
+def next_calls(observed: Observation) -> list[Call]:
+    return calls(analyze(observed))
 
 
-def waits_for(seen: Observation) -> str:
+def waits_for(observed: Observation) -> str:
     """The reason for which nothing is done."""
-    plan = analyze(seen)
+    plan = analyze(observed)
     assert calls(plan) == []
     return plan.reasons[0].code if plan.reasons else ""
 
 
-__all__ = ["Cluster", "Surroundings"]
+__all__ = ["ClusterState", "Environment"]

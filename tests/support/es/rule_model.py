@@ -12,7 +12,9 @@ from typing import Any
 
 from common.control.plan import Action, Apply, Delete
 from es_operator.analyze import analyze
-from es_operator.calls import (
+from es_operator.api.versions import Version, parse_version
+from es_operator.objects.workloads import VERSION_ANNOTATION
+from es_operator.observation.calls import (
     ClearVotingExclusions,
     EnableAllocation,
     ExcludeFromAllocation,
@@ -22,24 +24,13 @@ from es_operator.calls import (
     ReplaceBrokenPod,
     ReplaceShutOutNode,
     RestartNode,
-)  # fmt: skip
-from es_operator.exclusions import Exclusions
-from es_operator.health import Health
-from es_operator.nodes import Node
-from es_operator.objects import MASTERS_KEY, UUID_KEY, VERSION_ANNOTATION, VERSION_KEY
-from es_operator.observation import (
-    ALLOCATION,
-    EXCLUDED,
-    Cluster,
-    Copy,
-    Observation,
-    Pod,
-    Record,
-    Workload,
-)  # fmt: skip
-from es_operator.upgrade.seen import Survey
-from es_operator.versions import Version, version_of
-from es_operator.votes import Votes
+)
+from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState, Health, Node, ShardCopy, VotingConfiguration
+from es_operator.observation.settings import ALLOCATION_SETTING, EXCLUDE_SETTING, Exclusions
+from es_operator.observation.state import INITIAL_MASTERS_KEY, UUID_KEY, VERSION_KEY, ClusterRecord
+from es_operator.observation.upgrade import UpgradeObservation
+from es_operator.observation.workloads import Pod, Workload
 from tests.support.es.observations import NOW, UUID, new, node_set, replaced, spec_of
 
 STARTS_AFTER = 2  # ticks from a pod's creation until its node has joined
@@ -108,17 +99,17 @@ class Simulation:
 
     def observe(self) -> Observation:
         java = f"-Dt={self.template}"
-        seen = new(spec_of(
+        observed = new(spec_of(
             node_set("m", self.masters, roles=["master"], javaOptions=java),
             node_set(self.holders, self.data, roles=["data"], javaOptions=java),
             version=self.version,
         ))  # fmt: skip
         record = None
         if self.record is not None:
-            masters = tuple(filter(None, self.record.get(MASTERS_KEY, "").split(",")))
-            record = Record(masters, self.record[UUID_KEY], version_of(self.record.get(VERSION_KEY, "")))
+            masters = tuple(filter(None, self.record.get(INITIAL_MASTERS_KEY, "").split(",")))
+            record = ClusterRecord(masters, self.record[UUID_KEY], parse_version(self.record.get(VERSION_KEY, "")))
         return replaced(
-            seen,
+            observed,
             record=record,
             workloads=tuple(
                 Workload(
@@ -146,18 +137,19 @@ class Simulation:
     def voters(self) -> list[str]:
         return [n for n in self.joined if n.startswith("c-es-m") and n not in self.exclusions]
 
-    def _cluster(self) -> Cluster | None:
+    def _cluster(self) -> ClusterState | None:
         if not self.joined:
             return None
         if not self.formed or not self.voters:
-            return Cluster(uuid="")
+            return ClusterState(uuid="")
         nodes = tuple(
             Node(n, f"id-{n}", "d" if holds_data(n) else "m", n == self.voters[0], str(self.pods[n].version))
             for n in self.joined
         )
-        return Cluster(
+        return ClusterState(
             uuid=UUID, health=self._health(), nodes=nodes, settings=dict(self.settings), copies=self._copies(),
-            votes=Votes(tuple((n, f"id-{n}") for n in sorted(self.exclusions))), survey=Survey(),
+            votes=VotingConfiguration(tuple((n, f"id-{n}") for n in sorted(self.exclusions))),
+            survey=UpgradeObservation(),
         )  # fmt: skip
 
     def _started(self, shard: Shard) -> list[str]:
@@ -170,12 +162,12 @@ class Simulation:
             return Health("red", unassigned_shards=missing)
         return Health("yellow" if missing else "green", unassigned_shards=missing)
 
-    def _copies(self) -> tuple[Copy, ...]:
+    def _copies(self) -> tuple[ShardCopy, ...]:
         rows = []
         for number, shard in enumerate(self.shards):
             started = self._started(shard)
-            rows += [Copy("i", str(number), "STARTED", node, i == 0) for i, node in enumerate(started)]
-            rows += [Copy("i", str(number), "UNASSIGNED")] * (shard.wanted - len(started))
+            rows += [ShardCopy("i", str(number), "STARTED", node, i == 0) for i, node in enumerate(started)]
+            rows += [ShardCopy("i", str(number), "UNASSIGNED")] * (shard.wanted - len(started))
         return tuple(rows)
 
     # What both do by themselves.
@@ -191,7 +183,7 @@ class Simulation:
                 self._count += 1
                 self._start(name, group)
         self._knock()
-        first = set(filter(None, (self.record or {}).get(MASTERS_KEY, "").split(",")))
+        first = set(filter(None, (self.record or {}).get(INITIAL_MASTERS_KEY, "").split(",")))
         if not self.formed and first and len(first & set(self.joined)) * 2 > len(first):
             self.formed = True
         if self.formed and self.voters:
@@ -212,13 +204,13 @@ class Simulation:
                 pod.shut_out = bool(inside) and min(inside) > pod.version
 
     def _allocate(self) -> None:
-        excluded = set(self.settings.get(EXCLUDED, "").split(","))
+        excluded = set(self.settings.get(EXCLUDE_SETTING, "").split(","))
         free = [n for n in self.joined if holds_data(n) and n not in excluded]
         for shard in self.shards:
             there = self._started(shard)
             primary = max((self.pods[n].version for n in there[:1]), default=None)
             room = [n for n in free if n not in shard.nodes and (not primary or self.pods[n].version >= primary)]
-            if there and len(there) < shard.wanted and room and self.settings.get(ALLOCATION, "all") == "all":
+            if there and len(there) < shard.wanted and room and self.settings.get(ALLOCATION_SETTING, "all") == "all":
                 shard.nodes = [*there, room.pop(0)]
             for node, other in zip([n for n in there if n in excluded], room, strict=False):
                 shard.nodes.remove(node)
@@ -240,9 +232,9 @@ class Simulation:
             case Delete(name=name):
                 assert self.replicas.pop(name) == 0, "only an empty StatefulSet is deleted"
             case ExcludeFromAllocation(nodes=nodes):
-                self._set(EXCLUDED, Exclusions().emptying(nodes) or "")
+                self._set(EXCLUDE_SETTING, Exclusions().with_drained(nodes) or "")
             case EnableAllocation(shards=shards):
-                self._set(ALLOCATION, shards or "")
+                self._set(ALLOCATION_SETTING, shards or "")
             case ExcludeFromVoting(node=node):
                 self.exclusions.add(node)
                 assert self.voters, "nobody is left to be elected"
@@ -279,7 +271,7 @@ class Simulation:
             self.replicas[name] = count
             template = str(manifest["spec"]["template"])
             annotations: Any = manifest["metadata"]["annotations"]
-            self.versions[name] = version_of(annotations[VERSION_ANNOTATION]) or Version(0, 0, 0)
+            self.versions[name] = parse_version(annotations[VERSION_ANNOTATION]) or Version(0, 0, 0)
             if self.templates.get(name) != template:
                 self.templates[name] = template
                 self.revisions[name] = self.revisions.get(name, 0) + 1
@@ -309,7 +301,7 @@ class Simulation:
     def heed(self) -> None:
         """What a person does who reads that there is no way back: ask for the newest that a node has started on."""
         newest = max(self.volumes.values(), default=Version(0, 0, 0))
-        if (version_of(self.version) or newest) < newest:
+        if (parse_version(self.version) or newest) < newest:
             self.version = str(newest)
 
     # What shall be true in the end.

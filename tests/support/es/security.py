@@ -9,21 +9,22 @@ from typing import Any
 
 import msgspec
 
-from common.control.operator import Key, World
+from common.control.key import Key
+from common.control.operator import World
 from common.control.plan import Call, Plan, Step
 from common.kube.client import Client
-from common.kube.objects import Body, Object
+from common.kube.objects import Object, RawObject, Secret
 from common.kube.resource import CONFIG_MAP, SECRET
-from common.kube.secrets import Secret, SecretValues, read_secret
+from common.kube.secrets import SecretCache, read_secret
 from common.resources.kind import CustomResource
-from es_operator.objects import config_map
-from es_operator.observation import Observation
-from es_operator.observe import secured_now
+from es_operator.act.cluster import _act_on_security
+from es_operator.observation.cluster import Observation
+from es_operator.observe.cluster import observe_security
 from es_operator.operator import OPERATOR
-from es_operator.rules.auth import tell_nodes, users
-from es_operator.rules.certificates import certificates
-from es_operator.rules.upgrade import release
-from es_operator.secure import secure
+from es_operator.rules.auth import sync_mounted_secrets, user_steps
+from es_operator.rules.bootstrap import desired_config_map
+from es_operator.rules.tls import certificate_steps
+from es_operator.rules.upgrade import target_release
 from tests.support.es.observations import replaced, resource, running, spec_of
 from tests.support.kube.api_server import ApiServer
 
@@ -41,40 +42,42 @@ class Stage:
         self.kind = kind
         self.key = Key(found.kind.key, "ns", "c")
         self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: self.now)
-        self.world.secrets = SecretValues(client)
+        self.world.secrets = SecretCache(client)
         self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
         self.runs = False
         self.unfollowed: dict[str, tuple[str, ...]] = {}
         """While one authority takes over: who does not trust it, and who does not show a certificate of it."""
 
     async def see(self) -> Observation:
-        seen = await secured_now(self.key, self.resource, self.world)
+        observed = await observe_security(self.key, self.resource, self.world)
         if not self.runs:
-            return seen
+            return observed
         nodes = running(spec_of(), "v1")
-        tls = msgspec.structs.replace(seen.tls, **{"distrusting": (), "stale": (), **self.unfollowed})
-        return replaced(seen, tls=tls, workloads=nodes.workloads, pods=nodes.pods, cluster=nodes.cluster, now=self.now)
+        tls = msgspec.structs.replace(observed.tls, **{"untrusting_pods": (), "stale": (), **self.unfollowed})
+        return replaced(
+            observed, tls=tls, workloads=nodes.workloads, pods=nodes.pods, cluster=nodes.cluster, now=self.now
+        )
 
     async def turn(self) -> list[str]:
         """One look, and all that it decides about certificates and users. Returns the calls."""
-        seen = await self.see()
-        steps = (*certificates(seen), *users(seen))
+        observed = await self.see()
+        steps = (*certificate_steps(observed), *user_steps(observed))
         for step in steps:
             assert isinstance(step.action, Call)
-            await secure(step.action, self.key, self.resource, self.world, self.client)
+            await _act_on_security(step.action, self.key, self.resource, self.world, self.client)
         return [_words(step) for step in steps]
 
     async def start(self) -> None:
         """Make it all, write down the terms, and let the nodes run."""
-        seen = await self.see()
-        written = msgspec.json.encode(config_map(seen, release(seen)))
-        self.world.store(CONFIG_MAP).put(msgspec.json.decode(written, type=Body))
+        observed = await self.see()
+        written = msgspec.json.encode(desired_config_map(observed, target_release(observed)))
+        self.world.store(CONFIG_MAP).put(msgspec.json.decode(written, type=RawObject))
         while await self.turn():
             pass
         self.runs = True
 
     async def told(self) -> Plan:
-        return tell_nodes(await self.see()) or Plan()
+        return sync_mounted_secrets(await self.see()) or Plan()
 
     def edit(self, spec: dict[str, Any], **annotations: str) -> None:
         """The resource as a person changed it."""

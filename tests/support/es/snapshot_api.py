@@ -7,7 +7,7 @@ from fnmatch import fnmatchcase
 from typing import Any
 from urllib.parse import unquote
 
-from es_operator.client import NotAnswering
+from es_operator.client.cluster import Unreachable
 
 Answer = tuple[int, Any]
 DONE: dict[str, Any] = {"acknowledged": True}
@@ -55,7 +55,7 @@ class Elasticsearch:
         self.paths_with_snapshots: set[str] | None = None
         """None: the snapshots are in every repository."""
 
-    async def ask(self, method: str, path: str, body: Any = None, timeout: float = 0.0) -> Answer:
+    async def send(self, method: str, path: str, body: Any = None, timeout: float = 0.0) -> Answer:
         path = path.partition("?")[0]
         parts = [unquote(p) for p in path.strip("/").split("/")]
         self.log.append(f"{method} {'/'.join(parts)}")
@@ -64,7 +64,7 @@ class Elasticsearch:
         if self.outages and (path == "/_cluster/state/customs" or parts[-1] in self.snapshots):
             self.outages -= 1
             if self.outages % 2:
-                raise NotAnswering(path)
+                raise Unreachable(path)
             return error(503, "master_not_discovered_exception", "null")
         return self._answer(method, parts, body)
 

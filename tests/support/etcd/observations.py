@@ -7,21 +7,28 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.control.operator import Key
+from common.control.key import Key
 from common.control.plan import Apply, Plan, Step
-from common.kube.objects import Meta
+from common.kube.objects import ObjectMeta
 from common.resources.decode import decode
 from etcd_operator.analyze import analyze
 from etcd_operator.api import v1
 from etcd_operator.api.v1 import EtcdClusterSpec
-from etcd_operator.observation import ClaimSeen, Member, Observation, PodSeen, Protocol, SetSeen, Volume
-from etcd_operator.record import Held, Record
-from etcd_operator.tls import terms
-from etcd_operator.tls.seen import Certificates
-from etcd_operator.versions import Version, parse
+from etcd_operator.api.versions import Version, parse_version
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import (
+    ClusterProtocol,
+    Member,
+    ObservedPod,
+    ObservedPvc,
+    ObservedStatefulSet,
+    VolumeState,
+)
+from etcd_operator.observation.state import ClusterRecord, MemberVolume
+from etcd_operator.observation.tls import TlsObservation, desired_tls_config
 
 KEY = Key(v1.KIND.key, "default", "db")
-META = Meta(name="db", namespace="default", uid="uid-of-db")
+META = ObjectMeta(name="db", namespace="default", uid="uid-of-db")
 
 
 def spec(**fields: Any) -> EtcdClusterSpec:
@@ -32,15 +39,15 @@ def spec(**fields: Any) -> EtcdClusterSpec:
     }
     resource = decode(v1.KIND, manifest)
     assert resource.problem is None, resource.problem
-    wish: EtcdClusterSpec = resource.spec
-    return wish
+    desired: EtcdClusterSpec = resource.spec
+    return desired
 
 
 def new(**fields: Any) -> Observation:
     """A resource of which nothing is there yet."""
-    wish = spec(**fields)
-    tls = Certificates(terms=terms.wished(KEY.name, wish.tls))
-    return Observation(key=KEY, resource=v1.KIND.resource, meta=META, spec=wish, tls=tls)
+    desired = spec(**fields)
+    tls = TlsObservation(config=desired_tls_config(KEY.name, desired.tls))
+    return Observation(key=KEY, resource=v1.KIND.resource, meta=META, spec=desired, tls=tls)
 
 
 def cluster(
@@ -61,13 +68,13 @@ def cluster(
     """
     versions = {m: _version((runs or {}).get(m, made)) for m in members}
     agreed = _version(f"{spoken}.0").line if spoken else min(v.line for v in versions.values())
-    protocol = Protocol(agreed, _version(f"{job}.0").line if job else None, authenticates)
-    pods = replicas if replicas is not None else max(_number(m) for m in members + dirty) + 1
-    seen = [
+    protocol = ClusterProtocol(agreed, _version(f"{job}.0").line if job else None, authenticates)
+    pods = replicas if replicas is not None else max(_ordinal(m) for m in members + dirty) + 1
+    observed = [
         Member(
             id=_id(m),
             pod=_pod(m),
-            ordinal=_number(m),
+            ordinal=_ordinal(m),
             url=f"http://{_pod(m)}.db.default.svc:2380",
             learner=m in learner,
             started=m not in unstarted,
@@ -76,44 +83,44 @@ def cluster(
             raft_index=10_000 - 5_000 * (m in behind),
             version=versions[m] if m not in down + lost + silent + unstarted else None,
             storage=_version(f"{form}.0") if form and versions[m].line >= (3, 6) else None,
-            volume=Volume.GONE if m in lost else Volume.UNKNOWN if m in silent else Volume.THERE,
+            volume=VolumeState.GONE if m in lost else VolumeState.UNKNOWN if m in silent else VolumeState.THERE,
             pod_seconds=1.0 if m in young else 1000.0 if m in silent else 60.0,
         )
         for m in members
     ]
     letters = [chr(ord("a") + i) for i in range(pods)]
     held = {
-        _pod(m): Held(
+        _pod(m): MemberVolume(
             _id(m) + (900 if m in dirty else 0), _volume(m, ephemeral) if m not in lost else "old", m not in learner
         )
         for m in members + dirty
         if m not in silent + unstarted
     }
-    wish = {"storage": {"ephemeral": True}} if ephemeral else {}
+    desired = {"storage": {"ephemeral": True}} if ephemeral else {}
     return Observation(
         key=KEY,
         resource=v1.KIND.resource,
         meta=META,
-        spec=spec(size=size or len(members), version=version, **wish, **fields),
-        stateful_set=SetSeen(
+        spec=spec(size=size or len(members), version=version, **desired, **fields),
+        stateful_set=ObservedStatefulSet(
             uid="sts",
             replicas=pods,
-            version=parse(made),
+            version=parse_version(made),
             image=f"quay.io/coreos/etcd:v{made}",
             claim_spec=None
             if ephemeral
             else {"resources": {"requests": {"storage": "8Gi"}}, "accessModes": ["ReadWriteOnce"]},
         ),
-        record=Record(tuple((_listed(m, unlisted), m.url) for m in seen), True, 7, held),
+        record=ClusterRecord(tuple((_listed(m, unlisted), m.url) for m in observed), True, 7, held),
         pods=tuple(
-            PodSeen(
+            ObservedPod(
                 name=_pod(m),
-                ordinal=_number(m),
+                ordinal=_ordinal(m),
                 uid=f"pod-{m}",
                 outdated=m in outdated,
                 complaint=(complaints or {}).get(m, ""),
                 found_no_data=m in lost,
-                address=f"10.0.0.{_number(m)}",
+                address=f"10.0.0.{_ordinal(m)}",
                 ready=m not in unready + down + lost + silent + unstarted + dirty,
             )
             for m in letters
@@ -121,23 +128,25 @@ def cluster(
         claims=()
         if ephemeral
         else tuple(
-            ClaimSeen(name=f"data-{_pod(m)}", pod=_pod(m), ordinal=_number(m), uid=_volume(m, False), requested=8 << 30)
+            ObservedPvc(
+                name=f"data-{_pod(m)}", pod=_pod(m), ordinal=_ordinal(m), uid=_volume(m, False), requested=8 << 30
+            )
             for m in letters
         ),
-        members=tuple(seen) if known else (),
+        members=tuple(observed) if known else (),
         cluster_id=7 if known else 0,
-        protocol=protocol if known else Protocol(),
+        protocol=protocol if known else ClusterProtocol(),
     )
 
 
-def terminating(seen: Observation, members: str) -> Observation:
+def terminating(observed: Observation, members: str) -> Observation:
     """The same cluster after the PVCs of these members were deleted."""
     pods = {_pod(m) for m in members}
-    return replace(seen, claims=tuple(replace(c, terminating=c.pod in pods) for c in seen.claims))
+    return replace(observed, claims=tuple(replace(c, terminating=c.pod in pods) for c in observed.claims))
 
 
 def _version(text: str) -> Version:
-    found = parse(text)
+    found = parse_version(text)
     assert found is not None, text
     return found
 
@@ -147,33 +156,33 @@ def _listed(member: Member, unlisted: str) -> str:
     return member.pod if joins else f"member-{member.id:x}"
 
 
-def _number(letter: str) -> int:
+def _ordinal(letter: str) -> int:
     return ord(letter) - ord("a")
 
 
 def _id(letter: str) -> int:
-    return 0x100 + _number(letter)
+    return 0x100 + _ordinal(letter)
 
 
 def _pod(letter: str) -> str:
-    return f"db-{_number(letter)}"
+    return f"db-{_ordinal(letter)}"
 
 
 def _volume(letter: str, ephemeral: bool) -> str:
     return f"pod-{letter}" if ephemeral else f"claim-{letter}"
 
 
-def deeds(plan: Plan) -> list[Step]:
+def non_apply_steps(plan: Plan) -> list[Step]:
     """The steps beyond the upkeep of objects."""
     return [s for s in plan.steps if not isinstance(s.action, Apply)]
 
 
-def next_actions(seen: Observation) -> list[str]:
+def next_actions(observed: Observation) -> list[str]:
     """What analyze would do, in words: `RemoveMember db-1`, `Delete Pod db-1`."""
-    return [_words(step) for step in deeds(analyze(seen))]
+    return [_describe(step) for step in non_apply_steps(analyze(observed))]
 
 
-def _words(step: Step) -> str:
+def _describe(step: Step) -> str:
     action: Any = step.action
     name = type(action).__name__
     if name == "Delete":
@@ -185,12 +194,12 @@ def _words(step: Step) -> str:
     return f"{name} {getattr(action, 'pod', None) or getattr(action, 'to_pod', '')}".strip()
 
 
-def reasons(seen: Observation) -> list[str]:
+def reasons(observed: Observation) -> list[str]:
     """The codes of what the cluster waits for."""
-    return [r.code for r in analyze(seen).reasons]
+    return [r.code for r in analyze(observed).reasons]
 
 
-def applied(seen: Observation, kind: str, names: Sequence[str] = ()) -> dict[str, Any]:
+def applied(observed: Observation, kind: str, names: Sequence[str] = ()) -> dict[str, Any]:
     """The manifest of a kind that analyze would apply."""
-    found = [dict(s.action.object) for s in analyze(seen).steps if isinstance(s.action, Apply)]
+    found = [dict(s.action.object) for s in analyze(observed).steps if isinstance(s.action, Apply)]
     return next(m for m in found if m["kind"] == kind and (not names or m["metadata"]["name"] in names))

@@ -6,17 +6,18 @@ from typing import Any
 
 import msgspec
 
-from common.control.decide import decide
-from common.control.job_pods import JOB_NAME
-from common.control.operator import Key, World
+from common.control.key import Key
+from common.control.operator import World
 from common.control.plan import Apply, Plan
+from common.control.planner import compute_plan
 from common.kube.objects import Job, Object, Pod
 from common.kube.resource import JOB, POD, SECRET
 from common.resources.decode import decode
 from common.resources.kind import Kind
 from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.observe import JOB_NAME
+from etcd_operator.observation.backup_result import SnapshotResult, encode_snapshot_result, summarize_manifest
 from etcd_operator.operator import OPERATOR
-from etcd_operator.snapshots.result import Result, listed, written
 
 HOURLY = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "snaps"}}
 CLUSTER = {"version": "3.6.16", "snapshots": [HOURLY]}
@@ -32,11 +33,11 @@ def manifest(revision: int, time: str = START) -> Manifest:
 
 def success(*revisions: int) -> str:
     newest = [manifest(r) for r in revisions]
-    return written(Result(bucket="snaps", taken=listed(newest[0])), newest).decode()
+    return encode_snapshot_result(SnapshotResult(bucket="snaps", taken=summarize_manifest(newest[0])), newest).decode()
 
 
 def failure(reason: str = "BucketMissing") -> str:
-    return written(Result(reason=reason, message="there is none")).decode()
+    return encode_snapshot_result(SnapshotResult(reason=reason, message="there is none")).decode()
 
 
 class Cluster:
@@ -78,7 +79,7 @@ class Cluster:
     async def plan(self, key: Key) -> Plan:
         resource = self.world.resource(key)
         assert resource is not None
-        return await decide(OPERATOR, key, resource, self.world)
+        return await compute_plan(OPERATOR, key, resource, self.world)
 
     async def report(self, key: Key) -> dict[str, Any]:
         """The status as the next look will find it."""

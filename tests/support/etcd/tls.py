@@ -13,25 +13,25 @@ from common.certificates.calls import TlsCall
 from common.control.operator import World
 from common.control.plan import Step
 from common.kube.client import Client
-from common.kube.objects import Object
+from common.kube.objects import Object, Secret
 from common.kube.resource import SECRET
-from common.kube.secrets import Secret, SecretValues, read_secret
+from common.kube.secrets import SecretCache, read_secret
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-from etcd_operator.act import desk
+from etcd_operator.act.tls import certificate_issuer
 from etcd_operator.api import v1
-from etcd_operator.observation import Observation
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.tls import TlsConfig, desired_tls_config
+from etcd_operator.observe.tls import observe_tls
 from etcd_operator.operator import OPERATOR
-from etcd_operator.rules.certificates import certificates
-from etcd_operator.tls import terms
-from etcd_operator.tls.look import look
+from etcd_operator.rules.tls import certificate_steps
 from tests.support.etcd.observations import KEY, cluster
 from tests.support.kube.api_server import ApiServer
 
 DAY = 86400.0
 
 
-class Stage:
+class TlsHarness:
     """A cluster of three members, on terms that its resource asks for."""
 
     def __init__(self, api: ApiServer, client: Client, resource: CustomResource) -> None:
@@ -40,48 +40,52 @@ class Stage:
         self.client = client
         self.resource = resource
         self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: self.now)
-        self.world.secrets = SecretValues(client)
+        self.world.secrets = SecretCache(client)
         self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
         self.trusts = {"db-0": "", "db-1": "", "db-2": ""}
         """What each pod was started with."""
         self.template = ""
         self.stale: tuple[str, ...] = ()
-        self.made = False
+        self.managed = False
 
     @property
-    def terms(self) -> terms.Terms:
-        return terms.wished(KEY.name, self.resource.spec.tls)
+    def config(self) -> TlsConfig:
+        return desired_tls_config(KEY.name, self.resource.spec.tls)
 
     async def see(self) -> Observation:
-        seen = await look(KEY, self.resource, self.resource.spec, self.terms, self.template, self.world)
+        observed = await observe_tls(KEY, self.resource, self.resource.spec, self.config, self.template, self.world)
         whole = cluster("abc")
         made = whole.stateful_set
         assert made is not None
-        found = msgspec.structs.replace(seen.certificates, stale=self.stale)
+        found = msgspec.structs.replace(observed.certificates, stale=self.stale)
         return msgspec.structs.replace(
             whole,
             meta=self.resource.metadata,
             spec=self.resource.spec,
             now=self.now,
             tls=found,
-            credentials=seen.credentials,
-            stateful_set=msgspec.structs.replace(made, terms=self.terms, trust=self.template) if self.made else None,
-            pods=tuple(msgspec.structs.replace(p, trust=self.trusts[p.name]) for p in whole.pods) if self.made else (),
-            members=whole.members if self.made else (),
+            credentials=observed.credentials,
+            stateful_set=msgspec.structs.replace(made, terms=self.config, trust=self.template)
+            if self.managed
+            else None,
+            pods=tuple(msgspec.structs.replace(p, trust=self.trusts[p.name]) for p in whole.pods)
+            if self.managed
+            else (),
+            members=whole.members if self.managed else (),
         )
 
     async def turn(self) -> list[str]:
         """One look, and all that it decides about certificates. Returns the calls and why."""
-        steps = certificates(await self.see())
+        steps = certificate_steps(await self.see())
         for step in steps:
             assert isinstance(step.action, TlsCall)
-            await desk(KEY, self.resource, self.world, self.client).do(step.action)
+            await certificate_issuer(KEY, self.resource, self.world, self.client).do(step.action)
         self.template = (await self.see()).tls.trust
-        return [_words(step) for step in steps]
+        return [_describe(step) for step in steps]
 
     def start(self, *pods: str) -> None:
         """These pods start from the present template; all if none is named."""
-        self.made = True
+        self.managed = True
         for pod in pods or self.trusts:
             self.trusts[pod] = self.template
 
@@ -107,7 +111,7 @@ class Stage:
         self.world.store(SECRET).discard(KEY.namespace, name)
 
 
-def _words(step: Step) -> str:
+def _describe(step: Step) -> str:
     action: Any = step.action
     parts = getattr(action, "parts", ())
     by = "" if getattr(action, "by_newest", True) else " by the former"
@@ -115,7 +119,7 @@ def _words(step: Step) -> str:
 
 
 @asynccontextmanager
-async def stage(**tls: Any) -> AsyncIterator[Stage]:
+async def tls_harness(**tls: Any) -> AsyncIterator[TlsHarness]:
     manifest = {
         "metadata": {"name": "db", "namespace": "default", "uid": "uid-of-db"},
         "spec": {"version": "3.6.16", "tls": tls},
@@ -124,4 +128,4 @@ async def stage(**tls: Any) -> AsyncIterator[Stage]:
     assert resource.problem is None, resource.problem
     api = ApiServer()
     async with api.client() as client:
-        yield Stage(api, client, resource)
+        yield TlsHarness(api, client, resource)

@@ -1,4 +1,4 @@
-"""Faults between an operator and the API server: a proxy, and the words in which its faults are asked for.
+"""Fault injection between an operator and the API server: a proxy, and the rules that configure it.
 
-Nothing here knows what the operator runs; every operator's tests can use it.
+The package is independent of any application, so every operator's tests can use it.
 """

@@ -1,4 +1,4 @@
-"""What really came to be and went, seen by an eye of its own that looks past the proxy."""
+"""Counts object creations and deletions through a direct watch that bypasses the proxy."""
 
 from __future__ import annotations
 
@@ -10,26 +10,26 @@ from types import TracebackType
 from typing import Self
 
 from common.kube.client import Client
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
-EVERYWHERE = "kube-root-ca.crt"
-"""A ConfigMap that each namespace gets from Kubernetes itself, some time."""
+ROOT_CA_CONFIG_MAP = "kube-root-ca.crt"
+"""The ConfigMap that Kubernetes adds to every namespace at an unpredictable time."""
 Count = Counter[tuple[str, str, str]]
-"""How often each object was `created` or `deleted`: by that word, its kind and its name."""
+"""Counts by action (`created` or `deleted`), kind and name."""
 
 
 class Audit:
-    """Counts the objects of some kinds in a namespace as they come and go; an async context manager.
+    """An async context manager that counts creations and deletions of some kinds in a namespace.
 
-    An object counts by its UID, so one that is deleted and made anew was created twice. `called` takes out of its name
-    what differs between two runs.
+    Objects are identified by UID, so a recreated object counts as created twice. `called` removes the run-specific
+    parts of a name.
     """
 
     def __init__(
-        self, access: Access, namespace: str, resources: Sequence[Resource], called: Callable[[str], str] = str
+        self, access: ClientConfig, namespace: str, resources: Sequence[Resource], called: Callable[[str], str] = str
     ) -> None:
         self.count: Count = Counter()
         self._called = called
@@ -56,7 +56,7 @@ class Audit:
 
     def _note(self, kind: str, old: Object | None, new: Object | None) -> None:
         name = (new or old).metadata.name
-        if name == EVERYWHERE:
+        if name == ROOT_CA_CONFIG_MAP:
             return
         name = self._called(name)
         if new is not None and new.metadata.uid not in self._born:

@@ -1,7 +1,7 @@
-"""An operator as a process of its own, that can be killed at any moment and is back in a moment.
+"""An operator in a separate process that can be killed at any time and restarts quickly.
 
-It is forked from a process that has everything imported already, and so starts in hundredths of a second: what is
-tested is hundreds of restarts, not Python's start.
+It is forked from a server that has already imported everything, so it starts in tens of milliseconds and a test can
+afford hundreds of restarts.
 """
 
 from __future__ import annotations
@@ -17,18 +17,19 @@ from pathlib import Path
 
 import aiohttp
 
-from common.control import run
+from common.control import manager
 from common.control.cli import main
-from common.control.operator import Key, Operator, World
+from common.control.key import Key
+from common.control.operator import Operator, World
 from common.control.plan import Call
 from common.kube import informer
 from common.kube.client import Client
-from tests.support.faults.asked import TOLD
+from tests.support.faults.request_info import REPORT_PATH
 
-LONGEST_PAUSE = 1.0  # seconds between tries at a watch
+MAX_BACKOFF_SECONDS = 1.0  # between watch retries
 READY = "Caches are filled"
 PRELOADED = (
-    "common.control.run",
+    "common.control.manager",
     "kopf",
     "tests.support.faults.process",
     "etcd_operator.operator",
@@ -38,7 +39,7 @@ _context: ForkServerContext | None = None
 
 
 class OperatorProcess:
-    """One life of an operator."""
+    """One run of an operator."""
 
     def __init__(self, module: str, kubeconfig: Path, namespace: str, log: Path, told: str) -> None:
         self._log = log
@@ -50,22 +51,22 @@ class OperatorProcess:
 
     @property
     def ready(self) -> bool:
-        """Its caches are filled; it works from now on."""
+        """Whether the caches are synced and the operator is reconciling."""
         with self._log.open("rb") as log:
             log.seek(self._begin)
             return READY.encode() in log.read()
 
     @property
     def alive(self) -> bool:
-        """It has not ended."""
+        """Whether the process is running."""
         return self._process.is_alive()
 
     def kill(self) -> None:
-        """SIGKILL: nothing is said, written or released any more."""
+        """Send SIGKILL, so that nothing more is written or released."""
         self._process.kill()
 
     async def ended(self) -> None:
-        """Wait until it is gone."""
+        """Wait until the process has exited."""
         loop, gone = asyncio.get_running_loop(), asyncio.Event()
         loop.add_reader(self._process.sentinel, gone.set)
         try:
@@ -75,7 +76,7 @@ class OperatorProcess:
         self._process.join()
 
     def close(self) -> None:
-        """Kill it and wait."""
+        """Kill the process and wait for it."""
         self.kill()
         self._process.join(10)
 
@@ -89,27 +90,27 @@ def _forkserver(module: str) -> ForkServerContext:
 
 
 def _run(module: str, kubeconfig: str, namespace: str, log: str, told: str) -> None:
-    """In the new process: as `python -m <operator> run`."""
+    """Run the equivalent of `python -m <operator> run` in the child process."""
     with Path(log).open("a") as file:
         os.dup2(file.fileno(), 1)
         os.dup2(file.fileno(), 2)
-    # After a storm an operator may lie low for half a minute. That is right, but tests would wait for it each time.
-    informer.LONGEST_PAUSE = run.LONGEST_PAUSE = LONGEST_PAUSE
+    # After many failures the operator correctly backs off for up to 30 s, which would slow every test down.
+    informer.MAX_BACKOFF_SECONDS = manager.MAX_BACKOFF_SECONDS = MAX_BACKOFF_SECONDS
     operator: Operator = importlib.import_module(module).OPERATOR
     os.environ["POD_NAMESPACE"] = namespace
     arguments = ["run", "--kubeconfig", kubeconfig, "--namespace", namespace, "--metrics-bind-address", "127.0.0.1:0"]
-    sys.exit(main(_telling(operator, told), [*arguments, "--log-format", "text"]))
+    sys.exit(main(_reporting_calls(operator, told), [*arguments, "--log-format", "text"]))
 
 
-def _telling(operator: Operator, url: str) -> Operator:
-    """The operator, but for that it tells the proxy of each call of its application's API, once that was carried out.
+def _reporting_calls(operator: Operator, url: str) -> Operator:
+    """Wrap an operator so that it reports each completed application call to the proxy.
 
-    So calls count as writes, and it can be cut off right after one.
+    Calls then count as writes, and the operator can be cut off right after one.
     """
 
     async def act(call: Call, key: Key, world: World, client: Client) -> None:
         await operator.act(call, key, world, client)
-        async with aiohttp.ClientSession() as session, session.put(f"{url}{TOLD}{type(call).__name__}") as said:
+        async with aiohttp.ClientSession() as session, session.put(f"{url}{REPORT_PATH}{type(call).__name__}") as said:
             said.raise_for_status()
 
     return dataclasses.replace(operator, act=act)

@@ -1,7 +1,7 @@
-"""The proxy: everything passes through, but for what a rule says.
+"""The fault proxy, which forwards every request unless a rule says otherwise.
 
-Between the client and it there is plain HTTP on the loopback; towards the API server it speaks with the access it was
-given. A client that was stopped gets no answer any more, on old connections or new ones, until `resume`.
+Clients connect with plain HTTP on loopback, and the proxy uses its own credentials for the API server. A stopped client
+gets no response on any connection until `resume` is called.
 """
 
 from __future__ import annotations
@@ -18,42 +18,42 @@ from aiohttp import web
 from msgspec import Struct
 from yarl import URL
 
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from common.workload.names import INSTANCE
-from tests.support.faults.answers import Answer, CutOff, after, before, end
-from tests.support.faults.asked import Asked, asked_of
-from tests.support.faults.happening import Faults
+from tests.support.faults.injector import FaultInjector
+from tests.support.faults.request_info import RequestInfo, parse_request
+from tests.support.faults.responses import CutOff, UpstreamResponse, after, before, end
+from tests.support.faults.rules import Fault, Rule, Stale, Stop
 from tests.support.faults.stream import Stream
-from tests.support.faults.vocabulary import Fault, Rule, Stale, Stop
 
-LONGEST_EVENT = 1 << 22  # bytes; twice the largest object that etcd takes, and then some
-_PASSED_ON = ("Accept", "Content-Type")
-_GIVEN_BACK = ("Content-Type", "Retry-After", "Warning")
+MAX_EVENT_BYTES = 1 << 22  # more than twice the largest object that etcd accepts
+_REQUEST_HEADERS = ("Accept", "Content-Type")
+_RESPONSE_HEADERS = ("Content-Type", "Retry-After", "Warning")
 
 
 class Write(Struct, frozen=True):
-    """A write that reached the API server, or was told of."""
+    """A write that reached the API server, or a reported application call."""
 
-    asked: Asked
+    asked: RequestInfo
     status: int
 
     @property
     def took_effect(self) -> bool:
-        """It was not refused."""
+        """Whether the write was accepted."""
         return 200 <= self.status < 300
 
 
 class Proxy:
-    """Between one client and one API server; an async context manager."""
+    """An async context manager that runs a proxy between one client and one API server."""
 
-    def __init__(self, access: Access, rules: Iterable[Rule] = (), seed: int = 0) -> None:
-        self.faults = Faults(rules, seed)
+    def __init__(self, access: ClientConfig, rules: Iterable[Rule] = (), seed: int = 0) -> None:
+        self.faults = FaultInjector(rules, seed)
         self.writes: list[Write] = []
         self.on_stop: Callable[[], object] = lambda: None
-        """Called when a rule stops the client, before anything else can come from it: end its process here."""
+        """Called when a rule stops the client, before its next request. Kill the client's process here."""
         self.stopped = asyncio.Event()
         self._access = access
-        self._first_lists: dict[str, Answer] = {}
+        self._first_lists: dict[str, UpstreamResponse] = {}
         self._listed: set[str] = set()
         self._connections: set[asyncio.BaseTransport] = set()
         self._runner = web.ServerRunner(web.Server(self._serve, handler_cancellation=True), shutdown_timeout=0)
@@ -63,7 +63,7 @@ class Proxy:
         self._upstream = aiohttp.ClientSession(
             connector=connector,
             auto_decompress=False,
-            read_bufsize=LONGEST_EVENT,
+            read_bufsize=MAX_EVENT_BYTES,
             timeout=aiohttp.ClientTimeout(total=None, sock_connect=10),
         )
         await self._runner.setup()
@@ -80,17 +80,17 @@ class Proxy:
         await self._upstream.close()
 
     def cut(self) -> None:
-        """Cut all of the client's connections in the middle of whatever is said."""
+        """Abort all of the client's connections."""
         for connection in list(self._connections):
             connection.abort()
 
     def resume(self) -> None:
-        """Let a client through again, one that was started anew."""
+        """Accept requests again, from a restarted client."""
         self._listed.clear()
         self.stopped.clear()
 
     def kubeconfig(self) -> str:
-        """For a client: JSON is YAML."""
+        """Return a kubeconfig for the client as JSON, which is valid YAML."""
         named = {"name": "faults"}
         return json.dumps(
             {
@@ -109,47 +109,49 @@ class Proxy:
             return _cut(request)
         self._connections.add(connection)
         try:
-            asked = asked_of(request.method, request.path, request.query, request.headers.get("Content-Type", ""))
-            faults = self.faults.of(asked)
-            if asked.verb == "watch":
-                return await self._watch(request, asked, faults)
-            return await self._exchange(request, asked, faults)
+            info = parse_request(request.method, request.path, request.query, request.headers.get("Content-Type", ""))
+            faults = self.faults.of(info)
+            if info.verb == "watch":
+                return await self._watch(request, info, faults)
+            return await self._exchange(request, info, faults)
         except (CutOff, aiohttp.ClientConnectionError):
             return _cut(request)
         finally:
             self._connections.discard(connection)
 
-    async def _exchange(self, request: web.BaseRequest, asked: Asked, faults: list[Fault]) -> web.StreamResponse:
+    async def _exchange(self, request: web.BaseRequest, info: RequestInfo, faults: list[Fault]) -> web.StreamResponse:
         body = await request.read()
         for fault in faults:
             if (refused := await before(fault)) is not None:
                 return refused
         if self.stopped.is_set():
             raise CutOff
-        # Carried out to its end, whatever becomes of the client meanwhile.
-        carrying = asyncio.ensure_future(self._carry_out(request, asked, body, faults))
-        carrying.add_done_callback(_is_known)
+        # The upstream request completes even if the client disconnects.
+        carrying = asyncio.ensure_future(self._forward(request, info, body, faults))
+        carrying.add_done_callback(_ignore_failure)
         answer = await asyncio.shield(carrying)
         for fault in faults:
             if (other := await after(fault, request, answer)) is not None:
                 return other
         return web.Response(status=answer.status, headers=answer.headers, body=answer.body)
 
-    async def _carry_out(self, request: web.BaseRequest, asked: Asked, body: bytes, faults: list[Fault]) -> Answer:
-        """Ask the API server. As soon as it answered, a write is noted, and the client stopped if that is its end."""
-        answer = Answer(200, {}, b"") if asked.verb == "call" else await self._pass_on(request, body)
-        if asked.writes:
-            self.writes.append(Write(asked, answer.status))
+    async def _forward(
+        self, request: web.BaseRequest, info: RequestInfo, body: bytes, faults: list[Fault]
+    ) -> UpstreamResponse:
+        """Forward a request. On the response, record a write and stop the client if a rule says so."""
+        answer = UpstreamResponse(200, {}, b"") if info.verb == "call" else await self._pass_on(request, body)
+        if info.writes:
+            self.writes.append(Write(info, answer.status))
         if any(isinstance(fault, Stop) for fault in faults):
             self.stopped.set()
             self.on_stop()
             self.cut()
-        return self._listing(request, answer, faults) if asked.verb == "list" else answer
+        return self._listing(request, answer, faults) if info.verb == "list" else answer
 
-    def _listing(self, request: web.BaseRequest, answer: Answer, faults: list[Fault]) -> Answer:
-        """No API server goes back behind what it told a client before: stale is only the first list after a start.
+    def _listing(self, request: web.BaseRequest, answer: UpstreamResponse, faults: list[Fault]) -> UpstreamResponse:
+        """Make only the first list after a start stale, since an API server never goes back behind what it served.
 
-        Nor is a look at one cluster, which is taken right before a step that rests on it.
+        The live read of one cluster that precedes a dependent step is never stale either.
         """
         path = request.path_qs
         if INSTANCE in request.query.get("labelSelector", ""):
@@ -159,43 +161,43 @@ class Proxy:
         self._listed.add(path)
         return first if stale else answer
 
-    async def _pass_on(self, request: web.BaseRequest, body: bytes) -> Answer:
+    async def _pass_on(self, request: web.BaseRequest, body: bytes) -> UpstreamResponse:
         async with self._upstream.request(
             request.method, self._url(request), data=body or None, headers=self._headers(request)
         ) as said:
-            headers = {name: said.headers[name] for name in _GIVEN_BACK if name in said.headers}
-            return Answer(said.status, headers, await said.read())
+            headers = {name: said.headers[name] for name in _RESPONSE_HEADERS if name in said.headers}
+            return UpstreamResponse(said.status, headers, await said.read())
 
-    async def _watch(self, request: web.BaseRequest, asked: Asked, faults: list[Fault]) -> web.StreamResponse:
+    async def _watch(self, request: web.BaseRequest, info: RequestInfo, faults: list[Fault]) -> web.StreamResponse:
         for fault in faults:
             if (refused := await before(fault)) is not None:
                 return refused
         async with self._upstream.get(self._url(request), headers=self._headers(request)) as said:
             if said.status != 200:
                 return web.Response(status=said.status, body=await said.read(), content_type="application/json")
-            told = web.StreamResponse(headers={"Content-Type": "application/json"})
-            told.enable_chunked_encoding()
-            await told.prepare(request)
+            response = web.StreamResponse(headers={"Content-Type": "application/json"})
+            response.enable_chunked_encoding()
+            await response.prepare(request)
             try:
-                await self._tell(said.content, told, request, faults)
+                await self._send_events(said.content, response, request, faults)
             except (ConnectionError, aiohttp.ClientError):
                 raise CutOff from None
-            return told
+            return response
 
-    async def _tell(
-        self, events: aiohttp.StreamReader, told: web.StreamResponse, request: web.BaseRequest, faults: list[Fault]
+    async def _send_events(
+        self, events: aiohttp.StreamReader, response: web.StreamResponse, request: web.BaseRequest, faults: list[Fault]
     ) -> None:
         clock = asyncio.get_running_loop().time
-        stream = Stream(faults, self.faults.dice, clock())
+        stream = Stream(faults, self.faults.rng, clock())
         reading: asyncio.Task[bytes] | None = None
         try:
             while True:
                 for event in stream.due(clock()):
-                    await told.write(event)
+                    await response.write(event)
                 if (by := stream.ending(clock())) is not None:
                     for event in stream.rest():
-                        await told.write(event)
-                    await end(by, told, request)
+                        await response.write(event)
+                    await end(by, response, request)
                     return
                 reading = reading or asyncio.ensure_future(events.readline())
                 wakes = stream.wakes()
@@ -205,7 +207,7 @@ class Proxy:
                     event, reading = reading.result(), None
                     if not event.endswith(b"\n"):
                         for held in stream.rest():
-                            await told.write(held)
+                            await response.write(held)
                         return
                     stream.take(event, clock())
         finally:
@@ -218,12 +220,12 @@ class Proxy:
         return URL(f"{self._access.server}{request.raw_path}", encoded=True)
 
     def _headers(self, request: web.BaseRequest) -> dict[str, str]:
-        passed = {name: request.headers[name] for name in _PASSED_ON if name in request.headers}
+        passed = {name: request.headers[name] for name in _REQUEST_HEADERS if name in request.headers}
         return {**passed, "Accept-Encoding": "identity", **self._access.headers()}
 
 
-def _is_known(carried: asyncio.Future[Answer]) -> None:
-    """A failure of what nobody waits for any more is no news."""
+def _ignore_failure(carried: asyncio.Future[UpstreamResponse]) -> None:
+    """Retrieve the exception of a request that is no longer awaited, so that asyncio does not log it."""
     if not carried.cancelled():
         carried.exception()
 

@@ -1,4 +1,4 @@
-"""The objects of a namespace, without what differs between two runs that come to the same."""
+"""The objects of a namespace, normalized so that two equivalent runs compare equal."""
 
 from __future__ import annotations
 
@@ -11,22 +11,22 @@ import msgspec
 from msgspec import field
 
 from common.kube.client import Client
-from common.kube.compare import HASH
+from common.kube.compare import APPLIED_HASH
 from common.kube.objects import Object
 from common.kube.resource import Resource
-from tests.support.faults.audit import EVERYWHERE
+from tests.support.faults.audit import ROOT_CA_CONFIG_MAP
 
 State = dict[str, Any]
-"""By kind and name."""
-_OF_ONE_RUN = frozenset(
+"""Objects by kind and name."""
+_VOLATILE_FIELDS = frozenset(
     {
         "uid", "resourceVersion", "generation", "observedGeneration", "creationTimestamp", "managedFields",
         "lastTransitionTime", "lastUpdateTime", "startTime", "clusterIP", "clusterIPs", "hostIP", "hostIPs", "podIP",
         "podIPs", "nodeName", "restartCount", "lastState", "imageID", "controller-revision-hash", "currentRevision",
-        "updateRevision", "collisionCount", "dbSize", "dbSizeInUse", HASH,
+        "updateRevision", "collisionCount", "dbSize", "dbSizeInUse", APPLIED_HASH,
     }
 )  # fmt: skip
-_WORDS = (
+_REPLACEMENTS = (
     (re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}"), "<uid>"),
     (re.compile(r"\b[0-9a-f]{11,16}\b"), "<id>"),
     (re.compile(r"\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z"), "<time>"),
@@ -34,8 +34,8 @@ _WORDS = (
 )
 
 
-class Whole(Object, kw_only=True):
-    """An object with everything that may be told of it."""
+class FullObject(Object, kw_only=True):
+    """An object with all fields that are compared."""
 
     spec: dict[str, Any] = field(default_factory=dict)
     status: dict[str, Any] = field(default_factory=dict)
@@ -43,30 +43,30 @@ class Whole(Object, kw_only=True):
 
 
 async def state(
-    client: Client, namespace: str, resources: Sequence[Resource], alike: Mapping[str, str] | None = None
+    client: Client, namespace: str, resources: Sequence[Resource], replacements: Mapping[str, str] | None = None
 ) -> State:
-    """The objects as they are now. `alike`: further words, by regular expression, and what they are replaced by."""
+    """Return the current objects. `replacements` maps further regular expressions to their placeholders."""
     words = [
         (re.compile(re.escape(namespace)), "<namespace>"),
-        *_WORDS,
-        *((re.compile(pattern), word) for pattern, word in (alike or {}).items()),
+        *_REPLACEMENTS,
+        *((re.compile(pattern), word) for pattern, word in (replacements or {}).items()),
     ]
-    lists = await asyncio.gather(*(client.list_(resource, namespace, Whole) for resource in resources))
+    lists = await asyncio.gather(*(client.list_(resource, namespace, FullObject) for resource in resources))
     found = {}
     for resource, (objects, _) in zip(resources, lists, strict=True):
         for seen in objects:
             whole = msgspec.to_builtins(seen)
             if resource.kind == "PodDisruptionBudget":
-                del whole["status"]  # another controller counts the pods, a moment later
+                del whole["status"]  # another controller updates the pod counts with a delay
             if resource.kind == "Secret":
                 whole["data"] = sorted(whole["data"])
-            found[f"{resource.kind}/{_normal(seen.metadata.name, words)}"] = _normal(whole, words)
-    found.pop(f"ConfigMap/{EVERYWHERE}", None)
+            found[f"{resource.kind}/{_normalize(seen.metadata.name, words)}"] = _normalize(whole, words)
+    found.pop(f"ConfigMap/{ROOT_CA_CONFIG_MAP}", None)
     return found
 
 
 def differences(one: Any, other: Any, at: str = "") -> list[str]:
-    """Where two states differ, one line each."""
+    """Return one line for each difference between two states."""
     if isinstance(one, dict) and isinstance(other, dict):
         lines = []
         for key in sorted(one.keys() | other.keys()):
@@ -81,11 +81,11 @@ def differences(one: Any, other: Any, at: str = "") -> list[str]:
     return [] if one == other else [f"{at}: {one!r} != {other!r}"]
 
 
-def _normal(value: Any, words: Sequence[tuple[re.Pattern[str], str]]) -> Any:
+def _normalize(value: Any, words: Sequence[tuple[re.Pattern[str], str]]) -> Any:
     if isinstance(value, dict):
-        return {_normal(k, words): _normal(v, words) for k, v in value.items() if k not in _OF_ONE_RUN}
+        return {_normalize(k, words): _normalize(v, words) for k, v in value.items() if k not in _VOLATILE_FIELDS}
     if isinstance(value, list | tuple):
-        return [_normal(v, words) for v in value]
+        return [_normalize(v, words) for v in value]
     if isinstance(value, str):
         for pattern, word in words:
             value = pattern.sub(word, value)

@@ -1,4 +1,4 @@
-"""The events of one watch on their way through: held, repeated, put in another order, lost. Without a clock."""
+"""Delays, repeats, reorders and drops the events of one watch. The caller supplies the time."""
 
 from __future__ import annotations
 
@@ -6,15 +6,15 @@ import heapq
 import random
 from collections.abc import Iterable, Iterator
 
-from tests.support.faults.vocabulary import End, Ending, Fault, Lag, Lose, Repeat, Shuffle
+from tests.support.faults.rules import End, Ending, Fault, Lag, Lose, Repeat, Shuffle
 
 
 class Stream:
-    """Takes events in, and says which are to be told when. Times are seconds of any clock, given by the caller."""
+    """Buffers events and decides when each is delivered. Times are seconds of any clock."""
 
-    def __init__(self, faults: Iterable[Fault], dice: random.Random, now: float) -> None:
+    def __init__(self, faults: Iterable[Fault], rng: random.Random, now: float) -> None:
         self._faults = list(faults)
-        self._dice = dice
+        self._rng = rng
         self._held: list[tuple[float, int, bytes]] = []
         self._number = 0
         self._told = 0
@@ -25,27 +25,27 @@ class Stream:
                 self._end(now + fault.seconds, fault.by)
 
     def take(self, event: bytes, now: float) -> None:
-        """An event of the real watch."""
+        """Accept an event from the real watch."""
         due = [now]
         for fault in self._faults:
             match fault:
                 case Lag(seconds=longest):
-                    # In order: none before the one that came before it.
-                    self._latest = max(self._latest, now + self._dice.uniform(0, longest))
+                    # Preserve the order: never deliver before the previous event.
+                    self._latest = max(self._latest, now + self._rng.uniform(0, longest))
                     due[0] = max(due[0], self._latest)
                 case Shuffle(seconds=longest):
-                    due[0] += self._dice.uniform(0, longest)
-                case Repeat(share=share, seconds=longest) if self._dice.random() < share:
-                    due.append(due[0] + self._dice.uniform(0, longest))
-                case Lose(share=share, seconds=seconds, by=by) if self._dice.random() < share:
+                    due[0] += self._rng.uniform(0, longest)
+                case Repeat(share=share, seconds=longest) if self._rng.random() < share:
+                    due.append(due[0] + self._rng.uniform(0, longest))
+                case Lose(share=share, seconds=seconds, by=by) if self._rng.random() < share:
                     self._end(now + seconds, by)
                     return
         for at in due:
-            self._number += 1  # events of one time stay in their order
+            self._number += 1  # events with the same time keep their order
             heapq.heappush(self._held, (at, self._number, event))
 
     def due(self, now: float) -> Iterator[bytes]:
-        """The events to be told by now; none after the watch has ended."""
+        """Yield the events that are due. None are due after the watch has ended."""
         while self._held and self._held[0][0] <= now and self.ending(now) is None:
             self._told += 1
             yield heapq.heappop(self._held)[2]
@@ -54,24 +54,24 @@ class Stream:
                     self._end(now, fault.by)
 
     def rest(self) -> Iterator[bytes]:
-        """What must be told before the end comes.
+        """Yield the events that must be delivered before the watch ends.
 
-        Who resumes from the last event gets the later ones anew. But where the order was not kept, one that is held
-        may be older than one that was told, and would be lost without a word.
+        A client that resumes from its last event receives the later ones again. After reordering, however, a buffered
+        event may be older than a delivered one, and would be lost silently.
         """
         if self._over is None or any(isinstance(fault, Shuffle) for fault in self._faults):
             while self._held:
                 yield heapq.heappop(self._held)[2]
 
     def wakes(self) -> float | None:
-        """When there is something to be done; None: not before the next event."""
+        """Return the time of the next action, or None if there is none before the next event."""
         times = [self._held[0][0]] if self._held else []
         if self._over is not None:
             times.append(self._over[0])
         return min(times, default=None)
 
     def ending(self, now: float) -> Ending | None:
-        """How it ends, once the time has come."""
+        """Return how the watch ends, once its end is due."""
         return self._over[1] if self._over is not None and self._over[0] <= now else None
 
     def _end(self, at: float, by: Ending) -> None:

@@ -13,7 +13,7 @@ from aiohttp import web
 from aiohttp.test_utils import TestServer
 
 from common.kube.client import MERGE_PATCH, Client
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 
 Json = dict[str, Any]
 
@@ -52,7 +52,7 @@ class ApiServer:
         app = web.Application(client_max_size=1 << 24)
         app.router.add_route("*", "/{path:.*}", self._serve)
         async with TestServer(app) as server:
-            async with Client(Access(server=str(server.make_url("")).rstrip("/"), **access)) as client:
+            async with Client(ClientConfig(server=str(server.make_url("")).rstrip("/"), **access)) as client:
                 yield client
             self.cut_watches()
 

@@ -9,19 +9,19 @@ from contextlib import asynccontextmanager
 from aiohttp import web
 from aiohttp.test_utils import TestServer
 
-from common.control.bring_in import Intake, run_kopf
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
 from common.control.operator import World
-from common.kube.config import access_from
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Subject
+from common.control.source import ResourceSource, run_kopf
+from common.kube.config import load_client_config
 from tests.support.kube.api_server import failure
 from tests.toy.operator import BOX
-from tests.unit.control.test_run import Discoverable
-from tests.unit.kube.test_config import kubeconfig
+from tests.unit.common.control.test_manager import Discoverable
+from tests.unit.common.kube.test_config import kubeconfig
 
 V1 = "client.authentication.k8s.io/v1"
-CA = new_authority("ca", time.time())
-SERVING = certify(CA, Subject(common_name="api", names=("api.test",), server=True), time.time(), 86400)
+CA = generate_ca("ca", time.time())
+SERVING = issue_certificate(CA, Subject(common_name="api", names=("api.test",), server=True), time.time(), 86400)
 
 
 class SecureApi(Discoverable):
@@ -54,7 +54,7 @@ class SecureApi(Discoverable):
 
     def access(self, user, **cluster):
         cluster = {"server": self.url, "certificate-authority": "ca.crt", "tls-server-name": "api.test"} | cluster
-        return access_from(kubeconfig(self.folder / "config", user=user, cluster=cluster))
+        return load_client_config(kubeconfig(self.folder / "config", user=user, cluster=cluster))
 
     async def _serve(self, request):
         peer = request.get_extra_info("peercert")
@@ -81,7 +81,7 @@ class Plugin:
     def issue(self, identity, form="token", expires=None):
         status = {"token": identity}
         if form == "certificate":
-            pair = certify(CA, Subject(common_name=identity, client=True), time.time(), 86400)
+            pair = issue_certificate(CA, Subject(common_name=identity, client=True), time.time(), 86400)
             status = {"clientCertificateData": pair.certificate.decode(), "clientKeyData": pair.key.decode()}
         self.answer(status | {"expirationTimestamp": expires})
 
@@ -108,7 +108,7 @@ async def kopf_watching(api, access):
     async def end_work():
         api.cut_watches()  # kopf waits for all tasks of the process
 
-    intake = Intake(World((BOX,), (), clock=time.time), (BOX,), keys.append)
+    intake = ResourceSource(World((BOX,), (), clock=time.time), (BOX,), keys.append)
     task = asyncio.create_task(run_kopf(intake, (BOX,), ["a"], access, stop, end_work))
     try:
         yield keys, task

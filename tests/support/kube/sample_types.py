@@ -9,7 +9,7 @@ from msgspec import Meta, Struct, field
 
 from common.kube.resource import Resource
 from common.resources.fields import (
-    OPEN,
+    PRESERVE_UNKNOWN,
     Conditions,
     Duration,
     Embedded,
@@ -27,7 +27,7 @@ from common.resources.fields import (
     matching,
     rule,
 )
-from common.resources.kind import AGE, Column, Kind, Rule, Scale
+from common.resources.kind import AGE, Column, Kind, Scale, ValidationRule
 
 
 class Mode(enum.Enum):
@@ -79,7 +79,7 @@ class Spec(Struct, rename="camel", frozen=True, kw_only=True):
     resources: Resources = Resources()
     affinity: Embedded | None = None
     tolerations: EmbeddedList = field(default_factory=list)
-    section: Annotated[Section, OPEN] = Section()
+    section: Annotated[Section, PRESERVE_UNKNOWN] = Section()
     max_size: Annotated[int | None, rule("self % 2 == 1", "maxSize must be odd")] = None
     client_node_replicas: Annotated[int | None, doc("A name with dashes.")] = field(
         default=None, name="client-node-replicas"
@@ -109,7 +109,7 @@ KIND = Kind(
         AGE,
     ),
     scale=Scale(),
-    spec_rules=(Rule("!has(self.maxSize) || self.size <= self.maxSize", "size must not exceed maxSize"),),
+    spec_rules=(ValidationRule("!has(self.maxSize) || self.size <= self.maxSize", "size must not exceed maxSize"),),
     doc="A sample of everything.",
 )
 

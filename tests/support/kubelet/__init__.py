@@ -1,5 +1,5 @@
-"""Plays the kubelet before a real API server without nodes: pods' containers run as processes of this machine.
+"""A fake kubelet for a real API server without nodes. Containers run as local processes.
 
-Pods have addresses of the loopback network, and find each other by the names that a headless Service would give them.
-Knows nothing of any application; whoever uses it says which program an image stands for.
+Pods get loopback addresses and resolve each other by their headless Service names. The package is independent of any
+application: the caller maps each image to a program.
 """

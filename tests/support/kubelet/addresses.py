@@ -8,8 +8,9 @@ import socket
 from pathlib import Path
 
 SIBLINGS = 16
-"""Addresses set aside for one StatefulSet. All of its names are known from the beginning: Go keeps a hosts file in
-memory for five seconds, and a name that is missing for as long is a fault that nobody asked for."""
+"""The number of addresses reserved per StatefulSet. All names are published up front, because Go caches the hosts file
+for five seconds and a missing name would be an unintended fault.
+"""
 CLAIM_PORT = 9
 NETWORKS = 64 * 250
 _networks = itertools.count(os.getpid())
@@ -21,7 +22,7 @@ def _network(number: int) -> str:
 
 
 def _claim(network: str) -> bool:
-    """Whether it is this process's from here on: its first address is held as long as the process runs."""
+    """Try to reserve a network by holding a port on its first address for the lifetime of this process."""
     claim = socket.socket()
     try:
         claim.bind((f"{network}.1", CLAIM_PORT))
@@ -33,7 +34,7 @@ def _claim(network: str) -> bool:
 
 
 class Addresses:
-    """One namespace's. A pod keeps its address for as long as its name is used."""
+    """The pod addresses of one namespace. A pod name always maps to the same address."""
 
     def __init__(self, namespace: str, hosts: Path) -> None:
         self._network = next(filter(_claim, map(_network, itertools.islice(_networks, NETWORKS))))
@@ -43,7 +44,7 @@ class Addresses:
         self._write()
 
     def of(self, pod: str, subdomain: str) -> str:
-        """The address of a pod."""
+        """Return the address of a pod."""
         owner, _, ordinal = pod.rpartition("-")
         alone = not (subdomain and ordinal.isdecimal() and int(ordinal) < SIBLINGS)
         name = pod if alone else owner
@@ -62,5 +63,5 @@ class Addresses:
                 short = f"{name}-{ordinal}.{name}"
                 names = (short, f"{short}.{self._namespace}.svc", f"{short}.{self._namespace}.svc.cluster.local")
                 lines.append(f"{self._address(name, ordinal)} {' '.join(names)}")
-        # In place: it is mounted into the processes that run.
+        # Write in place, because running processes have the file mounted.
         self.hosts.write_text("\n".join(lines) + "\n")

@@ -1,4 +1,4 @@
-"""One container: a process that may be started again when it ends, and what is said of it."""
+"""One container: a process with a restart policy and a container status."""
 
 from __future__ import annotations
 
@@ -12,29 +12,29 @@ from typing import Any
 
 from msgspec import Struct
 
-FIRST_BACKOFF = 0.3  # seconds; the real kubelet's is ten, which only makes tests wait
-LONGEST_BACKOFF = 5.0
-LAST_WORDS = 2000  # bytes of the log that show in the status, as with FallbackToLogsOnError
-LONGEST_MESSAGE = 4096  # bytes
+INITIAL_BACKOFF_SECONDS = 0.3  # a real kubelet starts at 10 s, which would only slow the tests down
+MAX_BACKOFF_SECONDS = 5.0
+LOG_TAIL_BYTES = 2000  # the part of the log that FallbackToLogsOnError reports
+MAX_MESSAGE_BYTES = 4096
 _WITH_HOSTS = 'mount --bind "$0" /etc/hosts && exec "$@"'
 
 
-Again = Callable[[int], bool]
-"""Whether a container that ended with this exit code is started again."""
+RestartPolicy = Callable[[int], bool]
+"""Returns whether a container that exited with this code is restarted."""
 
 
 def always(code: int) -> bool:
-    """A member, and what runs beside it."""
+    """Always restart, as for members and sidecars."""
     return True
 
 
 def on_failure(code: int) -> bool:
-    """What has to be done once."""
+    """Restart until the container succeeds."""
     return code != 0
 
 
 def never(code: int) -> bool:
-    """A Job's: it decides itself about another try, with another pod."""
+    """Never restart. The Job controller retries with a new pod."""
     return False
 
 
@@ -46,13 +46,13 @@ class Command(Struct, frozen=True):
     hosts: Path
     log: Path
     message: Path
-    """Where it may leave its termination message."""
+    """The path of the termination message."""
     log_on_error: bool = False
-    """The end of its log stands for a message that it failed to leave."""
+    """Whether the end of the log replaces a missing termination message after a failure."""
 
 
 class Container:
-    """Runs until told to end. `on_change` is called whenever `status` says something new."""
+    """Runs a process until it is stopped, and calls `on_change` whenever `status` changes."""
 
     def __init__(self, name: str, image: str, on_change: Callable[[], None]) -> None:
         self.name = name
@@ -68,28 +68,28 @@ class Container:
 
     @property
     def running(self) -> bool:
-        """The process runs."""
+        """Whether the process is running."""
         return self._process is not None and self._process.returncode is None
 
     @property
     def code(self) -> int | None:
-        """Exit code of one that has ended for good."""
+        """The exit code, once the container has terminated and will not restart."""
         return self._code
 
     def status(self) -> dict[str, Any]:
-        """As it stands in the pod's status."""
+        """The entry for the pod's container statuses."""
         return {
             "name": self.name, "image": self._image, "imageID": self._image, "ready": self.ready,
             "restartCount": self._restarts, "state": self._state, "lastState": self._last, "started": self.running,
         }  # fmt: skip
 
     def wait_for(self, reason: str, message: str) -> None:
-        """Say why it does not run."""
+        """Set the waiting state."""
         self._becomes({"waiting": {"reason": reason, "message": message}})
 
-    async def run(self, command: Command, again: Again = always) -> int:
-        """Run it as often as is said. Returns the last exit code."""
-        backoff = FIRST_BACKOFF
+    async def run(self, command: Command, restart_policy: RestartPolicy = always) -> int:
+        """Run the command under the restart policy, and return the last exit code."""
+        backoff = INITIAL_BACKOFF_SECONDS
         while True:
             started = _now()
             code = await self._run(command)
@@ -97,7 +97,7 @@ class Container:
                 "exitCode": code, "reason": "Completed" if code == 0 else "Error",
                 "message": _message(command, code), "startedAt": started, "finishedAt": _now(),
             }  # fmt: skip
-            if self._ending or not again(code):
+            if self._ending or not restart_policy(code):
                 self._code = code
                 self._becomes({"terminated": ended})
                 return code
@@ -105,10 +105,10 @@ class Container:
             self._restarts += 1
             self._becomes({"waiting": {"reason": "CrashLoopBackOff", "message": f"back-off {backoff:.1f} s"}})
             await asyncio.sleep(backoff)
-            backoff = min(backoff * 2, LONGEST_BACKOFF)
+            backoff = min(backoff * 2, MAX_BACKOFF_SECONDS)
 
     async def end(self, grace_seconds: float) -> None:
-        """SIGTERM, and SIGKILL after the time that it was given."""
+        """Send SIGTERM, then SIGKILL after the grace period."""
         self._ending = True
         process = self._process
         if process is None or process.returncode is not None:
@@ -122,14 +122,14 @@ class Container:
             await process.wait()
 
     def kill(self) -> None:
-        """SIGKILL, as when memory runs out; it is started again unless it was told to end."""
+        """Send SIGKILL, as the OOM killer does. The container restarts unless it is being stopped."""
         if self._process is not None and self._process.returncode is None:
             self._process.send_signal(signal.SIGKILL)
 
     async def _run(self, command: Command) -> int:
         command.message.unlink(missing_ok=True)
         with command.log.open("ab") as log:
-            # Whatever becomes of this process, the container ends with it.
+            # The container must not outlive the test process.
             self._process = await asyncio.create_subprocess_exec(
                 "setpriv", "--pdeathsig", "KILL", "unshare", "--mount", "sh", "-c", _WITH_HOSTS, str(command.hosts),
                 *command.arguments,
@@ -153,9 +153,9 @@ class Container:
 
 
 def _message(command: Command, code: int) -> str:
-    left = command.message.read_bytes()[:LONGEST_MESSAGE] if command.message.exists() else b""
+    left = command.message.read_bytes()[:MAX_MESSAGE_BYTES] if command.message.exists() else b""
     if not left and code and command.log_on_error:
-        left = command.log.read_bytes()[-LAST_WORDS:]
+        left = command.log.read_bytes()[-LOG_TAIL_BYTES:]
     return left.decode(errors="replace")
 
 

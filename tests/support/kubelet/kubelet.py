@@ -1,4 +1,4 @@
-"""The pods of one namespace, each looked after from its first sight to its end."""
+"""Manages the pods of one namespace from creation to deletion."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from typing import Any, Self
 from msgspec import field
 
 from common.kube.client import Client
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Object
 from common.kube.resource import POD
@@ -20,19 +20,19 @@ from tests.support.kubelet.api import Api
 from tests.support.kubelet.pod import RunningPod
 
 Programs = Callable[[str, Sequence[str]], Sequence[str] | None]
-"""The arguments to run for an image and a container's arguments; None where there is no such image."""
+"""Maps an image and a container's arguments to a command, or to None if the image does not exist."""
 
 
-class SeenPod(Object, kw_only=True):
-    """A whole pod."""
+class FullPod(Object, kw_only=True):
+    """A pod with its full spec."""
 
     spec: dict[str, Any] = field(default_factory=dict)
 
 
 class Kubelet:
-    """Looks after the pods of a namespace; an async context manager. All processes end with it."""
+    """An async context manager that runs the pods of a namespace, and stops all processes on exit."""
 
-    def __init__(self, access: Access, namespace: str, node: str, folder: Path, programs: Programs) -> None:
+    def __init__(self, access: ClientConfig, namespace: str, node: str, folder: Path, programs: Programs) -> None:
         self.namespace = namespace
         self.node = node
         self.programs = programs
@@ -41,14 +41,14 @@ class Kubelet:
         self.addresses = Addresses(namespace, folder / "hosts")
         self.api = Api(access)
         self.pods: dict[str, RunningPod] = {}
-        """By UID."""
+        """The pods by UID."""
         self._client = Client(access)
         self._tasks: set[asyncio.Task[None]] = set()
 
     async def __aenter__(self) -> Self:
         await self._client.__aenter__()
         await self.api.open()
-        self._informer = Informer(self._client, Watch(POD, SeenPod), [self.namespace])
+        self._informer = Informer(self._client, Watch(POD, FullPod), [self.namespace])
         self._informer.on_change.append(self._changed)
         self._watching = asyncio.create_task(self._informer.run())
         return self
@@ -66,10 +66,10 @@ class Kubelet:
         await self._client.__aexit__(kind, error, trace)
 
     def find(self, name: str) -> RunningPod | None:
-        """The pod of that name that runs now."""
+        """Return the running pod with this name."""
         return next((pod for pod in self.pods.values() if pod.name == name), None)
 
-    def _changed(self, old: SeenPod | None, new: SeenPod | None) -> None:
+    def _changed(self, old: FullPod | None, new: FullPod | None) -> None:
         seen = new or old
         assert seen is not None
         uid = seen.metadata.uid
@@ -86,19 +86,19 @@ class Kubelet:
                 self._start(self._finish(new))
         elif pod is None:
             pod = self.pods[uid] = RunningPod(self, seen)
-            self._start(self._look_after(pod))
+            self._start(self._manage(pod))
 
     def _start(self, work: Any) -> None:
         task = asyncio.create_task(work)
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
-    async def _look_after(self, pod: RunningPod) -> None:
+    async def _manage(self, pod: RunningPod) -> None:
         try:
             await pod.live()
         finally:
             del self.pods[pod.uid]
 
-    async def _finish(self, seen: SeenPod) -> None:
-        """A pod that was to end before it was ever looked after."""
+    async def _finish(self, seen: FullPod) -> None:
+        """Remove a pod that was deleted before it started."""
         await self.api.delete_now(self.namespace, seen.metadata.name, seen.metadata.uid)

@@ -1,4 +1,4 @@
-"""The node that the pods are bound to: an object whose Lease is renewed, so that its pods are not taken for lost."""
+"""The Node that pods are bound to. Its Lease is renewed so that the pods are not evicted."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any, Self
 
 import aiohttp
 
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from tests.support.kubelet.api import Api
 
 RENEW_SECONDS = 5.0
@@ -18,16 +18,16 @@ LEASE_SECONDS = 40
 
 
 class Node:
-    """An async context manager; the node goes with it."""
+    """An async context manager that registers the Node and deletes it on exit."""
 
-    def __init__(self, access: Access, name: str) -> None:
+    def __init__(self, access: ClientConfig, name: str) -> None:
         self.name = name
         self._api = Api(access)
 
     async def __aenter__(self) -> Self:
         await self._api.open()
         await self._api.put(f"/api/v1/nodes/{self.name}", {"apiVersion": "v1", "kind": "Node", **_named(self.name)})
-        await self._say_ready()
+        await self._report_ready()
         self._renewing = asyncio.create_task(self._renew())
         return self
 
@@ -39,7 +39,7 @@ class Node:
         await self._api.delete(f"/api/v1/nodes/{self.name}")
         await self._api.close()
 
-    async def _say_ready(self) -> None:
+    async def _report_ready(self) -> None:
         now = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
         ready = {
             "type": "Ready", "status": "True", "reason": "KubeletReady", "message": "",

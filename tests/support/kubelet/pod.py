@@ -1,6 +1,6 @@
-"""One pod: bound, its containers run one after the other and then side by side, its status, its end.
+"""The lifecycle of one pod: binding, init containers, containers, status updates and termination.
 
-One that is never started again, a Job's, succeeds or fails by its containers' exit codes, and stays until it goes.
+A Job's pod is not restarted. It succeeds or fails by its exit codes, and remains until it is deleted.
 """
 
 from __future__ import annotations
@@ -14,22 +14,22 @@ from typing import TYPE_CHECKING, Any
 
 import aiohttp
 
-from tests.support.kubelet import wanted
-from tests.support.kubelet.container import Again, Command, Container, always, never, on_failure
+from tests.support.kubelet import pod_spec
+from tests.support.kubelet.container import Command, Container, RestartPolicy, always, never, on_failure
 from tests.support.kubelet.probe import Prober
 
 if TYPE_CHECKING:
-    from tests.support.kubelet.kubelet import Kubelet, SeenPod
+    from tests.support.kubelet.kubelet import FullPod, Kubelet
 
 PROBE_SECONDS = 0.15
-SIDECAR_GRACE = 2.0  # seconds that those beside have when the others have ended
-TRY_AGAIN_SECONDS = 0.2
+SIDECAR_GRACE_SECONDS = 2.0  # counted from the exit of the main containers
+RETRY_SECONDS = 0.2
 
 
 class RunningPod:
-    """Made when the pod is first seen; `live` ends with it."""
+    """A pod on the fake kubelet. `live` runs it until it is deleted."""
 
-    def __init__(self, kubelet: Kubelet, seen: SeenPod) -> None:
+    def __init__(self, kubelet: Kubelet, seen: FullPod) -> None:
         self.name = seen.metadata.name
         self.uid = seen.metadata.uid
         self.address = kubelet.addresses.of(self.name, seen.spec.get("subdomain", ""))
@@ -51,30 +51,30 @@ class RunningPod:
 
     @property
     def labels(self) -> Mapping[str, str]:
-        """By which Services find it."""
+        """The labels that Services select by."""
         return self._seen.metadata.labels
 
     @property
     def ready(self) -> bool:
-        """All of its containers are."""
+        """Whether all containers are ready."""
         return all(c.ready for c in self.containers)
 
     def terminate(self) -> None:
-        """It was deleted, and has its grace period."""
+        """Handle a deletion with a grace period."""
         self._terminating.set()
 
     def vanish(self) -> None:
-        """It was deleted without one."""
+        """Handle a forced deletion."""
         self._vanished = True
         self._terminating.set()
 
     def kill(self) -> None:
-        """All containers die at once, and are started again."""
+        """Kill all containers, which then restart."""
         for container in self.containers:
             container.kill()
 
     async def live(self) -> None:
-        """Everything, until the pod is gone."""
+        """Run the pod until it is deleted."""
         if not self._spec.get("nodeName"):
             await self._kubelet.api.bind(self._kubelet.namespace, self.name, self._kubelet.node)
         work = [asyncio.create_task(self._run()), asyncio.create_task(self._report())]
@@ -89,33 +89,33 @@ class RunningPod:
         if not self._vanished:
             if self._finite:
                 self._over = True
-                await self._kubelet.api.say(self._kubelet.namespace, self.name, self.uid, self._status())
+                await self._kubelet.api.patch_status(self._kubelet.namespace, self.name, self.uid, self._status())
             await self._kubelet.api.delete_now(self._kubelet.namespace, self.name, self.uid)
 
     async def _run(self) -> None:
-        async with asyncio.TaskGroup() as beside:
-            if await self._initialize(beside):
+        async with asyncio.TaskGroup() as sidecars:
+            if await self._initialize(sidecars):
                 async with asyncio.TaskGroup() as side_by_side:
                     for container, spec in zip(self.containers, self._spec["containers"], strict=True):
                         again = never if self._finite else always
                         side_by_side.create_task(self._keep_running(container, spec, again))
             for container in reversed(self._beside):
-                await container.end(SIDECAR_GRACE)
+                await container.end(SIDECAR_GRACE_SECONDS)
         self._over = True
         self._changed.set()
 
-    async def _initialize(self, beside: asyncio.TaskGroup) -> bool:
-        """One after the other; those that stay beside have only to be started. Whether all went well."""
+    async def _initialize(self, sidecars: asyncio.TaskGroup) -> bool:
+        """Run the init containers in order, without waiting for sidecars to exit. Return whether all succeeded."""
         for container, spec in zip(self._inits, self._init_specs, strict=True):
             if container in self._beside:
-                beside.create_task(self._keep_running(container, spec, always))
-                while not container.running:  # noqa: ASYNC110 - it may be started several times until then
+                sidecars.create_task(self._keep_running(container, spec, always))
+                while not container.running:  # noqa: ASYNC110 - the container may restart several times first
                     await asyncio.sleep(PROBE_SECONDS)
             elif await container.run(await self._command(container, spec), never if self._finite else on_failure):
                 return False
         return True
 
-    async def _keep_running(self, container: Container, spec: dict[str, Any], again: Again) -> None:
+    async def _keep_running(self, container: Container, spec: dict[str, Any], again: RestartPolicy) -> None:
         command = await self._command(container, spec)
         probing = asyncio.create_task(self._probe(container, spec))
         try:
@@ -124,24 +124,24 @@ class RunningPod:
             probing.cancel()
 
     async def _command(self, container: Container, spec: dict[str, Any]) -> Command:
-        """Wait until all that it needs is there."""
+        """Build a container's command, waiting until everything that it references exists."""
         kubelet = self._kubelet
         while True:
             try:
                 metadata = {"name": self.name, "uid": self.uid, "namespace": kubelet.namespace}
                 pod = {"metadata": metadata, "spec": {"nodeName": kubelet.node}}
                 read = self._read
-                environment = await wanted.environment(spec, pod, self.address, read)
+                environment = await pod_spec.environment(spec, pod, self.address, read)
                 whole = {"metadata": {"uid": self.uid}, "spec": self._spec}
-                volumes = await wanted.volumes(whole, kubelet.folder, read)
-            except wanted.NotThere as missing:
+                volumes = await pod_spec.volumes(whole, kubelet.folder, read)
+            except pod_spec.MissingReference as missing:
                 container.wait_for("CreateContainerConfigError", str(missing))
             else:
-                words = [wanted.expanded(w, environment) for w in (*spec.get("command", ()), *spec.get("args", ()))]
+                words = [pod_spec.expanded(w, environment) for w in (*spec.get("command", ()), *spec.get("args", ()))]
                 program = kubelet.programs(spec["image"], words)
                 if program is not None:
                     message = kubelet.folder / f"{self.uid}.{container.name}.message"
-                    place = partial(wanted.placed, container=spec, volumes=volumes, address=self.address)
+                    place = partial(pod_spec.translate_to_host, container=spec, volumes=volumes, address=self.address)
                     at = spec["terminationMessagePath"]
                     return Command(
                         [place(word).replace(at, str(message)) for word in program],
@@ -151,25 +151,25 @@ class RunningPod:
                         message,
                         spec["terminationMessagePolicy"] == "FallbackToLogsOnError",
                     )
-                container.wait_for("ErrImagePull", f"there is no image {spec['image']}")
-            await asyncio.sleep(TRY_AGAIN_SECONDS)
+                container.wait_for("ErrImagePull", f"image {spec['image']} not found")
+            await asyncio.sleep(RETRY_SECONDS)
 
     async def _hosts(self) -> Path:
-        """Members know each other. Another's names lead through Services too: to the pods that are ready now."""
+        """Return the hosts file. Members resolve each other; other pods also resolve Services to ready pods."""
         kubelet = self._kubelet
         if self._spec.get("subdomain"):
             return kubelet.addresses.hosts
         services = await kubelet.api.list(kubelet.namespace, "services")
         ready = [(pod.address, pod.labels) for pod in kubelet.pods.values() if pod.ready]
         own = kubelet.folder / f"{self.uid}.hosts"
-        own.write_text("\n".join([kubelet.addresses.hosts.read_text(), *wanted.service_hosts(services, ready), ""]))
+        own.write_text("\n".join([kubelet.addresses.hosts.read_text(), *pod_spec.service_hosts(services, ready), ""]))
         return own
 
     async def _read(self, plural: str, name: str) -> dict[str, Any] | None:
         return await self._kubelet.api.read(self._kubelet.namespace, plural, name)
 
     async def _probe(self, container: Container, spec: dict[str, Any]) -> None:
-        """The readiness probe alone: a process that hangs is a fault of its own, which nobody asks for here."""
+        """Run the readiness probe. Liveness probes are omitted, because no test here makes a process hang."""
         async with Prober(self.address, spec) as prober:
             while True:
                 ready = container.running and await prober.ready()
@@ -179,13 +179,13 @@ class RunningPod:
                 await asyncio.sleep(PROBE_SECONDS)
 
     async def _report(self) -> None:
-        """Write the status whenever it changed."""
+        """Write the status whenever it changes."""
         last: dict[str, Any] = {}
         while True:
             status = self._status()
             if status != last:
                 with suppress(aiohttp.ClientError):
-                    await self._kubelet.api.say(self._kubelet.namespace, self.name, self.uid, status)
+                    await self._kubelet.api.patch_status(self._kubelet.namespace, self.name, self.uid, status)
                     last = status
             await self._changed.wait()
             self._changed.clear()
@@ -209,7 +209,7 @@ class RunningPod:
         }
 
     def _ended(self) -> str:
-        """The phase of one that is through and is not started again; else empty."""
+        """Return the terminal phase, or an empty string if the pod has not finished."""
         if not (self._finite and self._over):
             return ""
         return "Succeeded" if all(c.code == 0 for c in self.containers) else "Failed"

@@ -1,4 +1,4 @@
-"""Readiness probes: what a container is asked, to know whether it is ready."""
+"""Readiness probes."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from typing import Any, Self
 
 import aiohttp
 
-LONGEST_ANSWER = 1.0  # seconds
+TIMEOUT_SECONDS = 1.0
 
 
 class Prober:
-    """Asks one container; an async context manager. One without a probe is ready as long as it runs."""
+    """An async context manager that probes one container. A running container without a probe is ready."""
 
     def __init__(self, address: str, container: dict[str, Any]) -> None:
         self._address = address
@@ -20,7 +20,7 @@ class Prober:
         self._ports = {port["name"]: port["containerPort"] for port in container.get("ports") or () if "name" in port}
 
     async def __aenter__(self) -> Self:
-        self._session = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=LONGEST_ANSWER))
+        self._session = aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(total=TIMEOUT_SECONDS))
         return self
 
     async def __aexit__(
@@ -29,7 +29,7 @@ class Prober:
         await self._session.close()
 
     async def ready(self) -> bool:
-        """What the container says now."""
+        """Probe the container once."""
         try:
             if "httpGet" in self._probe:
                 return await self._answers(self._probe["httpGet"])
@@ -44,7 +44,7 @@ class Prober:
             return said.status < 400
 
     async def _listens(self, asked: dict[str, Any]) -> bool:
-        async with asyncio.timeout(LONGEST_ANSWER):
+        async with asyncio.timeout(TIMEOUT_SECONDS):
             _, writer = await asyncio.open_connection(self._address, self._port(asked))
         writer.close()
         return True

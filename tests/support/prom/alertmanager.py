@@ -9,10 +9,10 @@ from typing import Any
 import yaml
 
 from common.control.plan import Plan
-from tests.support.prom.observations import Cluster, Manifest, alertmanager, one
+from tests.support.prom.observations import Cluster, Manifest, alertmanager, find_applied
 
 SELECTING: dict[str, Any] = {"alertmanagerConfigSelector": {}, "alertmanagerConfigNamespaceSelector": {}}
-OWN = """\
+BASE_CONFIG = """\
 route:
   receiver: everybody
 receivers:
@@ -20,37 +20,37 @@ receivers:
 """
 
 
-def cluster(*manifests: Manifest, own: str = OWN, **spec: Any) -> Cluster:
+def cluster(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> Cluster:
     """An Alertmanager `a` that takes everything; its own configuration is `own`."""
     made = Cluster(alertmanager(**{**SELECTING, **spec}), *manifests)
     made.secret("alertmanager-a", alertmanager_yaml=own)
     return made
 
 
-def planned(*manifests: Manifest, own: str = OWN, **spec: Any) -> Plan:
+def planned(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> Plan:
     return cluster(*manifests, own=own, **spec).plan("a", kind="Alertmanager")
 
 
-def text_of(plan: Plan) -> str:
-    data = one(plan, "Secret", "alertmanager-a-generated")["data"]["alertmanager.yaml.gz"]
+def config_text(plan: Plan) -> str:
+    data = find_applied(plan, "Secret", "alertmanager-a-generated")["data"]["alertmanager.yaml.gz"]
     return gzip.decompress(base64.b64decode(data)).decode()
 
 
-def configured(*manifests: Manifest, own: str = OWN, **spec: Any) -> dict[str, Any]:
+def configured(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> dict[str, Any]:
     """Its configuration, parsed."""
-    parsed = yaml.safe_load(text_of(planned(*manifests, own=own, **spec)))
+    parsed = yaml.safe_load(config_text(planned(*manifests, own=own, **spec)))
     assert isinstance(parsed, dict)
     return parsed
 
 
-def left_out(*manifests: Manifest, own: str = OWN, **spec: Any) -> str:
+def skipped_message(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> str:
     """What the condition says of AlertmanagerConfigs that were left out; empty when none were."""
     plan = planned(*manifests, own=own, **spec)
     condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
     return "" if condition.status == "True" else f"{condition.reason}: {condition.message}"
 
 
-def refusal(*manifests: Manifest, own: str = OWN, **spec: Any) -> str:
+def refusal(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> str:
     """Why the Alertmanager is refused; empty when it is not."""
     plan = planned(*manifests, own=own, **spec)
     return f"{plan.reasons[0].code}: {plan.reasons[0].message}" if plan.refused else ""

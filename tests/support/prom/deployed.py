@@ -1,8 +1,8 @@
 """A resource of any kind of server whose objects exist, with the records that the core keeps on it."""
 
 from common.control import accepted_spec
-from common.control.operator import Key
-from common.kube.resource import CLAIM, STATEFUL_SET
+from common.control.key import Key
+from common.kube.resource import PVC, STATEFUL_SET
 from tests.support.prom.observations import NAMESPACE, Cluster, applied, resource
 
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
@@ -46,9 +46,9 @@ class Deployed(Cluster):
     def accept(self):
         """Record the spec, as the core does."""
         found = self.world.resource(self.key)
-        encoded = accepted_spec.pending(found)
+        encoded = accepted_spec.spec_to_store(found)
         self.annotations[accepted_spec.ANNOTATION] = encoded
-        self.status = accepted_spec.recorded(found, self.status, encoded, self.time)
+        self.status = accepted_spec.status_with_spec(found, self.status, encoded, self.time)
         self.write_resource()
 
     def change_stateful_set(self, name=None, *, annotations=(), spec=(), status=()):
@@ -68,7 +68,7 @@ class Deployed(Cluster):
         return claim["metadata"]["name"]
 
     def remove_claim(self, name):
-        self.world.store(CLAIM).discard(NAMESPACE, name)
+        self.world.store(PVC).discard(NAMESPACE, name)
 
     def _start(self, manifest):
         name, spec = manifest["metadata"]["name"], manifest["spec"]
@@ -89,7 +89,7 @@ def _object(kind, name, labels):
 
 
 def condition(plan, type_):
-    return next(one for one in plan.conditions if one.type == type_)
+    return next(item for item in plan.conditions if item.type == type_)
 
 
 def actions(plan, *types):

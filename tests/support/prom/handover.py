@@ -9,18 +9,18 @@ from typing import Any
 from common.control.plan import Apply, Delete, Plan
 from common.kube.resource import STATEFUL_SET
 from common.workload.names import KIND
-from prom_operator.calls import DropKeys, KeepPods, ReadReferences
-from prom_operator.names import MADE_BY
-from prom_operator.reads import ReferredData
-from prom_operator.seen import REFERRED_SECRET
-from prom_operator.servers.inherited import INPUT_HASH, NOTE
+from prom_operator.server.names import MANAGED_BY_LABEL
+from prom_operator.server.observation.calls import DropKeys, KeepPods, ReadReferences
+from prom_operator.server.observation.workload import ADOPTION_ANNOTATION, INPUT_HASH
+from prom_operator.server.observe.references import ReferencedData
+from prom_operator.server.observe.views import REFERENCED_SECRET
 from tests.support.prom.observations import API, NAMESPACE, Cluster, Manifest, applied
 
 _versions = itertools.count(1000)
-_OF_THE_SERVER = ("uid", "resourceVersion", "generation")
+_SERVER_FIELDS = ("uid", "resourceVersion", "generation")
 
 
-class HandedOver(Cluster):
+class AdoptedCluster(Cluster):
     """A resource `x`, whose StatefulSets and files prometheus-operator made; `look` carries plans out."""
 
     def __init__(self, kind: str, spec: Mapping[str, Any], *manifests: Manifest, **status: Any) -> None:
@@ -29,11 +29,11 @@ class HandedOver(Cluster):
         self.live: dict[tuple[str, str], Manifest] = {}
         self.pods_follow = True
         """Pods are of the present template at once."""
-        self.status: dict[str, Any] = {**_carried_out(1), **status}
+        self.status: dict[str, Any] = {**_reconciled_status(1), **status}
         self._write_resource()
         for manifest in applied(self.plan("x", kind=kind)):
             if manifest["kind"] != "Service":
-                self.write(_as_theirs(manifest))
+                self.write(_as_upstream(manifest))
 
     def edit(self, **spec: Any) -> None:
         """Somebody edits the resource."""
@@ -44,7 +44,7 @@ class HandedOver(Cluster):
     def edit_under_theirs(self, **spec: Any) -> None:
         """Prometheus-operator runs for a while, and carries out an edit that changes pods."""
         self.edit(**spec)
-        self.status = _carried_out(self.generation)
+        self.status = _reconciled_status(self.generation)
         self._write_resource()
         for (kind, _), live in list(self.live.items()):
             if kind == "StatefulSet":
@@ -74,7 +74,7 @@ class HandedOver(Cluster):
 
     def theirs(self) -> list[str]:
         """StatefulSets whose pods are still prometheus-operator's."""
-        return [name for (kind, name), live in self.live.items() if kind == "StatefulSet" and _is_theirs(live)]
+        return [name for (kind, name), live in self.live.items() if kind == "StatefulSet" and _is_upstream(live)]
 
     def _write_resource(self) -> None:
         metadata = {
@@ -85,8 +85,8 @@ class HandedOver(Cluster):
 
     def _report(self, plan: Plan) -> None:
         """As the loop does: prometheus-operator's words are gone."""
-        said = [{"type": c.type, "status": c.status, "observedGeneration": self.generation} for c in plan.conditions]
-        self.status = {**plan.status, "conditions": said}
+        result = [{"type": c.type, "status": c.status, "observedGeneration": self.generation} for c in plan.conditions]
+        self.status = {**plan.status, "conditions": result}
         self._write_resource()
 
     def _carry_out(self, plan: Plan) -> bool:
@@ -94,11 +94,14 @@ class HandedOver(Cluster):
         wrote = False
         for step in plan.steps:
             match step.action:
-                case Apply(object=wanted):
-                    wrote = self._apply(dict(wanted)) or wrote
+                case Apply(object=desired):
+                    wrote = self._apply(dict(desired)) or wrote
                 case KeepPods(stateful_set=name, note=note, replicas=replicas):
                     live = self.live["StatefulSet", name]
-                    metadata = {**live["metadata"], "annotations": {**live["metadata"]["annotations"], NOTE: note}}
+                    metadata = {
+                        **live["metadata"],
+                        "annotations": {**live["metadata"]["annotations"], ADOPTION_ANNOTATION: note},
+                    }
                     scaled = {} if replicas is None else {"replicas": replicas}
                     self.write({**live, "metadata": metadata, "spec": {**live["spec"], **scaled}})
                 case DropKeys(kind=kind, name=name, keys=keys):
@@ -106,46 +109,49 @@ class HandedOver(Cluster):
                     self.write({**live, "data": {k: v for k, v in live["data"].items() if k not in keys}})
                 case ReadReferences(references=references):
                     for reference in references:
-                        found = self.world.store(REFERRED_SECRET).get(reference.namespace, reference.name)
+                        found = self.world.store(REFERENCED_SECRET).get(reference.namespace, reference.name)
                         assert found is not None
-                        self.reads.keep([reference], ReferredData(metadata=found.metadata))
+                        self.cache.store([reference], ReferencedData(metadata=found.metadata))
                 case Delete(kind=kind, name=name):
                     assert kind == "StatefulSet"
                     del self.live[kind, name]
                     self.world.store(STATEFUL_SET).discard(NAMESPACE, name)
         return wrote
 
-    def _apply(self, wanted: Manifest) -> bool:
+    def _apply(self, desired: Manifest) -> bool:
         """Server-side: what another manager wrote stays."""
-        live = self.live.get((wanted["kind"], wanted["metadata"]["name"]))
+        live = self.live.get((desired["kind"], desired["metadata"]["name"]))
         if live is not None:
-            assert wanted["kind"] != "StatefulSet" or not _is_theirs(live), "half of their template would stay"
-            metadata = {k: v for k, v in live["metadata"].items() if k not in _OF_THE_SERVER}
+            assert desired["kind"] != "StatefulSet" or not _is_upstream(live), "half of their template would stay"
+            metadata = {k: v for k, v in live["metadata"].items() if k not in _SERVER_FIELDS}
             for part in ("labels", "annotations"):
-                metadata[part] = {**metadata.get(part, {}), **wanted["metadata"].get(part, {})}
-            wanted = {**wanted, "metadata": {**metadata, "ownerReferences": wanted["metadata"]["ownerReferences"]}}
+                metadata[part] = {**metadata.get(part, {}), **desired["metadata"].get(part, {})}
+            desired = {**desired, "metadata": {**metadata, "ownerReferences": desired["metadata"]["ownerReferences"]}}
             if "data" in live:
-                wanted["data"] = {**live["data"], **wanted["data"]}
-            if all(live[part] == wanted[part] for part in wanted if part != "metadata") and metadata == {
-                k: v for k, v in live["metadata"].items() if k not in _OF_THE_SERVER
+                desired["data"] = {**live["data"], **desired["data"]}
+            if all(live[part] == desired[part] for part in desired if part != "metadata") and metadata == {
+                k: v for k, v in live["metadata"].items() if k not in _SERVER_FIELDS
             }:
                 return False
-        self.write(wanted)
+        self.write(desired)
         return True
 
 
-def _carried_out(generation: int) -> dict[str, Any]:
+def _reconciled_status(generation: int) -> dict[str, Any]:
     """The status that prometheus-operator leaves."""
     return {"conditions": [{"type": "Reconciled", "status": "True", "observedGeneration": generation}]}
 
 
-def _is_theirs(stateful_set: Manifest) -> bool:
+def _is_upstream(stateful_set: Manifest) -> bool:
     return KIND not in stateful_set["spec"]["template"]["metadata"]["labels"]
 
 
-def _as_theirs(manifest: Manifest) -> Manifest:
+def _as_upstream(manifest: Manifest) -> Manifest:
     """Made by prometheus-operator, as far as rules can tell."""
-    metadata = {**manifest["metadata"], "labels": {**manifest["metadata"]["labels"], MADE_BY: "prometheus-operator"}}
+    metadata = {
+        **manifest["metadata"],
+        "labels": {**manifest["metadata"]["labels"], MANAGED_BY_LABEL: "prometheus-operator"},
+    }
     del metadata["labels"][KIND]
     if manifest["kind"] != "StatefulSet":
         return {**manifest, "metadata": metadata}

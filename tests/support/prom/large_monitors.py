@@ -7,7 +7,7 @@ import random
 from typing import Any
 
 
-def heavy(seed: int, kib: int = 100) -> dict[str, Any]:
+def large_monitor(seed: int, kib: int = 100) -> dict[str, Any]:
     """An endpoint whose job has so many KiB, however it is compressed."""
     ballast = base64.b64encode(random.Random(seed).randbytes(kib * 1024)).decode()
     return {"port": "web", "relabelings": [{"targetLabel": "__tmp_ballast", "replacement": ballast}]}

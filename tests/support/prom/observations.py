@@ -12,14 +12,15 @@ from typing import Any
 import msgspec
 import yaml
 
-from common.control.decide import decide
-from common.control.operator import Key, World
+from common.control.key import Key
+from common.control.operator import World
 from common.control.plan import Apply, Plan
+from common.control.planner import compute_plan
 from common.resources.decode import decode
-from prom_operator.configuration.references import Reference, Source
+from prom_operator.config.references import Reference, ReferenceKind
 from prom_operator.operator import WATCHES, operator
-from prom_operator.reads import Reads, ReferredData
-from prom_operator.seen import REFERRED_CONFIG_MAP, REFERRED_SECRET, Referred
+from prom_operator.server.observe.references import ReferenceCache, ReferencedData
+from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET, ReferencedView
 
 NAMESPACE = "default"
 API = "monitoring.coreos.com/v1"
@@ -75,8 +76,8 @@ class Cluster:
     """A world with one operator on it. Values of Secrets are known without being asked for."""
 
     def __init__(self, *manifests: Manifest, namespaces: Mapping[str, Mapping[str, str]] | None = None) -> None:
-        self.reads = Reads()
-        self.operator = operator(self.reads)
+        self.cache = ReferenceCache()
+        self.operator = operator(self.cache)
         self.time = 1_800_000_000.0
         self.world = World(self.operator.kinds, WATCHES, clock=lambda: self.time)
         self._kinds = {kind.resource.kind: kind for kind in self.operator.kinds}
@@ -95,9 +96,9 @@ class Cluster:
 
     def secret_there(self, name: str, version: int = 1, namespace: str = NAMESPACE, kind: str = "Secret") -> None:
         """Seen by the informer of metadata; not read yet."""
-        store = self.world.store(REFERRED_SECRET if kind == "Secret" else REFERRED_CONFIG_MAP)
+        store = self.world.store(REFERENCED_SECRET if kind == "Secret" else REFERENCED_CONFIG_MAP)
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": str(version)}
-        store.put(msgspec.convert({"metadata": metadata}, Referred))
+        store.put(msgspec.convert({"metadata": metadata}, ReferencedView))
 
     def secret(self, name: str, **data: str) -> None:
         """A Secret that was read; `_` in a key's name stands for a dot."""
@@ -108,18 +109,18 @@ class Cluster:
         """A ConfigMap, likewise."""
         self._was_read("ConfigMap", name, data)
 
-    def _was_read(self, kind: Source, name: str, data: Mapping[str, str], namespace: str = NAMESPACE) -> None:
+    def _was_read(self, kind: ReferenceKind, name: str, data: Mapping[str, str], namespace: str = NAMESPACE) -> None:
         self.secret_there(name, namespace=namespace, kind=kind)
         held = {key.replace("_", "."): text for key, text in data.items()}
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": "1"}
-        answer = msgspec.convert({"metadata": metadata, "data": held}, ReferredData)
-        self.reads.keep([Reference(kind, namespace, name, key) for key in held], answer)
+        answer = msgspec.convert({"metadata": metadata, "data": held}, ReferencedData)
+        self.cache.store([Reference(kind, namespace, name, key) for key in held], answer)
 
     def plan(self, name: str = "p", namespace: str = NAMESPACE, kind: str = "Prometheus") -> Plan:
         key = Key(self._kinds[kind].key, namespace, name)
         found = self.world.resource(key)
         assert found is not None
-        return asyncio.run(decide(self.operator, key, found, self.world))
+        return asyncio.run(compute_plan(self.operator, key, found, self.world))
 
     def settle(self, name: str = "p", kind: str = "Prometheus") -> Plan:
         """Apply the plan's objects to the world, as the API server would."""
@@ -139,26 +140,26 @@ def applied(plan: Plan) -> list[Manifest]:
     return [dict(s.action.object) for s in plan.steps if isinstance(s.action, Apply)]
 
 
-def one(plan: Plan, kind: str, name: str) -> Manifest:
+def find_applied(plan: Plan, kind: str, name: str) -> Manifest:
     found = [m for m in applied(plan) if m["kind"] == kind and m["metadata"]["name"] == name]
     assert len(found) == 1, f"{kind} {name}: {[(m['kind'], m['metadata']['name']) for m in applied(plan)]}"
     return found[0]
 
 
-def text_of(plan: Plan, secret: str = "prometheus-p") -> str:
-    data = one(plan, "Secret", secret)["data"]["prometheus.yaml.gz"]
+def config_text(plan: Plan, secret: str = "prometheus-p") -> str:
+    data = find_applied(plan, "Secret", secret)["data"]["prometheus.yaml.gz"]
     return gzip.decompress(base64.b64decode(data)).decode()
 
 
-def configuration_of(plan: Plan, name: str = "p") -> dict[str, Any]:
-    parsed = yaml.safe_load(text_of(plan, f"prometheus-{name}"))
+def parsed_config(plan: Plan, name: str = "p") -> dict[str, Any]:
+    parsed = yaml.safe_load(config_text(plan, f"prometheus-{name}"))
     assert isinstance(parsed, dict)
     return parsed
 
 
 def configured(*manifests: Manifest, **spec: Any) -> dict[str, Any]:
     """The configuration of a Prometheus that takes everything."""
-    return configuration_of(Cluster(prometheus(**{**EVERYTHING, **spec}), *manifests).plan())
+    return parsed_config(Cluster(prometheus(**{**EVERYTHING, **spec}), *manifests).plan())
 
 
 def job_of(manifest: Manifest, **spec: Any) -> dict[str, Any]:
@@ -170,7 +171,7 @@ def job_of(manifest: Manifest, **spec: Any) -> dict[str, Any]:
     return job
 
 
-def left_out(*manifests: Manifest, **spec: Any) -> str:
+def skipped_message(*manifests: Manifest, **spec: Any) -> str:
     """What the condition says of resources that were left out; empty when none were."""
     plan = Cluster(prometheus(**{**EVERYTHING, **spec}), *manifests).plan()
     condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")

@@ -1,1 +1,1 @@
-"""Simulated worlds in which an operator's real rules run through random faults from a seed: one an application."""
+"""Deterministic simulations that run an operator's real rules under seeded random faults."""

@@ -1,4 +1,4 @@
-"""The API server: objects with versions, and what happened to them in the order in which watches tell it."""
+"""The simulated API server: versioned objects and their ordered watch events."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ import msgspec
 
 from common.control.plan import Manifest
 from common.kube.errors import Conflict, Invalid, NotFound
-from common.kube.objects import Body, Job, Meta, OwnerReference, StatefulSet
+from common.kube.objects import Job, ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.resource import JOB, STATEFUL_SET, Resource, resource_of
 
 NAMESPACE = "default"
 _POLICY = "persistentVolumeClaimRetentionPolicy"
 Event = tuple[str, Any, int]
-"""Name, the object's new state (None where it was deleted), and the resourceVersion of that."""
+"""The name, the new object (None after a deletion) and the resourceVersion."""
 
 
 class Api:
-    """All objects of one namespace. None is changed in place."""
+    """All objects of one namespace. Objects are never modified in place."""
 
     def __init__(self) -> None:
         self.now = 0.0
@@ -29,23 +29,23 @@ class Api:
         self.objects: dict[Resource, dict[str, Any]] = {}
         self.events: dict[Resource, list[Event]] = {}
         self.manifests: dict[str, Manifest] = {}
-        """What was applied, by the resourceVersion that it led to."""
+        """The applied manifests, by the resourceVersion that each produced."""
         self._uids = itertools.count(1)
 
     def of(self, resource: Resource) -> dict[str, Any]:
-        """The objects of a kind, by name."""
+        """Return the objects of a kind by name."""
         return self.objects.setdefault(resource, {})
 
     def get(self, resource: Resource, name: str) -> Any:
-        """One object; None where it is not there."""
+        """Return an object, or None if it does not exist."""
         return self.of(resource).get(name)
 
     def uid(self, resource: Resource) -> str:
-        """A UID never given before."""
+        """Return a new UID."""
         return f"{resource.kind.lower()}-{next(self._uids)}"
 
     def put(self, resource: Resource, new: Any) -> Any:
-        """Store a state of an object under a new resourceVersion, and tell of it."""
+        """Store an object under a new resourceVersion and emit a watch event."""
         self.version += 1
         metadata = msgspec.structs.replace(new.metadata, resource_version=str(self.version))
         stored = msgspec.structs.replace(new, metadata=metadata)
@@ -54,15 +54,15 @@ class Api:
         return stored
 
     def remove(self, resource: Resource, name: str) -> None:
-        """Take an object out, and tell of it."""
+        """Remove an object and emit a watch event."""
         if self.of(resource).pop(name, None) is not None:
             self.version += 1
             self.events.setdefault(resource, []).append((name, None, self.version))
 
     def apply(self, manifest: Manifest, policy: Manifest | None = None) -> Any:
-        """Server-side apply. Objects of kinds that nothing here acts on are kept as metadata.
+        """Perform a server-side apply. For kinds that the simulation does not act on, only metadata is stored.
 
-        `policy`: what is to become of the volumes of a StatefulSet, beside what the manifest says.
+        `policy` is a StatefulSet's PVC retention policy, in addition to what the manifest sets.
         """
         resource = resource_of(manifest)
         name = manifest["metadata"]["name"]
@@ -84,17 +84,17 @@ class Api:
             if old is not None:
                 new.status = old.status
         else:
-            new = Body(metadata=self._metadata(resource, manifest, old), **payload)
+            new = RawObject(metadata=self._metadata(resource, manifest, old), **payload)
         stored = self.put(resource, new)
         self.manifests[stored.metadata.resource_version] = manifest
         return stored
 
     def manifest(self, stored: Any) -> Manifest | None:
-        """What an object was applied as last. (Its status may have been written since.)"""
+        """Return the last applied manifest of an object, even if its status has changed since."""
         return self.manifests.get(stored.metadata.resource_version)
 
     def put_status(self, resource: Resource, new: Any) -> Any:
-        """As `put`, where only the status changed: what was applied stays so."""
+        """Store a status change and keep the record of the applied manifest."""
         manifest = self.manifest(new)
         stored = self.put(resource, new)
         if manifest is not None:
@@ -102,19 +102,21 @@ class Api:
         return stored
 
     def patch(self, resource: Resource, name: str, patch: Manifest) -> Any:
-        """A JSON merge patch of metadata, or of a custom resource's status."""
+        """Apply a JSON merge patch to the metadata, or to the status of a custom resource."""
         assert set(patch) <= {"metadata", "status"}, patch
         given = patch["metadata"]
         if not self.check(resource, name, given.get("uid"), given.get("resourceVersion")):
-            raise NotFound(404, "NotFound", f"{name} is not there")
+            raise NotFound(404, "NotFound", f"{name} not found")
         live = self.get(resource, name)
-        changes = {"metadata": msgspec.convert(_merged(msgspec.to_builtins(live.metadata), given), Meta)}
+        changes = {"metadata": msgspec.convert(_merged(msgspec.to_builtins(live.metadata), given), ObjectMeta)}
         if "status" in patch:
             changes["status"] = _merged(live.status, patch["status"])
         return self.put_status(resource, msgspec.structs.replace(live, **changes))
 
     def check(self, resource: Resource, name: str, uid: str | None, resource_version: str | None = None) -> bool:
-        """The preconditions of a deletion: False where there is no such object. Raises Conflict where it is another."""
+        """Check the preconditions of a deletion. Return False if the object is missing; raise
+        Conflict on a mismatch.
+        """
         live = self.get(resource, name)
         if live is None:
             return False
@@ -125,14 +127,14 @@ class Api:
         return True
 
     def stamp(self) -> str:
-        """The present time, as it stands in objects."""
+        """Return the current time as a Kubernetes timestamp."""
         return datetime.fromtimestamp(self.now, UTC).isoformat()
 
-    def _metadata(self, resource: Resource, manifest: Manifest, old: Any, generation: int = 1) -> Meta:
+    def _metadata(self, resource: Resource, manifest: Manifest, old: Any, generation: int = 1) -> ObjectMeta:
         given: Mapping[str, Any] = manifest["metadata"]
         applied = {} if old is None else (self.manifest(old) or {}).get("metadata", {}).get("annotations", {})
         patched = {} if old is None else {k: v for k, v in old.metadata.annotations.items() if k not in applied}
-        return Meta(
+        return ObjectMeta(
             name=given["name"],
             namespace=NAMESPACE,
             uid=self.uid(resource) if old is None else old.metadata.uid,
@@ -153,7 +155,7 @@ def _merged(old: Any, patch: Any) -> Any:
 
 
 def _with_policy(spec: Manifest, old: Any, policy: Manifest | None) -> msgspec.Raw:
-    """Whoever applies a StatefulSet and says nothing of volumes that are scaled away leaves them as they were."""
+    """Keep the existing scale-down retention policy if the applied StatefulSet does not set one."""
     before = {} if old is None else msgspec.json.decode(old.spec)[_POLICY]
     kept = {"whenScaled": "Retain", **before, **(policy or {}), **spec.get(_POLICY, {})}
     return msgspec.Raw(msgspec.json.encode({**spec, _POLICY: kept}))

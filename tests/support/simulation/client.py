@@ -1,4 +1,4 @@
-"""What every operator talks to: the API server, which may fail in the middle."""
+"""The operator's client for the simulated API server, with injected write failures."""
 
 from __future__ import annotations
 
@@ -8,56 +8,56 @@ from typing import Any
 import msgspec
 
 from common.kube.errors import ApiError, Conflict, NotFound, Unreachable
-from common.kube.resource import CLAIM, POD, STATEFUL_SET, Resource, resource_of
+from common.kube.resource import POD, PVC, STATEFUL_SET, Resource, resource_of
 from common.resources.kind import CustomResource
 from tests.support.simulation import volumes
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import Kubernetes
-from tests.support.simulation.invariants import Judge
-from tests.support.simulation.trace import Story
+from tests.support.simulation.invariants import InvariantChecker
+from tests.support.simulation.trace import Trace
 
 
 class Killed(BaseException):
-    """The operator was killed here."""
+    """The operator was killed at this point."""
 
 
 class Gate:
-    """Every write passes here; it may fail before or after it took effect, or the operator may be killed there."""
+    """Intercepts every write, to fail it before or after it takes effect or to kill the operator."""
 
-    def __init__(self, rng: random.Random, story: Story) -> None:
+    def __init__(self, rng: random.Random, trace: Trace) -> None:
         self._rng = rng
-        self._story = story
+        self._trace = trace
         self.writes = 0
         self.failing = 0.0
-        """Part of the writes that fail."""
+        """The fraction of writes that fail."""
         self.killed_in: int | None = None
-        """After so many writes the operator is killed; -1: right after the next one."""
+        """The number of writes until the operator is killed; -1 kills it right after the next write."""
 
     def before(self, what: str) -> None:
-        """A write is about to be made."""
+        """Inject a fault before a write."""
         if self.killed_in is not None:
             self.killed_in -= 1
             if self.killed_in < 0:
                 self.killed_in = None
-                self._story.say("the operator is killed before: {}", what)
+                self._trace.say("the operator is killed before: {}", what)
                 raise Killed
         if self._rng.random() < self.failing / 2:
-            self._story.say("the API server refuses: {}", what)
+            self._trace.say("the API server rejects: {}", what)
             raise ApiError(500, "InternalError", "etcdserver: request timed out")
 
     def after(self, what: str) -> None:
-        """It was made."""
+        """Inject a fault after a write has taken effect."""
         self.writes += 1
-        self._story.say("  -> {}", what)
+        self._trace.say("  -> {}", what)
         if self._rng.random() < self.failing / 2:
-            self._story.say("the answer is lost: {}", what)
-            raise Unreachable("no answer")
+            self._trace.say("the response is lost: {}", what)
+            raise Unreachable("no response")
 
 
 class FakeClient:
-    """common.kube.client.Client over the world's objects, as far as the operator uses it."""
+    """The part of common.kube.client.Client that operators use, backed by the simulated API server."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, judge: Judge, gate: Gate) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, judge: InvariantChecker, gate: Gate) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._judge = judge
@@ -66,7 +66,7 @@ class FakeClient:
     async def list_(
         self, resource: Resource, namespace: str | None, type_: type[Any], label_selector: str = "", **_: Any
     ) -> tuple[list[Any], str]:
-        """All objects, as they are now."""
+        """List the current objects."""
         wanted = dict(pair.split("=", 1) for pair in label_selector.split(",") if pair)
         found = [
             o for o in self._api.of(resource).values()
@@ -75,7 +75,7 @@ class FakeClient:
         return found, str(self._api.version)
 
     async def get_as(self, resource: Resource, namespace: str | None, name: str, type_: type[Any]) -> Any:
-        """One object, as it is now."""
+        """Return the current state of one object."""
         return self._api.get(resource, name)
 
     async def delete(
@@ -93,7 +93,7 @@ class FakeClient:
         if resource == POD:
             self._judge.deletes_pod(live)
             self._kubernetes.end(live)
-        elif resource == CLAIM:
+        elif resource == PVC:
             self._judge.deletes_claim(live)
             self._kubernetes.end_claim(live)
         else:
@@ -103,19 +103,19 @@ class FakeClient:
         return True
 
     async def get(self, resource: Resource, namespace: str | None, name: str) -> bytes | None:
-        """One object as JSON."""
+        """Return one object as JSON."""
         found = self._api.get(resource, name)
         return None if found is None else msgspec.json.encode(found)
 
     async def merge_patch(
         self, resource: Resource, namespace: str | None, name: str, patch: Any, subresource: str | None = None
     ) -> bytes:
-        """JSON merge patch: of metadata, a status, a claim's size, or a StatefulSet's replicas."""
+        """Apply a JSON merge patch to metadata, a status, a PVC's size or a StatefulSet's replicas."""
         what = f"patch {resource.kind} {name}"
         self._gate.before(what)
         if "spec" not in patch:
             stored = self._api.patch(resource, name, patch)
-        elif resource == CLAIM:
+        elif resource == PVC:
             self._judge.grows(name, patch["spec"]["resources"]["requests"]["storage"])
             stored = volumes.patch(self._api, name, patch)
         else:
@@ -129,20 +129,20 @@ class FakeClient:
     def _scale(self, name: str, patch: Any) -> Any:
         given = patch["metadata"]
         if not self._api.check(STATEFUL_SET, name, given["uid"], given["resourceVersion"]):
-            raise NotFound(404, "NotFound", f"{name} is not there")
+            raise NotFound(404, "NotFound", f"{name} not found")
         known = self._api.manifest(self._api.get(STATEFUL_SET, name))
         assert known is not None
         manifest = {**known, "spec": {**known["spec"], "replicas": patch["spec"]["replicas"]}}
-        if not self._api.get(STATEFUL_SET, name).metadata.owner_references:  # orphaned or imported since
+        if not self._api.get(STATEFUL_SET, name).metadata.owner_references:  # orphaned or imported in the meantime
             manifest["metadata"] = {**known["metadata"], "ownerReferences": []}
         self._judge.applies(manifest)
         return self._api.apply(manifest, patch["spec"].get("persistentVolumeClaimRetentionPolicy"))
 
     async def create(self, manifest: Any) -> bytes:
-        """Make an object that is not there yet."""
+        """Create an object that does not exist yet."""
         name = manifest["metadata"]["name"]
         if self._api.get(resource_of(manifest), name) is not None:
-            raise Conflict(409, "AlreadyExists", f"{name} is there")
+            raise Conflict(409, "AlreadyExists", f"{name} already exists")
         return msgspec.json.encode(await self.apply(manifest, ""))
 
     async def apply(self, manifest: Any, field_manager: str, dry_run: bool = False, **_: Any) -> Any:

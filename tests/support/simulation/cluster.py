@@ -1,4 +1,4 @@
-"""Kubernetes: nodes, the StatefulSets' controller, the scheduler, volumes, and the kubelet that starts processes."""
+"""Simulated Kubernetes: nodes, the StatefulSet controller, the scheduler, volumes and the kubelet."""
 
 from __future__ import annotations
 
@@ -10,35 +10,35 @@ from typing import Any
 import msgspec
 
 from common.kube.objects import (
-    Claim,
-    ClaimSpec,
-    ClaimStatus,
     ContainerState,
     ContainerStates,
     ContainerStatus,
-    Meta,
+    ObjectMeta,
+    PersistentVolumeClaim,
     Pod,
     PodCondition,
     PodContainer,
     PodSpec,
     PodStatus,
+    PVCSpec,
+    PVCStatus,
     Requests,
     StatefulSet,
-)  # fmt: skip
-from common.kube.resource import CLAIM, POD, STATEFUL_SET
+)
+from common.kube.resource import POD, PVC, STATEFUL_SET
 from tests.support.simulation.api import NAMESPACE, Api
 from tests.support.simulation.machines import CannotRun, Node, Running, Volume
-from tests.support.simulation.trace import Story
-from tests.support.simulation.volumes import tend
+from tests.support.simulation.trace import Trace
+from tests.support.simulation.volumes import expand_volumes
 
-BACKOFF = (10.0, 20.0, 40.0, 80.0, 160.0, 300.0)  # seconds between the kubelet's tries of a container that ends
-EVICTED_AFTER = 300.0  # seconds until pods of a node that is gone are told to end
+BACKOFF = (10.0, 20.0, 40.0, 80.0, 160.0, 300.0)  # seconds between restarts of a crashing container
+EVICTED_AFTER = 300.0  # seconds until the pods of an unreachable node are evicted
 NAME = "db"
-"""The name of the cluster's resource."""
+"""The name of the custom resource."""
 
 
 Start = Callable[[Pod, Volume], str]
-"""Start a process in a pod, from its volume. Returns its last words where it ended at once. Raises CannotRun."""
+"""Starts a pod's process on its volume. Returns the termination message if it exits at once, or raises CannotRun."""
 
 
 @dataclass(eq=False)
@@ -47,18 +47,18 @@ class Kubernetes:
 
     api: Api
     rng: random.Random
-    story: Story
+    story: Trace
     start: Start
     stop: Callable[[str], None]
-    """End the process in a pod (UID)."""
+    """Stops the process of the pod with this UID."""
     ready: Callable[[str], bool]
-    """Whether the process in a pod (UID) runs and answers."""
+    """Returns whether the process of the pod with this UID is running and responsive."""
     run_jobs: Callable[[], None]
     local_volumes: bool = False
     nodes: dict[str, Node] = field(default_factory=dict)
     volumes: dict[str, Volume] = field(default_factory=dict)
     retained: dict[str, Volume] = field(default_factory=dict)
-    """Volumes that outlive their claim and bind to the next one, by the claim's name."""
+    """Retained volumes by PVC name. Each binds to the next PVC of that name."""
     running: dict[str, Running] = field(default_factory=dict)
     images: set[str] = field(default_factory=set)
     """Images that cannot be pulled."""
@@ -67,7 +67,7 @@ class Kubernetes:
     _pods: int = 0
 
     def tick(self) -> None:
-        """Every controller does what it finds to do; some are late."""
+        """Run every controller once. Some of them randomly lag."""
         controllers = [
             self._sync_sets, self._schedule, self._kubelet, self._volumes, self._evict, self.run_jobs,
         ]  # fmt: skip
@@ -77,14 +77,14 @@ class Kubernetes:
                 controller()
 
     def revision(self, stateful_set: str) -> str:
-        """Of its present template."""
+        """Return the revision of a StatefulSet's current template."""
         return self._read(self.api.get(STATEFUL_SET, stateful_set))[1]
 
     def pods_of(self, stateful_set: str) -> list[Pod]:
-        """All that are there of a StatefulSet."""
+        """Return the existing pods of a StatefulSet."""
         return [p for name, p in self.api.of(POD).items() if set_of(name) == stateful_set]
 
-    # The StatefulSets' controller.
+    # The StatefulSet controller.
 
     def _sync_sets(self) -> None:
         for found in list(self.api.of(STATEFUL_SET).values()):
@@ -112,7 +112,7 @@ class Kubernetes:
 
     def _scale_away(self, pod: Pod, spec: dict[str, Any]) -> None:
         self.end(pod)
-        claim = self.api.get(CLAIM, f"data-{pod.metadata.name}")
+        claim = self.api.get(PVC, f"data-{pod.metadata.name}")
         if claim is not None and spec["persistentVolumeClaimRetentionPolicy"]["whenScaled"] == "Delete":
             self.end_claim(claim)
 
@@ -127,34 +127,34 @@ class Kubernetes:
         return known[1], known[2]
 
     def _claimed(self, pod: str, spec: dict[str, Any]) -> bool:
-        """The pod's claim is there; one that is being deleted has to be gone first."""
+        """Ensure that the pod's PVC exists. A terminating PVC must be gone first."""
         templates = spec.get("volumeClaimTemplates")
         if not templates:
             return True
         template = templates[0]
         name = f"{template['metadata']['name']}-{pod}"
-        claim = self.api.get(CLAIM, name)
+        claim = self.api.get(PVC, name)
         if claim is not None:
             return claim.metadata.deletion_timestamp is None
         size, given = template["spec"]["resources"]["requests"]["storage"], template["metadata"]
-        made = Claim(
-            metadata=self._metadata(name, self.api.uid(CLAIM), given["labels"], given.get("annotations")),
-            spec=ClaimSpec(resources=Requests({"storage": size})),
-            status=ClaimStatus("Bound", {"storage": size}),
+        made = PersistentVolumeClaim(
+            metadata=self._metadata(name, self.api.uid(PVC), given["labels"], given.get("annotations")),
+            spec=PVCSpec(resources=Requests({"storage": size})),
+            status=PVCStatus("Bound", {"storage": size}),
         )
         self.bind(made)
         return True
 
-    def bind(self, claim: Claim) -> None:
-        """Create a claim, over the retained volume of its name or else an empty one."""
+    def bind(self, claim: PersistentVolumeClaim) -> None:
+        """Create a PVC, bound to the retained volume of that name or else to an empty one."""
         self.volumes[claim.metadata.uid] = self.retained.pop(claim.metadata.name, None) or Volume()
-        self.api.put(CLAIM, claim)
+        self.api.put(PVC, claim)
 
     def _make_pod(self, name: str, spec: dict[str, Any], revision: str) -> None:
         uid = self.api.uid(POD)
         template = spec["template"]
         labels = {**template["metadata"]["labels"], "controller-revision-hash": revision}
-        claim = self.api.get(CLAIM, f"data-{name}")
+        claim = self.api.get(PVC, f"data-{name}")
         volume = uid if claim is None or not spec.get("volumeClaimTemplates") else claim.metadata.uid
         self.volumes.setdefault(volume, Volume())
         self.running[uid] = Running(volume, template=template)
@@ -163,8 +163,8 @@ class Kubernetes:
         pod.spec = PodSpec(containers=tuple(_containers(template)))
         self.api.put(POD, pod)
 
-    def _metadata(self, name: str, uid: str, labels: dict[str, str], notes: dict[str, str] | None = None) -> Meta:
-        return Meta(
+    def _metadata(self, name: str, uid: str, labels: dict[str, str], notes: dict[str, str] | None = None) -> ObjectMeta:
+        return ObjectMeta(
             name=name, namespace=NAMESPACE, uid=uid, labels=labels, annotations=notes or {},
             creation_timestamp=self.api.stamp(),
         )  # fmt: skip
@@ -177,20 +177,20 @@ class Kubernetes:
                 continue
             run = self.running[pod.metadata.uid]
             volume = self.volumes.get(run.volume)
-            claim = self.api.get(CLAIM, f"data-{pod.metadata.name}")
+            claim = self.api.get(PVC, f"data-{pod.metadata.name}")
             gone = claim is None or claim.metadata.deletion_timestamp or claim.metadata.uid != run.volume
             if volume is None or (run.volume != pod.metadata.uid and gone):
                 if claim is not None and not claim.metadata.deletion_timestamp:
-                    run.volume = claim.metadata.uid  # made anew before the pod found a node
+                    run.volume = claim.metadata.uid  # recreated before the pod was scheduled
                 continue
             if self.api.now < volume.bound_at:
-                self._complain(
+                self._report_waiting(
                     pod, "Unschedulable", "pod has unbound immediate PersistentVolumeClaims", scheduled=False
                 )
                 continue
             fits = [n for n in self.nodes.values() if n.ready and not n.cordoned and volume.node in ("", n.name)]
             if not fits:
-                self._complain(pod, "Unschedulable", "no node fits", scheduled=False)
+                self._report_waiting(pod, "Unschedulable", "no node fits", scheduled=False)
                 continue
             node = self.rng.choice(fits)
             if self.local_volumes:
@@ -210,7 +210,7 @@ class Kubernetes:
                 if self.api.now >= run.due:
                     self.vanish(pod)
             elif run.started and self.ready(pod.metadata.uid) != pod.ready:
-                self._tell_ready(pod)
+                self._report_readiness(pod)
             elif not run.started and self.api.now >= run.due:
                 self._start(pod, run)
 
@@ -218,12 +218,12 @@ class Kubernetes:
         try:
             if any(c.image in self.images for c in pod.spec.containers):
                 raise CannotRun("ImagePullBackOff", "the image cannot be pulled")
-            words = self.start(pod, self.volumes[run.volume])
+            message = self.start(pod, self.volumes[run.volume])
         except CannotRun as why:
             self._retry(pod, run, why.reason, str(why))
             return
-        if words:
-            self._end(pod, run, words)
+        if message:
+            self._end(pod, run, message)
             return
         run.started, run.tries = True, 0
         self._pods += 1
@@ -231,38 +231,40 @@ class Kubernetes:
         status = PodStatus("Running", ip, (self._readiness(pod, ready=False),), _runs(pod, run))
         self.api.put(POD, msgspec.structs.replace(pod, status=status))
 
-    def crashed(self, pod: Pod, words: str) -> None:
-        """The process in a pod ended by itself."""
+    def crashed(self, pod: Pod, message: str) -> None:
+        """Record that a pod's process crashed."""
         run = self.running[pod.metadata.uid]
         run.started, run.tries = False, 0
-        self._end(pod, run, words)
+        self._end(pod, run, message)
 
-    def _end(self, pod: Pod, run: Running, words: str) -> None:
-        run.ended = ContainerState("Error", words, 1)
-        self._retry(pod, run, "CrashLoopBackOff", words)
+    def _end(self, pod: Pod, run: Running, message: str) -> None:
+        run.ended = ContainerState("Error", message, 1)
+        self._retry(pod, run, "CrashLoopBackOff", message)
 
-    def _retry(self, pod: Pod, run: Running, reason: str, words: str) -> None:
+    def _retry(self, pod: Pod, run: Running, reason: str, message: str) -> None:
         run.due = self.api.now + BACKOFF[min(run.tries, len(BACKOFF) - 1)]
         run.tries += 1
-        self._complain(pod, reason, words)
+        self._report_waiting(pod, reason, message)
 
-    def _complain(self, pod: Pod, reason: str, words: str, *, scheduled: bool = True) -> None:
+    def _report_waiting(self, pod: Pod, reason: str, message: str, *, scheduled: bool = True) -> None:
         if scheduled:
             run = self.running[pod.metadata.uid]
             container = ContainerStatus(
                 pod.spec.containers[0].name,
-                restart_count=run.tries if run.ended is not None else 0,  # one that was never made was not restarted
-                state=ContainerStates(waiting=ContainerState(reason, words)),
+                restart_count=run.tries
+                if run.ended is not None
+                else 0,  # a container that never started has no restarts
+                state=ContainerStates(waiting=ContainerState(reason, message)),
                 last_state=ContainerStates(terminated=run.ended),
             )
             phase, condition = "Running" if pod.status.pod_ip else "Pending", self._readiness(pod, ready=False)
             status = PodStatus(phase, pod.status.pod_ip, (condition,), (container,))
         else:
-            status = PodStatus("Pending", "", (PodCondition("PodScheduled", "False", reason, words),))
+            status = PodStatus("Pending", "", (PodCondition("PodScheduled", "False", reason, message),))
         if status != pod.status:
             self.api.put(POD, msgspec.structs.replace(pod, status=status))
 
-    def _tell_ready(self, pod: Pod) -> None:
+    def _report_readiness(self, pod: Pod) -> None:
         condition = self._readiness(pod, ready=not pod.ready)
         status = PodStatus("Running", pod.status.pod_ip, (condition,), pod.status.container_statuses)
         self.api.put(POD, msgspec.structs.replace(pod, status=status))
@@ -273,22 +275,22 @@ class Kubernetes:
             return known
         return PodCondition("Ready", str(ready), last_transition_time=self.api.stamp())
 
-    # Volumes, and pods that end.
+    # Volumes and pod termination.
 
     def _volumes(self) -> None:
-        """A claim that is deleted goes when no pod that was scheduled uses it; its volume goes along. Others grow."""
-        tend(self.api, self.rng)
-        for name, claim in list(self.api.of(CLAIM).items()):
+        """Remove terminating PVCs and their volumes once no scheduled pod uses them, and expand the others."""
+        expand_volumes(self.api, self.rng)
+        for name, claim in list(self.api.of(PVC).items()):
             uid = claim.metadata.uid
             used = any(
                 self.running[p.metadata.uid].volume == uid and p.spec.node_name for p in self.api.of(POD).values()
             )
             if claim.metadata.deletion_timestamp and not used:
-                self.api.remove(CLAIM, name)
+                self.api.remove(PVC, name)
                 self.volumes.pop(uid, None)
 
     def end(self, pod: Pod) -> None:
-        """Delete a pod: its member ends at once, the pod a little later."""
+        """Delete a pod. Its process stops at once, and the object is removed a little later."""
         if pod.metadata.deletion_timestamp is not None:
             return
         run = self.running[pod.metadata.uid]
@@ -302,17 +304,17 @@ class Kubernetes:
         self.api.put(POD, msgspec.structs.replace(pod, metadata=metadata))
 
     def vanish(self, pod: Pod) -> None:
-        """The pod is gone; with it goes its emptyDir."""
+        """Remove a pod together with its emptyDir."""
         self.stop(pod.metadata.uid)
         del self.running[pod.metadata.uid]
         self.volumes.pop(pod.metadata.uid, None)
         self.api.remove(POD, pod.metadata.name)
 
-    def end_claim(self, claim: Claim) -> None:
-        """Delete a claim; it stays until no pod uses it."""
+    def end_claim(self, claim: PersistentVolumeClaim) -> None:
+        """Delete a PVC, which remains until no pod uses it."""
         if claim.metadata.deletion_timestamp is None:
             metadata = msgspec.structs.replace(claim.metadata, deletion_timestamp=self.api.stamp())
-            self.api.put(CLAIM, msgspec.structs.replace(claim, metadata=metadata))
+            self.api.put(PVC, msgspec.structs.replace(claim, metadata=metadata))
 
     # Nodes.
 
@@ -331,7 +333,7 @@ class Kubernetes:
                 self.end(pod)
 
     def node_down(self, node: Node) -> None:
-        """The machine stops: its members are gone, and nobody tells."""
+        """Stop a node. Its processes stop without any status update."""
         node.ready, node.down_since = False, self.api.now
         for pod in self.api.of(POD).values():
             if pod.spec.node_name == node.name:
@@ -339,11 +341,11 @@ class Kubernetes:
                 self.running[pod.metadata.uid].started = False
 
     def node_up(self, node: Node) -> None:
-        """The machine is back, and starts its pods anew."""
+        """Bring a node back and restart its pods."""
         node.ready = True
 
     def node_gone(self, node: Node) -> None:
-        """The machine never comes back; volumes that are in it are lost."""
+        """Remove a node permanently, which loses its local volumes."""
         self.node_down(node)
         del self.nodes[node.name]
         here = {p.metadata.uid for p in self.api.of(POD).values() if p.spec.node_name == node.name}
@@ -354,12 +356,12 @@ class Kubernetes:
 
 
 def number(pod: str) -> int:
-    """Number of a pod."""
+    """Return the ordinal of a pod."""
     return int(pod.rpartition("-")[2])
 
 
 def set_of(pod: str) -> str:
-    """Name of the StatefulSet that a pod is of."""
+    """Return the name of a pod's StatefulSet."""
     return pod.rpartition("-")[0]
 
 

@@ -1,15 +1,15 @@
-"""What befalls any cluster, and what people do to it. Each takes the world and does one thing, or nothing."""
+"""Faults and user actions that apply to any application. Each takes the world and may do nothing."""
 
 from __future__ import annotations
 
-from common.kube.objects import Claim
-from common.kube.resource import CLAIM, POD
+from common.kube.objects import PersistentVolumeClaim
+from common.kube.resource import POD, PVC
 from tests.support.simulation.machines import Node
 from tests.support.simulation.world import World
 
 
 def kill_pod(world: World) -> None:
-    """A pod is deleted."""
+    """Delete a pod."""
     pods = [p for p in world.api.of(POD).values() if p.metadata.deletion_timestamp is None]
     if not pods:
         return
@@ -21,7 +21,7 @@ def kill_pod(world: World) -> None:
 
 
 def kill_all_pods(world: World) -> None:
-    """All pods at once."""
+    """Delete all pods at once."""
     if world.ephemeral:
         return
     world.story.say("!! all pods are deleted")
@@ -30,8 +30,8 @@ def kill_all_pods(world: World) -> None:
 
 
 def lose_volume(world: World) -> None:
-    """A claim is deleted for good, whoever uses it; the pod goes along."""
-    claims = list(world.api.of(CLAIM).values())
+    """Force-delete a PVC and its pod, even while it is in use."""
+    claims = list(world.api.of(PVC).values())
     if not claims:
         return
     claim = world.rng.choice(claims)
@@ -40,33 +40,33 @@ def lose_volume(world: World) -> None:
     destroy(world, claim)
 
 
-def destroy(world: World, claim: Claim) -> None:
-    """A volume is lost, with its claim and its pod."""
+def destroy(world: World, claim: PersistentVolumeClaim) -> None:
+    """Destroy a volume together with its PVC and its pod."""
     world.story.say("!! the volume of {} is lost", claim.metadata.name)
     pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
     if pod is not None and world.kubernetes.running[pod.metadata.uid].volume == claim.metadata.uid:
         world.kubernetes.vanish(pod)
-    world.api.remove(CLAIM, claim.metadata.name)
+    world.api.remove(PVC, claim.metadata.name)
     world.kubernetes.volumes.pop(claim.metadata.uid, None)
     world.kubernetes.retained.pop(claim.metadata.name, None)
 
 
-def delete_claim_by_hand(world: World) -> None:
-    """A person deletes a claim and its pod, as guides say, without force."""
-    claims = list(world.api.of(CLAIM).values())
+def user_deletes_claim(world: World) -> None:
+    """Delete a PVC and its pod without force, as a user who follows a runbook would."""
+    claims = list(world.api.of(PVC).values())
     if not claims:
         return
     claim = world.rng.choice(claims)
     pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
     if pod is None or not world.may_lose(claim.metadata.uid):
         return
-    world.story.say("!! a person deletes {} and its pod", claim.metadata.name)
+    world.story.say("!! the user deletes {} and its pod", claim.metadata.name)
     world.kubernetes.end_claim(claim)
     world.kubernetes.end(pod)
 
 
 def node_down(world: World) -> None:
-    """A machine stops."""
+    """Stop a node."""
     node = some_node(world)
     if node is not None and node.ready and not world.ephemeral:
         world.story.say("!! {} is down", node.name)
@@ -74,7 +74,7 @@ def node_down(world: World) -> None:
 
 
 def node_back(world: World) -> None:
-    """A machine is back."""
+    """Bring a stopped node back."""
     for node in world.kubernetes.nodes.values():
         if not node.ready:
             world.story.say("   {} is back", node.name)
@@ -83,7 +83,7 @@ def node_back(world: World) -> None:
 
 
 def node_gone(world: World) -> None:
-    """A machine never comes back, and another takes its place. A volume that was in it is lost: its claim goes too."""
+    """Replace a node permanently. Its local volumes and their PVCs are lost."""
     node = some_node(world)
     if node is None or any(volume.node == node.name for volume in world.kubernetes.retained.values()):
         return
@@ -92,17 +92,17 @@ def node_gone(world: World) -> None:
     lost += [p.metadata.uid for p in here] if world.ephemeral else []
     if len(lost) > 1 or any(not world.may_lose(uid) for uid in lost):
         return
-    world.story.say("!! {} is gone for good", node.name)
+    world.story.say("!! {} is permanently lost", node.name)
     world.kubernetes.node_gone(node)
     world.new_node()
-    for claim in list(world.api.of(CLAIM).values()):
+    for claim in list(world.api.of(PVC).values()):
         volume = world.kubernetes.volumes[claim.metadata.uid]
         if volume.node and volume.node not in world.kubernetes.nodes:
             world.kubernetes.end_claim(claim)
 
 
 def cordon(world: World) -> None:
-    """No new pods on a machine, for a while."""
+    """Cordon a node temporarily."""
     node = some_node(world)
     if node is not None:
         world.story.say("!! {} is {}", node.name, "uncordoned" if node.cordoned else "cordoned")
@@ -110,25 +110,25 @@ def cordon(world: World) -> None:
 
 
 def pause(world: World) -> None:
-    """A person says hands off, or no longer."""
+    """Pause or resume reconciliation."""
     paused = not world.spec.get("paused", False)
     world.story.say("** spec.paused: {}", paused)
     world.wish(paused=paused)
 
 
 def kill_operator(world: World) -> None:
-    """The operator is killed after some of its next writes."""
+    """Kill the operator after a few more writes."""
     world.gate.killed_in = world.rng.randint(0, 6)
 
 
 def failing_api(world: World) -> None:
-    """Writes fail, before or after they took effect; or no longer do."""
+    """Start or stop failing writes, before or after they take effect."""
     world.gate.failing = 0.0 if world.gate.failing else world.rng.choice((0.1, 0.3, 0.8))
     world.story.say("!! {:.0%} of the writes fail", world.gate.failing)
 
 
 def some_node(world: World) -> Node | None:
-    """A machine, rather one with a member."""
+    """Pick a node, preferably one that runs a member."""
     nodes = list(world.kubernetes.nodes.values())
     used = [n for n in nodes if any(p.spec.node_name == n.name for p in world.api.of(POD).values())]
     return world.rng.choice(used or nodes) if nodes else None

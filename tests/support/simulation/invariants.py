@@ -1,4 +1,4 @@
-"""What a judge is asked before the operator's writes to Kubernetes take effect. Each application has its own."""
+"""The hooks that check an operator's writes before they take effect. Each application has its own checker."""
 
 from __future__ import annotations
 
@@ -6,37 +6,37 @@ from collections.abc import Mapping
 from typing import Any
 
 from common.control.plan import Plan
-from common.kube.objects import Claim, Pod
+from common.kube.objects import PersistentVolumeClaim, Pod
 from common.kube.resource import Resource
 
 
-class Broken(AssertionError):
-    """An invariant is broken. The seed replays it."""
+class InvariantViolation(AssertionError):
+    """An invariant is violated. The seed reproduces the failure."""
 
 
-class Judge:
-    """Raises Broken where a write does harm. One that says nothing of a kind of write allows it."""
+class InvariantChecker:
+    """Raises InvariantViolation on an unsafe write. A hook that is not overridden allows the write."""
 
     rested = False
-    """The cluster was at rest once: edits during the first start are another matter."""
+    """Whether the cluster has converged once. Edits during bootstrap are judged differently."""
 
     def deletes_pod(self, pod: Pod) -> None:
-        """A pod is deleted by the operator."""
+        """Check the deletion of a pod."""
 
-    def deletes_claim(self, claim: Claim) -> None:
-        """A claim is deleted by the operator."""
+    def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
+        """Check the deletion of a PVC."""
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
-        """Another object is deleted by the operator."""
+        """Check the deletion of any other object."""
 
     def grows(self, name: str, size: str) -> None:
-        """A claim asks for a larger volume."""
+        """Check the expansion of a PVC."""
 
     def applies(self, manifest: Mapping[str, Any]) -> None:
-        """An object is applied by the operator."""
+        """Check an applied manifest."""
 
     def reports(self, plan):
-        """The operator has just observed the cluster, and is about to report this."""
+        """Check the status that the operator is about to report for what it has just observed."""
 
     def looked(self, plan: Plan) -> None:
-        """The operator has carried out a whole look."""
+        """Check the state after a complete reconcile."""

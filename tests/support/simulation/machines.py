@@ -1,4 +1,4 @@
-"""What Kubernetes' parts know of machines, of volumes, and of the processes that they run."""
+"""The simulation's records of nodes, volumes and running pods."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from common.kube.objects import ContainerState
 
 
 class CannotRun(Exception):
-    """A container cannot be made (yet)."""
+    """A container cannot be created yet."""
 
     def __init__(self, reason: str, words: str) -> None:
         super().__init__(words)
@@ -19,42 +19,42 @@ class CannotRun(Exception):
 
 @dataclass(slots=True, eq=False)
 class Volume:
-    """What a claim (or, as an emptyDir, a pod) gives its pod."""
+    """The storage behind a PVC or an emptyDir."""
 
     data: Any = None
-    """What the application has written there; None for nothing."""
+    """The application's data, or None if the volume is empty."""
     node: str = ""
-    """The only node it can be used on; empty for a volume of the network."""
+    """The node of a local volume; empty for network storage."""
     bound_at: float = 0.0
-    """No pod is scheduled onto it before this time: a retained volume may take a while to bind."""
+    """The earliest time at which a pod can use the volume. A retained volume may take a while to bind."""
 
 
 @dataclass(slots=True)
 class Node:
-    """A machine."""
+    """A Kubernetes node."""
 
     name: str
     ready: bool = True
     cordoned: bool = False
     isolated: bool = False
-    """Its pods do not get through to those of other nodes."""
+    """Whether its pods are partitioned from the pods of other nodes."""
     unseen: bool = False
-    """The operator does not get through to its pods."""
+    """Whether its pods are unreachable for the operator."""
     down_since: float = 0.0
 
 
 @dataclass(slots=True, eq=False)
 class Running:
-    """What the kubelet knows of a pod."""
+    """The kubelet's state of a pod."""
 
     volume: str
-    """UID of its claim, or of itself."""
+    """The UID of the PVC, or of the pod for an emptyDir."""
     node: str = ""
     due: float = 0.0
-    """When it does the next thing: starts its container, becomes ready, or is gone."""
+    """The time of the next transition: container start, readiness or removal."""
     tries: int = 0
     started: bool = False
     template: Mapping[str, Any] = field(default_factory=dict)
-    """What its pod was made from."""
+    """The template that the pod was created from."""
     ended: ContainerState | None = None
-    """How its process ended the last time."""
+    """The last termination state of the process."""

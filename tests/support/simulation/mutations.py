@@ -1,4 +1,4 @@
-"""An operator that has forgotten one of its lessons. A world that does not notice proves nothing of that lesson."""
+"""Mutation testing: each mutation disables one safeguard of an operator, and the simulation must detect it."""
 
 from __future__ import annotations
 
@@ -8,39 +8,39 @@ from contextlib import ExitStack, contextmanager
 from typing import Any
 from unittest.mock import patch
 
-from tests.support.simulation.play import Course
 from tests.support.simulation.run import run
+from tests.support.simulation.scenario import Scenario
 
 Mutation = Callable[[ExitStack], None]
 SEEDS, STEPS = 300, 60
 
 
 class Mutations(dict[str, Mutation]):
-    """By name. Each takes one lesson away for as long as its stack is open."""
+    """Mutations by name. Each disables one safeguard while its exit stack is open."""
 
     def add(self, change: Mutation) -> Mutation:
-        """Register one, under its function's name."""
+        """Register a mutation under its function's name."""
         self[change.__name__] = change
         return change
 
     @contextmanager
     def forgotten(self, name: str) -> Iterator[None]:
-        """The operator without one of its lessons."""
+        """Apply a mutation for the duration of the block."""
         with ExitStack() as stack:
             self[name](stack)
             yield
 
-    def harm(self, name: str, course: Course[Any], first: Iterable[int] = ()) -> Exception:
-        """What the first seed says that notices; those that do so of old are played before the others."""
+    def harm(self, name: str, scenario: Scenario[Any], first: Iterable[int] = ()) -> Exception:
+        """Return the failure of the first seed that detects a mutation. The seeds in `first` run before the rest."""
         with self.forgotten(name):
-            broken = run(course, [*first, *range(SEEDS)], STEPS, stop_at=1)
+            broken = run(scenario, [*first, *range(SEEDS)], STEPS, stop_at=1)
         assert broken, f"{SEEDS} seeds did not notice: {name}"
         (error,) = broken.values()
         return error
 
 
-def everywhere(stack: ExitStack, original: Any, replacement: Any) -> None:
-    """Put another function in the place of one, in all modules that know it."""
+def patch_everywhere(stack: ExitStack, original: Any, replacement: Any) -> None:
+    """Replace a function in every module that has imported it."""
     for name, module in list(sys.modules.items()):
         if "_operator" in name or name.startswith("common."):
             for attribute in [a for a, value in vars(module).items() if value is original]:

@@ -1,6 +1,6 @@
-"""What users and their tools do to a cluster: invalid edits, pruning, and re-creating objects. None destroys data.
+"""Operations by users and their tools that destroy no data: invalid edits, pruning and recreating objects.
 
-Each takes the world and does one thing, or nothing. They happen between reconciles, not between the steps of one.
+Each takes the world and may do nothing. They happen between reconciles, never between the steps of one.
 """
 
 from __future__ import annotations
@@ -10,7 +10,7 @@ from functools import partial
 from msgspec.structs import replace
 
 from common.control import accepted_spec, inventory
-from common.kube.resource import CLAIM, JOB, POD, STATEFUL_SET
+from common.kube.resource import JOB, POD, PVC, STATEFUL_SET
 from tests.support.simulation.cluster import NAME
 
 IMPORT_SECONDS = 60.0
@@ -18,11 +18,11 @@ BIND_SECONDS = (0.0, 0.0, 60.0, 400.0)
 
 
 def invalid_edit(world):
-    """The user breaks an accepted spec. The edit may stand for ever, and the cluster must heal all the same."""
+    """Make an accepted spec invalid. The edit may never be reverted, and the cluster must still recover from faults."""
     resource = _resource(world)
-    if world.spec.get("paused") or not accepted_spec.stored(resource):
+    if world.spec.get("paused") or not accepted_spec.stored_spec(resource):
         return
-    if not world.invalid and accepted_spec.pending(resource) is not None:
+    if not world.invalid and accepted_spec.spec_to_store(resource) is not None:
         return
     edit = world.rng.choice(world.invalid_edits)
     world.story.say("** an invalid edit: {}", edit)
@@ -30,8 +30,10 @@ def invalid_edit(world):
 
 
 def prune_claims(world):
-    """A GitOps tool deletes one or all PVCs, and the pods run on. The user retains the volumes, as the status says."""
-    used = [claim for name, claim in world.api.of(CLAIM).items() if world.api.get(POD, name.removeprefix("data-"))]
+    """Delete one or all PVCs of running pods, as GitOps tools do. The user retains the volumes, as
+    the status advises.
+    """
+    used = [claim for name, claim in world.api.of(PVC).items() if world.api.get(POD, name.removeprefix("data-"))]
     claims = [claim for claim in used if claim.metadata.deletion_timestamp is None]
     if not claims or not world.formed:
         return
@@ -73,7 +75,7 @@ def export_and_import(world):
     The resource comes back at once, which is the hardest order for the operator. Pods and Jobs are not re-created.
     """
     annotations = _resource(world).metadata.annotations
-    deleting = any(claim.metadata.deletion_timestamp for claim in world.api.of(CLAIM).values())
+    deleting = any(claim.metadata.deletion_timestamp for claim in world.api.of(PVC).values())
     if world.ephemeral or world.arrivals or deleting or inventory.ANNOTATION not in annotations:
         return
     world.story.say("!! the namespace is exported, deleted and imported")
@@ -83,7 +85,7 @@ def export_and_import(world):
     for kind, found in _objects(world):
         name, manifest = found.metadata.name, world.api.manifest(found)
         world.api.remove(kind, name)
-        if kind == CLAIM:
+        if kind == PVC:
             volume = world.kubernetes.retained[name] = world.kubernetes.volumes.pop(found.metadata.uid)
             volume.bound_at = bound_at
         if kind != JOB:
@@ -102,7 +104,7 @@ def _import(world, kind, exported, manifest):
         exported.metadata, uid=world.api.uid(kind), owner_references=(), creation_timestamp=world.api.stamp()
     )
     imported = replace(exported, metadata=metadata)
-    if kind == CLAIM:
+    if kind == PVC:
         world.kubernetes.bind(imported)
         return
     if kind == STATEFUL_SET:

@@ -1,4 +1,4 @@
-"""The operator's process: late caches, looks when something calls for one, and steps that may be cut off."""
+"""The simulated operator process, with lagging caches, event-driven reconciles and interruptible steps."""
 
 from __future__ import annotations
 
@@ -11,68 +11,76 @@ from typing import Any, cast
 import msgspec
 
 from common.control.bookkeeping import Bookkeeper
-from common.control.carry_out import groups
-from common.control.decide import decide
-from common.control.loop import SOON
-from common.control.operator import Key, Operator, World
+from common.control.controller import REQUEUE_AFTER_CALL_SECONDS
+from common.control.executor import step_batches
+from common.control.key import Key
+from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Step
-from common.control.status import merge_patch, status_of
+from common.control.planner import compute_plan
+from common.control.status import build_status, merge_patch
+from common.kube.apply import dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
-from common.kube.rehearse import rehearse
 from common.kube.resource import Resource, resource_of
 from common.resources.kind import CustomResource, Kind
 from tests.support.simulation.api import NAMESPACE, Api
 from tests.support.simulation.client import FakeClient, Gate
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.invariants import Judge
-from tests.support.simulation.trace import Story
+from tests.support.simulation.invariants import InvariantChecker
+from tests.support.simulation.trace import Trace
 
-RETRY = 1.0  # seconds after a look that failed; the real backoff begins shorter and doubles
+RETRY_SECONDS = 1.0  # after a failed reconcile; the real backoff starts lower and doubles
 
 logging.getLogger("common.control.bookkeeping").setLevel(logging.ERROR)  # it warns of each injected API failure
 
 
 @dataclass(frozen=True)
-class Trade:
-    """What an operator does in a world: its code, and the one resource and the objects that it works on."""
+class OperatorDefinition:
+    """The operator under simulation: its code, its custom resource and the kinds that it watches."""
 
     operator: Operator
     kind: Kind
     watched: tuple[Resource, ...]
     failures: tuple[type[Exception], ...] = (ApiError, OSError)
-    """What ends a look without being a mistake of anybody: another look follows."""
+    """The expected errors, which abort a reconcile and cause a retry."""
 
     @property
     def key(self) -> Key:
-        """Of the one cluster."""
+        """The key of the simulated cluster."""
         return Key(self.kind.key, NAMESPACE, NAME)
 
 
 class OperatorProcess:
-    """One life of the operator, from its start to its being killed."""
+    """One run of the operator, from its start until it is killed."""
 
     def __init__(
-        self, trade: Trade, api: Api, client: FakeClient, gate: Gate, judge: Judge, rng: random.Random, story: Story
+        self,
+        definition: OperatorDefinition,
+        api: Api,
+        client: FakeClient,
+        gate: Gate,
+        judge: InvariantChecker,
+        rng: random.Random,
+        trace: Trace,
     ) -> None:
-        self._trade = trade
-        self._operator, self._key, self._wish = trade.operator, trade.key, trade.kind.resource
+        self._definition = definition
+        self._operator, self._key, self._wish = definition.operator, definition.key, definition.kind.resource
         self._api = api
         self._client = client
         self._gate = gate
         self._rng = rng
-        self._story = story
+        self._trace = trace
         self._judge = judge
         self.world = World(self._operator.kinds, self._operator.watches, clock=lambda: api.now)
         self._bookkeeper = Bookkeeper(
             self._operator, self.world, cast(Client, client), lambda _: self._wake(None, None)
         )
-        self._seen: dict[Resource, int] = dict.fromkeys(trade.watched, 0)
+        self._seen: dict[Resource, int] = dict.fromkeys(definition.watched, 0)
         self.due = 0.0
         self.awake = True
         self.interlude: Callable[[], None] | None = None
-        """What may happen between its steps."""
-        for resource in trade.watched:
+        """A hook that runs between two steps."""
+        for resource in definition.watched:
             self._store(resource).on_change.append(self._wake)
 
     def _wake(self, old: Any, new: Any) -> None:
@@ -82,7 +90,7 @@ class OperatorProcess:
         return self.world.custom[self._key.kind] if resource == self._wish else self.world.store(resource)
 
     def catch_up(self, resource: Resource, late: int = 0) -> None:
-        """Take in what the watch told, but for so many of the newest events."""
+        """Apply pending watch events to the cache, except for the newest `late` ones."""
         events = self._api.events.get(resource, [])
         until = len(events) - late
         if until <= self._seen[resource]:
@@ -96,19 +104,19 @@ class OperatorProcess:
         self._seen[resource] = until
 
     def wants_to_look(self) -> bool:
-        """Something changed in its caches, or a look is due."""
+        """Return whether a cache has changed or a requeue is due."""
         return self.awake or self._api.now >= self.due
 
     async def look(self) -> None:
-        """One look, and what follows from it."""
+        """Reconcile once and schedule the next reconcile."""
         self.awake = False
         self.due = float("inf")
         resource = self._store(self._wish).get(NAMESPACE, NAME)
         if resource is None:
             return
-        plan = await decide(self._operator, self._key, resource, self.world)
-        if self._story.told:
-            self._tell(plan)
+        plan = await compute_plan(self._operator, self._key, resource, self.world)
+        if self._trace.told:
+            self._trace_plan(plan)
         self._judge.reports(plan)
         called = failed = False
         try:
@@ -117,12 +125,12 @@ class OperatorProcess:
             resource = await self._bookkeeper.before_steps(resource, plan)
             await self._bookkeeper.protect(self._key)
         except ApiError:
-            self.due = self._api.now + RETRY
+            self.due = self._api.now + RETRY_SECONDS
             return
         try:
             called = await self._act(plan)
-        except self._trade.failures as error:
-            self._story.say("  the look ends: {}", error)
+        except self._definition.failures as error:
+            self._trace.say("  the reconcile fails: {}", error)
             failed = True
         try:
             await self._report(resource, plan)
@@ -130,13 +138,19 @@ class OperatorProcess:
             failed = True
         if not failed:
             self._judge.looked(plan)
-        again = RETRY if failed else SOON if called and plan.look_again is None else plan.look_again
+        again = (
+            RETRY_SECONDS
+            if failed
+            else REQUEUE_AFTER_CALL_SECONDS
+            if called and plan.requeue_after is None
+            else plan.requeue_after
+        )
         if again is not None:
             self.due = min(self.due, self._api.now + again)
 
-    def _tell(self, plan: Plan) -> None:
+    def _trace_plan(self, plan: Plan) -> None:
         said = "; ".join(f"{r.code}: {r.message}" for r in plan.reasons)
-        self._story.say("looks: {}", said or "all is as wanted")
+        self._trace.say("reconcile: {}", said or "nothing to do")
 
     def _confirm(self, resource: CustomResource) -> None:
         """The loop's live read of the resource, reduced to noticing that it was re-created."""
@@ -157,12 +171,12 @@ class OperatorProcess:
 
     async def _act(self, plan: Plan) -> bool:
         steps = [s for s in plan.steps if not isinstance(s.action, Apply) or self._needed(s.action)]
-        for group in groups(steps):
+        for group in step_batches(steps):
             errors = []
             for step in group if len(group) == 1 else self._rng.sample(group, len(group)):
                 try:
                     await self._take(step)
-                except self._trade.failures as error:
+                except self._definition.failures as error:
                     errors.append(error)
             if errors:
                 raise errors[0]
@@ -182,7 +196,7 @@ class OperatorProcess:
                 self._store(resource_of(manifest)).put(stored)
             case Delete() as delete:
                 if delete.successor is not None:
-                    await rehearse(cast(Client, self._client), delete.successor, self._operator.name)
+                    await dry_run_create(cast(Client, self._client), delete.successor, self._operator.name)
                 await self._client.delete(
                     resource_of({"apiVersion": delete.api_version, "kind": delete.kind}), delete.namespace, delete.name,
                     uid=delete.uid, resource_version=delete.resource_version, propagation=delete.propagation,
@@ -191,7 +205,7 @@ class OperatorProcess:
                 await self._operator.act(call, self._key, self.world, cast(Client, self._client))
 
     async def _report(self, resource: CustomResource, plan: Plan) -> None:
-        status = status_of(self._operator, resource, plan, self._api.now)
+        status = build_status(self._operator, resource, plan, self._api.now)
         resource, status = await self._bookkeeper.before_status(resource, plan, status)
         live = self._api.get(self._wish, NAME)
         if merge_patch(resource.status, status):
@@ -201,4 +215,4 @@ class OperatorProcess:
             asleep = self.awake
             self._store(self._wish).put(stored)
             if stored.metadata.generation == resource.metadata.generation:
-                self.awake = asleep  # an echo of its own write calls for no look
+                self.awake = asleep  # the event of its own write does not trigger a reconcile

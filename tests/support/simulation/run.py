@@ -1,4 +1,4 @@
-"""Many seeds, quickly."""
+"""Runs many seeds efficiently."""
 
 from __future__ import annotations
 
@@ -10,20 +10,20 @@ from typing import Any
 import msgspec
 
 from common.workload.templates import Templates
-from tests.support.simulation.play import Course, W, play
+from tests.support.simulation.scenario import Scenario, W, run_seed
 
 
-def run(course: Course[W], seeds: Iterable[int], steps: int, stop_at: int = 20) -> dict[int, Exception]:
-    """Play these seeds; returns what broke, by seed."""
-    with remembering_objects():
-        return asyncio.run(_run(course, seeds, steps, stop_at))
+def run(scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int = 20) -> dict[int, Exception]:
+    """Run the seeds and return the failures by seed."""
+    with cached_builders():
+        return asyncio.run(_run(scenario, seeds, steps, stop_at))
 
 
-async def _run(course: Course[W], seeds: Iterable[int], steps: int, stop_at: int) -> dict[int, Exception]:
+async def _run(scenario: Scenario[W], seeds: Iterable[int], steps: int, stop_at: int) -> dict[int, Exception]:
     broken: dict[int, Exception] = {}
     for seed in seeds:
         try:
-            await play(course, seed, steps)
+            await run_seed(scenario, seed, steps)
         except Exception as error:
             broken[seed] = error
             if len(broken) >= stop_at:
@@ -31,22 +31,22 @@ async def _run(course: Course[W], seeds: Iterable[int], steps: int, stop_at: int
     return broken
 
 
-def replay(course: Course[W], seed: int, steps: int) -> tuple[str, Exception | None]:
-    """Play one seed with its story; returns that, and what broke."""
+def replay(scenario: Scenario[W], seed: int, steps: int) -> tuple[str, Exception | None]:
+    """Run one seed with tracing, and return the trace and the failure, if any."""
     try:
-        with remembering_objects():
-            world = asyncio.run(play(course, seed, steps, told=True))
+        with cached_builders():
+            world = asyncio.run(run_seed(scenario, seed, steps, told=True))
     except Exception as error:
-        lines = getattr(error, "world").story.lines  # noqa: B009 - added on the way
+        lines = getattr(error, "world").story.lines  # noqa: B009 - set by run_seed
         return "\n".join(lines), error
     return "\n".join(world.story.lines), None
 
 
 @contextmanager
-def remembering_objects() -> Iterator[None]:
-    """Build each object once for the same values: a template is a function of them, and most looks change nothing.
+def cached_builders() -> Iterator[None]:
+    """Cache built objects by their inputs. Templates are pure, and most reconciles change nothing.
 
-    What comes out is shared, so it must never be changed in place; `test_world.py` looks that it is not.
+    The results are shared and must never be modified in place, which a test checks.
     """
     original = Templates.render
     made: dict[tuple[int, str, bytes], dict[str, Any]] = {}

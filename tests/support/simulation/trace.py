@@ -1,9 +1,9 @@
-"""What happened, for a person to read. Nothing is written down unless somebody wants to read it."""
+"""A readable trace of a simulation, recorded only on request."""
 
 from __future__ import annotations
 
 
-class Story:
+class Trace:
     """The lines of one run."""
 
     def __init__(self, told: bool) -> None:
@@ -13,14 +13,15 @@ class Story:
         self._last = ""
 
     def say(self, text: str, *values: object) -> None:
-        """Add a line; `text` is filled in only where the story is told. A look that finds what the last one found has
-        no news.
+        """Add a line. `text` is formatted only if tracing is enabled.
+
+        A reconcile with the same result as the previous one is omitted.
         """
         if not self.told:
             return
         line = text.format(*values) if values else text
         if line == self._last:
             return
-        if line.startswith("looks: "):
+        if line.startswith("reconcile: "):
             self._last = line
         self.lines.append(f"{self.now:8.1f}s  {line}")

@@ -1,4 +1,4 @@
-"""What every world has: Kubernetes, an operator that may be killed, and the wish of a person."""
+"""The base of every simulated world: Kubernetes, an operator that may be killed, and the user's spec."""
 
 from __future__ import annotations
 
@@ -14,44 +14,44 @@ from common.resources.decode import decode
 from tests.support.simulation.api import NAMESPACE, Api
 from tests.support.simulation.client import FakeClient, Gate, Killed
 from tests.support.simulation.cluster import NAME, Kubernetes
-from tests.support.simulation.invariants import Judge
+from tests.support.simulation.invariants import InvariantChecker
 from tests.support.simulation.machines import Node
-from tests.support.simulation.operator import OperatorProcess, Trade
-from tests.support.simulation.trace import Story
+from tests.support.simulation.operator import OperatorDefinition, OperatorProcess
+from tests.support.simulation.trace import Trace
 
 NODES = 7
-J = TypeVar("J", bound=Judge)
+J = TypeVar("J", bound=InvariantChecker)
 
 
 class World(ABC, Generic[J]):
-    """One cluster and everything around it, from a seed. An application's own world makes `kubernetes` and `judge`."""
+    """One cluster and its environment, derived from a seed. Subclasses create `kubernetes` and `judge`."""
 
     kubernetes: Kubernetes
     judge: J
     ephemeral = False
-    """The cluster's data goes with its pods."""
+    """Whether the cluster's data is lost with its pods."""
     invalid_edits: Sequence[Mapping[str, Any]] = ()
     """Top-level fields of the spec with values that the operator rejects."""
 
     def __init__(self, seed: int, told: bool = False) -> None:
         self.rng = random.Random(seed)
-        self.story = Story(told)
+        self.story = Trace(told)
         self.api = Api()
         self.gate = Gate(self.rng, self.story)
         self.spec: dict[str, Any] = {}
         self.invalid: Mapping[str, Any] = {}
-        """The invalid edit that stands on top of `spec`, if any. The next valid edit takes it back."""
+        """The invalid edit on top of `spec`, if any. The next valid edit reverts it."""
         self.arrivals: list[tuple[float, Callable[[], None]]] = []
-        """Objects of an import that are still to be created, and when."""
+        """The objects of an import that are still to be created, with their times."""
         self.edits = 0
         self.absent = 0
-        """Looks that nobody takes, since the operator is not running."""
+        """The number of reconciles to skip because the operator is down."""
         self.interlude: Callable[[], None] | None = None
-        """What may happen between two steps of the operator."""
+        """A hook that runs between two steps of the operator."""
         self._nodes = 0
 
     def begin(self, spec: Mapping[str, Any]) -> None:
-        """A person asks for the cluster, and the operator starts."""
+        """Create the custom resource and start the operator."""
         for i in range(NODES):
             self.kubernetes.nodes[f"node-{i}"] = Node(f"node-{i}")
         self._nodes = NODES
@@ -59,35 +59,35 @@ class World(ABC, Generic[J]):
         self.wish(**spec)
         self.operator = self.new_operator()
 
-    # What an application adds.
+    # Implemented by each application.
 
     @property
     @abstractmethod
-    def trade(self) -> Trade:
-        """What the operator does."""
+    def trade(self) -> OperatorDefinition:
+        """The operator under simulation."""
 
     @property
     @abstractmethod
     def formed(self) -> bool:
-        """The operator knows that there is a cluster, and has said so."""
+        """Whether the operator has recorded that the cluster is bootstrapped."""
 
     @abstractmethod
     def connected(self) -> AbstractContextManager[None]:
-        """Wherever the operator would call the application, it calls that of this world."""
+        """Route the operator's application calls to this world."""
 
     @abstractmethod
     def write(self) -> None:
-        """A client writes."""
+        """Perform a client write."""
 
     @abstractmethod
     def may_lose(self, volume: str) -> bool:
-        """Whether a fault may destroy this volume (UID) and leave all data: what no operator could save is no test."""
+        """Return whether the data survives the loss of this volume (UID). Unrecoverable faults are not injected."""
 
     @abstractmethod
     def work(self) -> None:
-        """The application does what it finds to do."""
+        """Advance the application by one step."""
 
-    # The person.
+    # The user.
 
     def wish(self, **changes: Any) -> None:
         """Create or edit the resource."""
@@ -108,14 +108,14 @@ class World(ABC, Generic[J]):
 
     @property
     def conditions(self) -> dict[str, dict[str, Any]]:
-        """What the operator tells the person, by type."""
+        """The status conditions by type."""
         status = self.api.get(self.trade.kind.resource, NAME).status
         return {c["type"]: c for c in status.get("conditions", [])}
 
     # The operator.
 
     def new_operator(self) -> OperatorProcess:
-        """A process that just started: it lists everything."""
+        """Start an operator process with freshly listed caches."""
         made = OperatorProcess(self.trade, self.api, self.client, self.gate, self.judge, self.rng, self.story)
         made.interlude = self.interlude
         for resource in self.trade.watched:
@@ -123,7 +123,7 @@ class World(ABC, Generic[J]):
         return made
 
     async def look(self, late: float = 0.0) -> None:
-        """The operator looks; each of its caches is late with this probability."""
+        """Reconcile once. Each cache lags with probability `late`."""
         if self.absent:
             self.absent -= 1
             return
@@ -141,7 +141,7 @@ class World(ABC, Generic[J]):
     # Time.
 
     def pass_time(self, seconds: float) -> None:
-        """Everybody but the operator does what they find to do."""
+        """Advance the clock, and run everything except the operator."""
         self.api.now += seconds
         self.story.now = self.api.now
         due = [arrive for at, arrive in self.arrivals if at <= self.api.now]
@@ -152,6 +152,6 @@ class World(ABC, Generic[J]):
         self.work()
 
     def new_node(self) -> None:
-        """A machine is added."""
+        """Add a node."""
         self._nodes += 1
         self.kubernetes.nodes[f"node-{self._nodes}"] = Node(f"node-{self._nodes}")

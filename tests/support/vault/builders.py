@@ -2,8 +2,9 @@
 
 from common.control import accepted_spec
 from common.control.condition import epoch
-from common.control.decide import decide
-from common.control.operator import Key, World
+from common.control.key import Key
+from common.control.operator import World
+from common.control.planner import compute_plan
 from common.resources.decode import decode
 from tests.support.vault.operator import OPERATOR
 
@@ -17,7 +18,7 @@ def resource(kind, spec=None, status=None, **metadata):
 
 def accepted(kind, spec):
     """The status of a resource whose last accepted spec is this one."""
-    return {accepted_spec.FIELD: accepted_spec.pending(resource(kind, spec))}
+    return {accepted_spec.FIELD: accepted_spec.spec_to_store(resource(kind, spec))}
 
 
 def key_of(found):
@@ -32,4 +33,4 @@ def world_with(*resources, age=0):
 
 
 async def plan_of(found, world=None):
-    return await decide(OPERATOR, key_of(found), found, world or world_with(found))
+    return await compute_plan(OPERATOR, key_of(found), found, world or world_with(found))

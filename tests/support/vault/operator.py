@@ -6,15 +6,15 @@ from typing import Any
 import msgspec
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.control.operator import Operator, owned_state, owner_key
+from common.control.key import owner_key
+from common.control.operator import Operator, no_calls, owned_state
 from common.control.plan import Apply, Condition, Plan, Refused, Step
-from common.control.roles import no_calls
 from common.kube.informer import Watch
-from common.kube.objects import Body, Claim, StatefulSet
-from common.kube.resource import CLAIM, CONFIG_MAP, STATEFUL_SET, Resource
+from common.kube.objects import PersistentVolumeClaim, RawObject, StatefulSet
+from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET, Resource
 from common.resources.kind import Kind, OneShot
 from common.workload import names
-from common.workload.owner import owner_reference
+from common.workload.manifests import owner_reference
 
 NAME = "vault-operator"
 GROUP = "vault.triad.dev"
@@ -122,10 +122,10 @@ OPERATOR = Operator(
     kinds=(VAULT, FOREIGN, SNAPSHOT, RESTORE, LEGACY_RESTORE),
     watches=tuple(
         Watch(resource, view, f"{names.MANAGED_BY}={NAME}", owner_key)
-        for resource, view in ((CONFIG_MAP, Body), (STATEFUL_SET, StatefulSet), (CLAIM, Claim))
+        for resource, view in ((CONFIG_MAP, RawObject), (STATEFUL_SET, StatefulSet), (PVC, PersistentVolumeClaim))
     ),
     observe=observe,
     analyze=analyze,
     act=no_calls,
-    state=owned_state(CLAIM, CONFIG_MAP),
+    state=owned_state(PVC, CONFIG_MAP),
 )

@@ -7,12 +7,13 @@ from typing import Any
 import pytest
 
 from common.control.plan import Apply, Refused
+from es_operator.act.keystore_file import encode_keystore
 from es_operator.analyze import analyze
 from es_operator.api.v1 import NodeSet
-from es_operator.keystore.file import format_of, keystore
-from es_operator.rules.settings import java_options
-from es_operator.upgrade.look import _opens
-from es_operator.versions import Version, objection, version_of
+from es_operator.api.versions import Version, parse_version, upgrade_error
+from es_operator.objects.keystore import keystore_format
+from es_operator.objects.settings import java_options
+from es_operator.observe.upgrade import _is_compatible
 from tests.support.es.observations import new, node_set, spec_of
 
 
@@ -62,9 +63,9 @@ def _limited(memory: str) -> Any:
 
 
 def test_its_keystore_says_another_name() -> None:
-    file = keystore({"keystore.seed": "x"}, format_of(Version(2, 19, 1)), "opensearch")
+    file = encode_keystore({"keystore.seed": "x"}, keystore_format(Version(2, 19, 1)), "opensearch")
     assert file[5:24] == b"opensearch.keystore"
-    assert format_of(Version(2, 19, 1)) == 4
+    assert keystore_format(Version(2, 19, 1)) == 4
 
 
 def test_it_speaks_plain_text_and_says_so() -> None:
@@ -103,10 +104,10 @@ def test_what_only_the_other_one_has_is_refused(spec: dict[str, Any], code: str)
     ],
 )
 def test_its_ladder(oldest: str, wanted: str, allowed: bool) -> None:
-    from_, to = version_of(oldest), version_of(wanted)
+    from_, to = parse_version(oldest), parse_version(wanted)
     assert from_ is not None
     assert to is not None
-    why_not = objection(from_, to)
+    why_not = upgrade_error(from_, to)
     assert (why_not == "") == allowed, why_not
     assert "Elasticsearch" not in why_not
 
@@ -123,6 +124,6 @@ def test_its_ladder(oldest: str, wanted: str, allowed: bool) -> None:
     ],
 )
 def test_which_indices_the_next_major_opens(created: int, wanted: str, opens: bool) -> None:
-    to = version_of(wanted)
+    to = parse_version(wanted)
     assert to is not None
-    assert _opens({"index.version.created": str(created)}, to) is opens
+    assert _is_compatible({"index.version.created": str(created)}, to) is opens

@@ -7,26 +7,26 @@ import pytest
 from msgspec.structs import replace
 
 from common.control import inventory, one_shot
-from common.control.claim_protection import PRUNE_PROTECTION
-from common.kube.objects import Body, Meta, OwnerReference, StatefulSet
+from common.control.pvc_protection import PRUNE_PROTECTION
+from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
 from common.resources.decode import decode
+from etcd_operator.act.preconditions import unmet_precondition
 from etcd_operator.analyze import analyze
-from etcd_operator.api import v1, v1_restore, v1beta2_backup
-from etcd_operator.calls import SetSecretOwner
-from etcd_operator.care.calls import ConfirmNothingLeft
-from etcd_operator.membership import next_record
-from etcd_operator.observe import _set_seen
-from etcd_operator.ownership import secret_owner
-from etcd_operator.preconditions import unmet
-from etcd_operator.restore.asked import id_of
-from etcd_operator.restore.look import wishes_for
+from etcd_operator.api import coreos_v1beta2_backup, v1, v1_restore
+from etcd_operator.objects.secrets import secret_owner
+from etcd_operator.observation.calls import ConfirmNothingLeft, SetSecretOwner
+from etcd_operator.observation.restore import make_restore_id
+from etcd_operator.observe.restore import pending_requests
+from etcd_operator.observe.workload import observe_stateful_set
+from etcd_operator.rules.state import next_record
 from tests.support.etcd.observations import META, applied, cluster, new, reasons
 from tests.support.etcd.resources import CLUSTER, Cluster, kinds, made, success
-from tests.unit.etcd_operator.test_restore_rules import FROM, looks
+from tests.unit.etcd_operator.rules.test_restore import confirmations
+from tests.unit.etcd_operator.rules.test_restore_from import FROM
 
 KEY = "default/db/20260105T070000Z-100-h.db"
-JANUARY = {"id": id_of("first-life"), "time": "2026-01-05T08:00:00Z", "source": KEY, "snapshot": 100}
+JANUARY = {"id": make_restore_id("first-life"), "time": "2026-01-05T08:00:00Z", "source": KEY, "snapshot": 100}
 ARGO = {"argocd.argoproj.io/tracking-id": "db:data.triad.dev/EtcdRestore:default/january"}
 
 
@@ -36,14 +36,14 @@ async def runs(source, annotations, finished=JANUARY, original_exists=False):
     db = there.add(v1.KIND, "db", CLUSTER)
     recovery = json.dumps({"finished": [finished]})
     record = {"metadata": {"name": "db-members", "namespace": "default"}, "data": {"recovery": recovery}}
-    there.world.store(CONFIG_MAP).put(msgspec.json.decode(json.dumps(record), type=Body))
+    there.world.store(CONFIG_MAP).put(msgspec.json.decode(json.dumps(record), type=RawObject))
     if original_exists:
         there.add(v1_restore.KIND, "original", {"clusterName": "db"}, {"phase": "Succeeded"}, uid="first-life")
     key = there.add(v1_restore.KIND, "january", {"clusterName": "db", "source": source})
     there.world.resource(key).metadata.annotations.update(annotations)
     plan, resource = await there.plan(key), there.world.resource(db)
     started = kinds(plan) == ["Job"]
-    assert bool(wishes_for(db, resource, there.world, resource.spec.snapshots, {})) == started
+    assert bool(pending_requests(db, resource, there.world, resource.spec.snapshots, {})) == started
     assert started or one_shot.RUN in plan.status["message"]
     return started
 
@@ -77,10 +77,10 @@ async def test_cluster_ignores_an_imported_restore_that_may_have_run():
 async def test_only_a_single_legacy_backup_is_one_shot(policy, final):
     there = Cluster()
     spec = {"etcdEndpoints": ["http://db:2379"], "storageType": "S3", "s3": {"path": "b/k"}, "backupPolicy": policy}
-    key = there.add(v1beta2_backup.KIND, "nightly", spec)
+    key = there.add(coreos_v1beta2_backup.KIND, "nightly", spec)
     there.ran(made(await there.plan(key), "Job" if final else "CronJob"), success(5))
     status = await there.report(key)
-    assert (status["succeeded"], one_shot.is_final(v1beta2_backup.KIND, status)) == (True, final)
+    assert (status["succeeded"], one_shot.is_final(coreos_v1beta2_backup.KIND, status)) == (True, final)
 
 
 def test_restore_from_does_not_overwrite_claims_that_arrive_after_the_resource():
@@ -93,14 +93,14 @@ def test_restore_from_does_not_overwrite_claims_that_arrive_after_the_resource()
 
 def test_new_resource_uid_does_not_change_the_stateful_set():
     before = applied(new(), "StatefulSet")
-    live = _set_seen(msgspec.json.decode(json.dumps(before), type=StatefulSet))
+    live = observe_stateful_set(msgspec.json.decode(json.dumps(before), type=StatefulSet))
     recreated = replace(cluster("abc"), stateful_set=live, meta=replace(META, uid="second-life"))
     assert applied(recreated, "StatefulSet")["spec"] == before["spec"]
 
 
 def test_only_a_new_stateful_set_gets_prune_protection_in_its_claim_template():
-    def annotations(seen):
-        return applied(seen, "StatefulSet")["spec"]["volumeClaimTemplates"][0]["metadata"].get("annotations")
+    def annotations(observed):
+        return applied(observed, "StatefulSet")["spec"]["volumeClaimTemplates"][0]["metadata"].get("annotations")
 
     assert (annotations(new()), annotations(cluster("abc"))) == (PRUNE_PROTECTION, None)
 
@@ -115,24 +115,28 @@ def test_credentials_live_as_long_as_the_volumes(storage, kept):
     assert unowned == ["db-ca", "db-root"] * kept
 
     owner = OwnerReference("data.triad.dev/v1", "EtcdCluster", "db", META.uid, controller=True)
-    secrets = (Meta(name="db-ca", owner_references=(owner,)), Meta(name="db-root"), Meta(name="db-other"))
-    seen = cluster("abc", ephemeral=True) if "ephemeral" in storage else cluster("abc", storage=storage)
+    secrets = (
+        ObjectMeta(name="db-ca", owner_references=(owner,)),
+        ObjectMeta(name="db-root"),
+        ObjectMeta(name="db-other"),
+    )
+    observed = cluster("abc", ephemeral=True) if "ephemeral" in storage else cluster("abc", storage=storage)
     expected = SetSecretOwner("db-ca", "", owned=False) if kept else SetSecretOwner("db-root", "", owned=True)
-    assert looks(analyze(replace(seen, secrets=secrets))) == [expected]
+    assert confirmations(analyze(replace(observed, secrets=secrets))) == [expected]
 
 
-def ran_before(seen):
-    return replace(seen, meta=replace(META, annotations={inventory.ANNOTATION: "{}"}))
+def ran_before(observed):
+    return replace(observed, meta=replace(META, annotations={inventory.ANNOTATION: "{}"}))
 
 
 def test_cluster_that_ran_before_starts_empty_only_after_a_live_read():
-    assert looks(analyze(new())) == []
+    assert confirmations(analyze(new())) == []
     assert analyze(ran_before(new())).steps[0].action == ConfirmNothingLeft()
-    assert not unmet(ConfirmNothingLeft(), new())
-    assert unmet(ConfirmNothingLeft(), replace(new(), claims=cluster("a").claims))
+    assert not unmet_precondition(ConfirmNothingLeft(), new())
+    assert unmet_precondition(ConfirmNothingLeft(), replace(new(), claims=cluster("a").claims))
 
 
 def test_pending_claims_of_a_cluster_that_ran_before_are_not_deleted():
-    seen = replace(new(), claims=(replace(cluster("a").claims[0], waits=True),))
-    assert [action.kind for action in looks(analyze(seen))[1:]] == ["PersistentVolumeClaim"]
-    assert looks(analyze(ran_before(seen))) == []
+    observed = replace(new(), claims=(replace(cluster("a").claims[0], waits=True),))
+    assert [action.kind for action in confirmations(analyze(observed))[1:]] == ["PersistentVolumeClaim"]
+    assert confirmations(analyze(ran_before(observed))) == []

@@ -8,13 +8,13 @@ from msgspec import inspect as types
 
 from prom_operator.api.agent import PrometheusAgentSpec
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.selection import SELECTED
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from tests.parity.fields import Fields, recorded
 
 OURS: dict[str, Any] = {
     "Prometheus": PrometheusSpec,
     "PrometheusAgent": PrometheusAgentSpec,
-    **{kind.resource.kind: kind.spec for kind in SELECTED},
+    **{kind.resource.kind: kind.spec for kind in SELECTABLE_KINDS},
 }
 
 
@@ -26,20 +26,20 @@ def structs(type_: types.Type) -> list[types.StructType]:
         case types.StructType():
             return [type_]
         case types.UnionType(types=several):
-            return [found for one in several for found in structs(one)]
+            return [found for item in several for found in structs(item)]
         case types.ListType(item_type=inner) | types.VarTupleType(item_type=inner) | types.DictType(value_type=inner):
             return structs(inner)
         case _:
             return []
 
 
-def missing(type_: types.Type, wanted: Fields | None, path: str = "") -> Iterator[str]:
+def missing(type_: types.Type, desired: Fields | None, path: str = "") -> Iterator[str]:
     """Fields that no Struct names; below a Struct alone, for elsewhere everything is kept."""
     found = structs(type_)
     if not found:
         return
-    fields = {field.encode_name: field.type for one in found for field in one.fields}
-    for name, below in (wanted or {}).items():
+    fields = {field.encode_name: field.type for item in found for field in item.fields}
+    for name, below in (desired or {}).items():
         if name in fields:
             yield from missing(fields[name], below, f"{path}{name}.")
         else:

@@ -11,7 +11,7 @@ from typing import Any
 import pytest
 import yaml
 
-from common.control.show import show_plan
+from common.control.plan_command import show_plan
 from prom_operator.operator import operator
 
 GOLDEN = Path(__file__).parents[2] / "golden" / "prom"
@@ -22,10 +22,10 @@ def planned(*paths: Path) -> int:
     return asyncio.run(show_plan(operator(), [str(path) for path in paths], "yaml"))
 
 
-def jobs(said: str) -> list[dict[str, Any]]:
+def jobs(result: str) -> list[dict[str, Any]]:
     """Of the Prometheus `k8s`."""
     objects = {
-        (s["object"]["kind"], s["object"]["metadata"]["name"]): s["object"] for s in yaml.safe_load(said)["steps"]
+        (s["object"]["kind"], s["object"]["metadata"]["name"]): s["object"] for s in yaml.safe_load(result)["steps"]
     }
     text = gzip.decompress(base64.b64decode(objects["Secret", "prometheus-k8s"]["data"]["prometheus.yaml.gz"])).decode()
     found: list[dict[str, Any]] = yaml.safe_load(text)["scrape_configs"]
@@ -35,9 +35,9 @@ def jobs(said: str) -> list[dict[str, Any]]:
 @pytest.mark.parametrize("path", sorted([*GOLDEN.glob("v1/*.yaml"), *EXAMPLES.glob("*.yaml")]), ids=lambda p: p.stem)
 def test_golden(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert planned(path) == 0
-    said = capsys.readouterr()
-    assert said.err == ""
-    plan = yaml.safe_load(said.out)
+    result = capsys.readouterr()
+    assert result.err == ""
+    plan = yaml.safe_load(result.out)
     kinds = {step["object"]["kind"] for step in plan["steps"]}
     assert {"StatefulSet", "Service"} <= kinds and kinds & {"Secret", "ConfigMap"}
     complete = next(c for c in plan["status"]["conditions"] if c["type"] == "ConfigurationComplete")
@@ -49,29 +49,29 @@ def test_golden(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
 )
 def test_golden_of_our_own(name: str, kind: str, phase: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert planned(GOLDEN / "data.triad.dev" / "v1" / f"{name}.yaml") == 0
-    said = capsys.readouterr()
-    assert said.err == ""
-    plan = yaml.safe_load(said.out)
+    result = capsys.readouterr()
+    assert result.err == ""
+    plan = yaml.safe_load(result.out)
     assert kind in {step.get("object", {}).get("kind") for step in plan["steps"]}
-    assert f"phase: {phase}\n" in said.out
+    assert f"phase: {phase}\n" in result.out
 
 
 @pytest.mark.parametrize("path", sorted(GOLDEN.glob("hostile/*.yaml")), ids=lambda p: p.stem)
 def test_hostile(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert planned(path) == 1
-    said = capsys.readouterr()
-    assert len(said.err.splitlines()) == 1
-    assert said.err.startswith("prometheus-operator: ")
-    steps: list[Any] = (yaml.safe_load(said.out) or {}).get("steps", []) if said.out else []
+    result = capsys.readouterr()
+    assert len(result.err.splitlines()) == 1
+    assert result.err.startswith("prometheus-operator: ")
+    steps: list[Any] = (yaml.safe_load(result.out) or {}).get("steps", []) if result.out else []
     assert steps == []
 
 
 def test_monitors_in_the_files_reach_the_configuration(capsys: pytest.CaptureFixture[str]) -> None:
     planned(GOLDEN / "v1" / "kube-prometheus.yaml")
-    said = capsys.readouterr().out
-    assert [j["job_name"] for j in jobs(said)] == [f"serviceMonitor/monitoring/kubelet/{i}" for i in range(2)]
-    rules = (s["object"] for s in yaml.safe_load(said)["steps"] if s["object"]["kind"] == "ConfigMap")
-    assert [len(one["data"]) for one in rules] == [1]
+    result = capsys.readouterr().out
+    assert [j["job_name"] for j in jobs(result)] == [f"serviceMonitor/monitoring/kubelet/{i}" for i in range(2)]
+    rules = (s["object"] for s in yaml.safe_load(result)["steps"] if s["object"]["kind"] == "ConfigMap")
+    assert [len(item["data"]) for item in rules] == [1]
 
 
 def test_alertmanager_configs_of_both_versions_count(capsys: pytest.CaptureFixture[str]) -> None:

@@ -24,13 +24,13 @@ def found(case: Case) -> dict[str, list[str]]:
 @pytest.mark.parametrize("case", cases(), ids=str)
 def test_parity(case: Case) -> None:
     unexplained = {
-        name: [one for one in differing if not explained(one, str(case), name)]
+        name: [item for item in differing if not explained(item, str(case), name)]
         for name, differing in found(case).items()
     }
     assert not any(unexplained.values())
 
 
-@pytest.mark.parametrize("one", EXPLAINED, ids=lambda one: one["case"])
+@pytest.mark.parametrize("one", EXPLAINED, ids=lambda item: item["case"])
 def test_what_is_explained_does_differ(one: dict[str, Any]) -> None:
     case = next(case for case in cases() if str(case) == one["case"])
     assert any(one["where"] in line for differing in found(case).values() for line in differing)

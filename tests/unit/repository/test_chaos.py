@@ -1,4 +1,4 @@
-"""The chaos run's own parts: a lost write is found, a refused one is tried again, a seed is a plan."""
+"""The chaos writer detects lost writes and retries rejected ones, and the monkey is deterministic."""
 
 import asyncio
 from typing import Any, cast
@@ -9,7 +9,7 @@ from tests.chaos.writer import Writer
 
 
 class Forgetful(Writer):
-    """Refuses every third request, and forgets item 2 after acknowledging it."""
+    """Rejects every third request, and loses item 2 after acknowledging it."""
 
     def __init__(self, until: int, stop: asyncio.Event) -> None:
         super().__init__()
@@ -35,7 +35,7 @@ class Forgetful(Writer):
         return self.items - {2}
 
 
-async def test_what_was_acknowledged_and_is_gone_is_reported() -> None:
+async def test_lost_acknowledged_write_is_reported() -> None:
     stop = asyncio.Event()
     writer = Forgetful(until=4, stop=stop)
     await writer.run(stop)
@@ -44,7 +44,7 @@ async def test_what_was_acknowledged_and_is_gone_is_reported() -> None:
 
 
 class Pods:
-    """As much of a cluster as the monkey touches."""
+    """The part of the cluster API that the monkey uses."""
 
     def __init__(self) -> None:
         self.deleted: list[tuple[str, int | None]] = []
@@ -71,5 +71,5 @@ def _attacks(seed: int) -> list[tuple[str, int | None]]:
     return pods.deleted
 
 
-def test_a_seed_is_a_plan() -> None:
+def test_same_seed_gives_same_attacks() -> None:
     assert _attacks(1) == _attacks(1) != _attacks(2)

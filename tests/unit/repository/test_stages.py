@@ -96,4 +96,4 @@ def test_every_test_file_is_in_exactly_one_stage():
 def test_stage_demands_evidence_and_is_documented(stage):
     assert stage.tests or stage.output
     assert set(stage.builds) <= set(BUILDS)
-    assert f"`{stage.name}`" in (TREE / "docs/testing.md").read_text()
+    assert f"`{stage.name}`" in (TREE / "docs/development/testing.md").read_text()

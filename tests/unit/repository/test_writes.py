@@ -1,6 +1,6 @@
-"""Counting write requests is what "idle means idle" rests on."""
+"""The write counter that the checks for idle operators depend on."""
 
-from tests.support.writes import counted
+from tests.support.writes import parse_write_counts
 
 METRICS = """\
 # HELP apiserver_request_total [STABLE] Counter of apiserver requests
@@ -13,5 +13,5 @@ apiserver_request_total{code="201",component="apiserver",dry_run="",group="",res
 """  # noqa: E501
 
 
-def test_writes_are_counted_over_all_answers_and_reads_and_leases_are_not() -> None:
-    assert counted(METRICS) == {("APPLY", "statefulsets"): 4, ("POST", "events"): 10}
+def test_writes_are_summed_over_status_codes_without_reads_and_leases() -> None:
+    assert parse_write_counts(METRICS) == {("APPLY", "statefulsets"): 4, ("POST", "events"): 10}

@@ -5,12 +5,12 @@ import asyncio
 import pytest
 
 from common.kube.resource import POD
-from es_operator.observation import AWARENESS
-from es_operator.rules import awareness
+from es_operator.observation.settings import AWARENESS_SETTING
+from es_operator.rules import cluster_settings
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.course import ES
-from tests.support.simulation.invariants import Broken
-from tests.support.simulation.play import rest
+from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import SEEDS, edited, settled
 
 
@@ -23,8 +23,8 @@ async def two_pods_share_a_node(seed):
             for node in world.kubernetes.nodes.values():
                 node.cordoned = node.name != target
             world.kubernetes.end(world.api.get(POD, f"{NAME}-es-d-{ordinal}"))
-            await rest(ES, world)
-    assert world.es.setting(AWARENESS) == "k8s_node"
+            await converge(ES, world)
+    assert world.es.setting(AWARENESS_SETTING) == "k8s_node"
     return world
 
 
@@ -32,10 +32,10 @@ async def remove_the_pod_on_the_other_node(seed):
     world = await two_pods_share_a_node(seed)
     world.create_index(1)
     with world.connected():
-        await rest(ES, world)
+        await converge(ES, world)
         assert {world.es.members[i].machine for i in world.es.shards[-1].started} == {"node-0", "node-1"}
         world.wish(nodeSets=edited(world, d={"count": 2}))
-        await rest(ES, world)
+        await converge(ES, world)
 
 
 @pytest.mark.parametrize("seed", SEEDS)
@@ -44,6 +44,6 @@ def test_awareness_spreads_copies_and_does_not_stall_a_scale_down(seed):
 
 
 def test_the_scale_down_stalls_if_awareness_stays_on(monkeypatch):
-    monkeypatch.setattr(awareness, "_obstacle", lambda *_: "")
-    with pytest.raises(Broken, match="does not come to rest"):
+    monkeypatch.setattr(cluster_settings, "_awareness_blocker", lambda *_: "")
+    with pytest.raises(InvariantViolation, match="does not come to rest"):
         asyncio.run(remove_the_pod_on_the_other_node(0))

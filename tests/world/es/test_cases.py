@@ -7,13 +7,13 @@ from typing import Any
 
 import pytest
 
-from common.kube.resource import CLAIM, POD, STATEFUL_SET
-from es_operator.distribution import DISTRIBUTIONS
-from es_operator.observation import EXCLUDED
+from common.kube.resource import POD, PVC, STATEFUL_SET
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.observation.settings import EXCLUDE_SETTING
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.course import ES
 from tests.support.simulation.es.world import EsWorld, node_set
-from tests.support.simulation.play import rest
+from tests.support.simulation.scenario import converge
 
 MASTERS, DATA = node_set("m", 3, "master"), node_set("d", 3, "data")
 SEEDS = range(5)
@@ -24,10 +24,10 @@ async def settled(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> E
     world = EsWorld(seed)
     world.wish(version="8.19.4", nodeSets=list(node_sets or (MASTERS, DATA)))
     with world.connected():
-        await rest(ES, world)
+        await converge(ES, world)
         for _ in range(3):
             world.create_index(replicas)
-        await rest(ES, world)
+        await converge(ES, world)
     return world
 
 
@@ -73,7 +73,7 @@ def test_waits_for_green_for_ever(seed: int) -> None:
         assert all(shard.missing for shard in world.es.shards)
         world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}, m={"javaOptions": "-Dedit=1"}))
         with world.connected():
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -89,7 +89,7 @@ def test_allocation_left_on_primaries(write: int) -> None:
         with world.connected():
             await goes_on(world, 80)
             assert world.gate.killed_in is None
-            await rest(ES, world)
+            await converge(ES, world)
         assert not world.es.temporary_settings
         assert not world.es.transient
 
@@ -106,7 +106,7 @@ def test_restart_strands_drain(seed: int) -> None:
         with world.connected():
             await goes_on(world, 2)
             world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -121,7 +121,7 @@ def test_rename_node_set_during_roll(looks: int) -> None:
         with world.connected():
             await goes_on(world, looks)
             world.wish(nodeSets=edited(world, d={"name": "hot"}))
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -136,7 +136,7 @@ def test_stale_cache_scale_down(seed: int) -> None:
             for count in (1, 3, 2, 3, 1):
                 world.wish(nodeSets=edited(world, d={"count": count}))
                 await goes_on(world, 12, late=0.8)
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -150,7 +150,7 @@ def test_bootstrap_cut_anywhere(write: int) -> None:
         world.wish(version="8.19.4", nodeSets=[MASTERS, DATA])
         killed_after(world, write)
         with world.connected():
-            await rest(ES, world)
+            await converge(ES, world)
         assert len({node.disk.uuid for node in world.es.running.values()}) == 1
 
     asyncio.run(case())
@@ -168,7 +168,7 @@ def test_bad_config_can_be_mended(seed: int) -> None:
             assert "indexes.fielddata.cache.size" in world.conditions["ElasticsearchStarts"]["message"]
             assert sum(world.es.joined(n) for n in world.es.members.values()) == 5
             world.wish(config={})
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -179,15 +179,15 @@ def test_stopped_by_kubectl_scale(left: int) -> None:
 
     async def case() -> None:
         world = await settled(left)
-        claims = {name: claim.metadata.uid for name, claim in world.api.of(CLAIM).items()}
+        claims = {name: claim.metadata.uid for name, claim in world.api.of(PVC).items()}
         scaled = world.api.manifest(world.api.get(STATEFUL_SET, f"{NAME}-es-d"))
         assert scaled is not None
         world.api.apply({**scaled, "spec": {**scaled["spec"], "replicas": left}})
         for _ in range(3):
             world.pass_time(2.0)
         with world.connected():
-            await rest(ES, world)
-        assert {name: claim.metadata.uid for name, claim in world.api.of(CLAIM).items()} == claims
+            await converge(ES, world)
+        assert {name: claim.metadata.uid for name, claim in world.api.of(PVC).items()} == claims
 
     asyncio.run(case())
 
@@ -200,15 +200,15 @@ def test_a_person_empties_a_node(seed: int) -> None:
         world = await settled(seed, MASTERS, node_set("d", 4, "data"))
         first = f"{NAME}-es-d-0"
         with world.connected():
-            world.es.persistent[EXCLUDED] = first
+            world.es.persistent[EXCLUDE_SETTING] = first
             await goes_on(world, 40)
             world.wish(nodeSets=edited(world, d={"count": 3}))
             await goes_on(world, 120)
-            assert world.es.temporary_settings == {EXCLUDED: first}
+            assert world.es.temporary_settings == {EXCLUDE_SETTING: first}
             assert {n.name for n in world.es.members.values() if n.data} == {f"{NAME}-es-d-{i}" for i in range(3)}
             assert not any(world.es.members[i].name == first for s in world.es.shards for i in s.started)
-            del world.es.persistent[EXCLUDED]
-            await rest(ES, world)
+            del world.es.persistent[EXCLUDE_SETTING]
+            await converge(ES, world)
 
     asyncio.run(case())
 
@@ -249,6 +249,6 @@ def test_roles_changed_in_one_edit(before: tuple[dict[str, Any], ...], after: tu
         world = await settled(1, *before)
         world.wish(nodeSets=list(after))
         with world.connected():
-            await rest(ES, world)
+            await converge(ES, world)
 
     asyncio.run(case())

@@ -7,11 +7,11 @@ import asyncio
 import pytest
 
 from common.kube.resource import CONFIG_MAP, POD, STATEFUL_SET
-from es_operator.objects import MASTERS_KEY, UUID_KEY
+from es_operator.observation.state import INITIAL_MASTERS_KEY, UUID_KEY
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.course import ES
 from tests.support.simulation.es.world import EsWorld
-from tests.support.simulation.play import rest
+from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import DATA, MASTERS, SEEDS, edited, goes_on, settled
 
 
@@ -29,7 +29,7 @@ def test_a_drained_node_gets_no_shard_while_it_ends(seed: int) -> None:
             for _ in range(3):
                 await world.look()
             assert f"{NAME}-es-d-2" in world.es.excluded
-            await rest(ES, world)
+            await converge(ES, world)
         assert not world.es.temporary_settings
 
     asyncio.run(case())
@@ -54,6 +54,6 @@ def test_a_cluster_that_lost_its_majority_before_anybody_saw_it_is_known_to_have
         record = world.api.manifest(world.api.get(CONFIG_MAP, f"{NAME}-es-config"))
         assert record is not None
         assert record["data"][UUID_KEY] == world.es.uuid
-        assert MASTERS_KEY not in record["data"]
+        assert INITIAL_MASTERS_KEY not in record["data"]
 
     asyncio.run(case())

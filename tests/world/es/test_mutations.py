@@ -9,7 +9,7 @@ import pytest
 from tests.support.simulation.es import faults
 from tests.support.simulation.es.course import ES
 from tests.support.simulation.es.mutations import MUTATIONS
-from tests.support.simulation.invariants import Broken
+from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
 FOCUS = {
@@ -36,4 +36,4 @@ RARELY_NEEDED = {
 def test_a_forgotten_lesson_is_found_out(name: str) -> None:
     course = replace(ES, faults=dict.fromkeys(FOCUS[name], 1)) if name in FOCUS else ES
     harm = MUTATIONS.harm(name, course, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
-    assert isinstance(harm, Broken), f"it fell over instead of doing harm: {harm!r}"
+    assert isinstance(harm, InvariantViolation), f"it fell over instead of doing harm: {harm!r}"

@@ -4,15 +4,15 @@ import msgspec
 import pytest
 
 from common.kube.errors import Conflict
-from common.kube.resource import CLAIM, POD, SECRET, STATEFUL_SET
-from es_operator.act import act
-from es_operator.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
-from es_operator.layout import DRAINED
+from common.kube.resource import POD, PVC, SECRET, STATEFUL_SET
+from es_operator.act.cluster import act
+from es_operator.objects.names import DRAINED_ANNOTATION
+from es_operator.observation.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
 from tests.support.simulation import operations
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.course import ES
 from tests.support.simulation.faults import destroy
-from tests.support.simulation.play import rest
+from tests.support.simulation.scenario import converge
 from tests.world.es.test_cases import SEEDS, edited, goes_on, settled
 
 DATA, LAST = f"{NAME}-es-d", f"{NAME}-es-d-2"
@@ -32,7 +32,7 @@ async def test_a_recreated_resource_finds_its_cluster_again(seed, operation):
     resource = world.api.get(world.trade.kind.resource, NAME)
     assert resource.metadata.uid != uid
     with world.connected():
-        await rest(ES, world)
+        await converge(ES, world)
     assert node_ids(world) == before
     assert world.api.get(SECRET, f"{NAME}-es-keystore").metadata.controller.uid == resource.metadata.uid
 
@@ -43,9 +43,9 @@ async def test_an_invalid_edit_does_not_stop_healing_even_after_an_operator_rest
     world.submit(world.invalid_edits[edit])
     world.operator = world.new_operator()
     world.api.remove(STATEFUL_SET, DATA)
-    destroy(world, world.api.get(CLAIM, f"data-{LAST}"))
+    destroy(world, world.api.get(PVC, f"data-{LAST}"))
     with world.connected():
-        await rest(ES, world)
+        await converge(ES, world)
     assert (world.conditions["Accepted"]["status"], world.conditions["Degraded"]["status"]) == ("False", "False")
 
 
@@ -73,17 +73,17 @@ def wait(world, seconds=60):
 
 async def test_a_manual_scale_down_deletes_no_volume_if_the_operator_stopped_during_a_removal():
     world = await lowered()
-    claims = set(world.api.of(CLAIM))
+    claims = set(world.api.of(PVC))
     scale_manually(world, 0)
     wait(world)
-    assert set(world.api.of(CLAIM)) == claims
+    assert set(world.api.of(PVC)) == claims
 
 
 async def test_the_pvc_of_a_drained_node_is_deleted_in_the_end():
     world = await lowered()
     with world.connected():
-        await rest(ES, world)
-    assert world.api.get(CLAIM, f"data-{LAST}") is None
+        await converge(ES, world)
+    assert world.api.get(PVC, f"data-{LAST}") is None
 
 
 async def refused(world, call, match):
@@ -94,7 +94,7 @@ async def refused(world, call, match):
 async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it():
     world = await lowered()
     wait(world)
-    claim = world.api.get(CLAIM, f"data-{LAST}").metadata
+    claim = world.api.get(PVC, f"data-{LAST}").metadata
     call = DeleteDrainedClaim(claim.name, claim.uid, LAST)
     scale_manually(world, 3)
     await refused(world, call, "running again")
@@ -105,11 +105,11 @@ async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it
 
 async def test_the_mark_of_a_drained_pvc_does_not_survive_an_import():
     world = await lowered()
-    claim = world.api.get(CLAIM, f"data-{LAST}")
-    world.api.patch(CLAIM, claim.metadata.name, {"metadata": {"annotations": {DRAINED: "an-earlier-uid"}}})
+    claim = world.api.get(PVC, f"data-{LAST}")
+    world.api.patch(PVC, claim.metadata.name, {"metadata": {"annotations": {DRAINED_ANNOTATION: "an-earlier-uid"}}})
     with world.connected():
         await goes_on(world, 40)
-    assert world.api.get(CLAIM, claim.metadata.name).metadata.deletion_timestamp is None
+    assert world.api.get(PVC, claim.metadata.name).metadata.deletion_timestamp is None
 
 
 async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_pod_deletion():
@@ -117,13 +117,13 @@ async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_pod_deletion():
     pod = world.api.get(POD, LAST)
     world.es.stop(pod.metadata.uid)
     world.kubernetes.crashed(pod, "java.lang.OutOfMemoryError")
-    world.kubernetes.end_claim(world.api.get(CLAIM, f"data-{LAST}"))
+    world.kubernetes.end_claim(world.api.get(PVC, f"data-{LAST}"))
     await refused(world, ReplaceBrokenPod(LAST, pod.metadata.uid), "is being deleted")
 
 
 async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_scale_down():
     world = await settled(0)
     world.es.shards.clear()
-    world.kubernetes.end_claim(world.api.get(CLAIM, f"data-{DATA}-0"))
+    world.kubernetes.end_claim(world.api.get(PVC, f"data-{DATA}-0"))
     live = world.api.get(STATEFUL_SET, DATA).metadata
     await refused(world, LowerReplicas(DATA, live.uid, live.resource_version, 2, (LAST,)), "is being deleted")

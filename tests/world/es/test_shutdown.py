@@ -8,8 +8,8 @@ from msgspec.structs import replace
 from common.kube.resource import POD
 from common.workload import names
 from es_operator.api import v1
-from es_operator.client import MOST_ENDPOINTS
-from es_operator.observation import ALLOCATION
+from es_operator.client.cluster import MAX_ENDPOINTS
+from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.operator import OPERATOR
 from tests.support.simulation.cluster import NAME
 from tests.world.es.test_cases import edited, goes_on, settled
@@ -33,9 +33,9 @@ async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replica
     restricted = 0
     for reconciles in itertools.count(1):
         world = await restarting(reconciles, replicas)
-        restricted += world.es.persistent.get(ALLOCATION) == "primaries"
+        restricted += world.es.persistent.get(ALLOCATION_SETTING) == "primaries"
         await shut_down(world)
-        assert ALLOCATION not in world.es.persistent, f"after {reconciles} reconciles"
+        assert ALLOCATION_SETTING not in world.es.persistent, f"after {reconciles} reconciles"
         if restricted and world.conditions["Progressing"]["status"] == "False":
             break
     assert restricted >= 3
@@ -43,18 +43,18 @@ async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replica
 
 async def test_allocation_is_enabled_before_the_status_reports_the_restart():
     world = await restarting(3)
-    assert world.es.persistent[ALLOCATION] == "primaries"
+    assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
     cached = world.operator.world.resource(world.trade.key)
     cached.status["conditions"] = (await settled(0)).api.get(v1.KIND.resource, NAME).status["conditions"]
     await shut_down(world)
-    assert ALLOCATION not in world.es.persistent
+    assert ALLOCATION_SETTING not in world.es.persistent
 
 
 async def test_allocation_that_the_user_disabled_stays_disabled():
     world = await restarting(3)
-    world.es.persistent[ALLOCATION] = "none"
+    world.es.persistent[ALLOCATION_SETTING] = "none"
     await shut_down(world)
-    assert world.es.persistent[ALLOCATION] == "none"
+    assert world.es.persistent[ALLOCATION_SETTING] == "none"
 
 
 async def test_a_paused_cluster_is_not_changed():
@@ -63,7 +63,7 @@ async def test_a_paused_cluster_is_not_changed():
     with world.connected():
         await world.look()
     await shut_down(world)
-    assert world.es.persistent[ALLOCATION] == "primaries"
+    assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
 
 
 async def test_a_settled_cluster_is_not_asked(monkeypatch):
@@ -78,8 +78,8 @@ async def test_only_elasticsearch_pods_are_asked():
     pods = world.operator.world.store(POD)
     ready = next(pod for pod in pods if pod.ready)
     labels = {**ready.metadata.labels, names.APPLICATION: "kibana"}
-    for number in range(MOST_ENDPOINTS):
+    for number in range(MAX_ENDPOINTS):
         metadata = replace(ready.metadata, name=f"a-kibana-{number}", labels=labels)
         pods.put(replace(ready, metadata=metadata, status=replace(ready.status, pod_ip=f"192.0.2.{number}")))
     await shut_down(world)
-    assert ALLOCATION not in world.es.persistent
+    assert ALLOCATION_SETTING not in world.es.persistent

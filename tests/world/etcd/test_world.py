@@ -10,8 +10,8 @@ import msgspec
 from common.workload.templates import Templates
 from tests.support.simulation.etcd.course import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
-from tests.support.simulation.play import play, rest
-from tests.support.simulation.run import remembering_objects, replay
+from tests.support.simulation.run import cached_builders, replay
+from tests.support.simulation.scenario import converge, run_seed
 
 
 def test_a_seed_replays_to_the_letter() -> None:
@@ -23,7 +23,7 @@ def test_a_seed_replays_to_the_letter() -> None:
 
 def test_objects_that_are_remembered_are_not_changed_in_place() -> None:
     made: list[tuple[bytes, dict[str, Any]]] = []
-    with remembering_objects():
+    with cached_builders():
         remembered = Templates.render
 
         def watched(self: Templates, name: str, /, **values: Any) -> dict[str, Any]:
@@ -32,7 +32,7 @@ def test_objects_that_are_remembered_are_not_changed_in_place() -> None:
 
         Templates.render = watched
         try:
-            asyncio.run(play(ETCD, 3, 60))
+            asyncio.run(run_seed(ETCD, 3, 60))
         finally:
             Templates.render = remembered
     assert len(made) > 100
@@ -46,7 +46,7 @@ def settled(seed: int, **spec: Any) -> EtcdWorld:
 
     async def begin() -> None:
         with world.wires.connected():
-            await rest(ETCD, world)
+            await converge(ETCD, world)
 
     asyncio.run(begin())
     for _ in range(5):

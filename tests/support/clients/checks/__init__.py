@@ -1,4 +1,4 @@
-"""What a history may not hold. Each check returns what is wrong in sentences; an empty list says that nothing is."""
+"""Consistency checks of a history. Each returns one message per violation."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ __all__ = ["broken_streams", "lost_entries", "not_linearizable", "revisions_gone
 
 
 def violations(history: History) -> list[str]:
-    """Everything that is wrong with a history."""
+    """Run all checks on a history."""
     found = lost_entries(history.ledger, history.stored)
     for _, operations in history.by_key():
         found += not_linearizable(operations)

@@ -1,4 +1,4 @@
-"""Acknowledged writes last."""
+"""Checks that acknowledged writes are durable."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from tests.support.clients.history import Entry
 
 
 def lost_entries(ledger: Iterable[Entry], stored: Mapping[bytes, tuple[bytes, int]]) -> list[str]:
-    """Acknowledged puts whose key is not there, or is there as something else."""
+    """Report acknowledged puts whose key is missing or has another value or revision."""
     found = []
     for entry in ledger:
         if not entry.acknowledged:
@@ -20,6 +20,6 @@ def lost_entries(ledger: Iterable[Entry], stored: Mapping[bytes, tuple[bytes, in
         elif value != entry.value:
             found.append(f"{key} was acknowledged and holds another value")
         elif revision != entry.revision and not (entry.tries > 1 and revision > 0):
-            # (Both tries of a retried put may have taken effect, and only one of them was acknowledged.)
-            found.append(f"{key} was acknowledged in revision {entry.revision} and stands in {revision}")
+            # Both attempts of a retried put may have taken effect, with only one acknowledged.
+            found.append(f"{key} was acknowledged in revision {entry.revision} but is stored at revision {revision}")
     return found

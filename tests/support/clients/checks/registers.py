@@ -1,12 +1,12 @@
-"""Linearizability of one key whose values are numbered in the order in which they must take effect.
+"""Checks the linearizability of one key whose values are numbered in the order in which they must take effect.
 
-That order is known because every write is conditional: on the value being smaller (one writer), or on the key being
-unchanged since it was read (several writers). A write that arrives late, after its client has given it up, then does
-nothing, where a plain put would take the key back to an old value and no checker could tell that from a fault.
+That order is known because every write is conditional, either on a smaller value (one writer) or on an unchanged key
+(several writers). A write that arrives after its client abandoned it therefore does nothing. An unconditional put would
+restore an old value, which no checker could distinguish from a fault.
 
-With the order known, a history is linearizable exactly when no operation ended before one began that must come
-earlier: with a(value) < b(value), b may not have ended before a began. Longer cycles reduce to such a pair. (Searching
-all orders, as Knossos or Porcupine do, gives the same answers: a test compares them.)
+Given the order, a history is linearizable exactly when no operation ended before the start of one that must precede it.
+Longer cycles reduce to such a pair. A test confirms that an exhaustive search, as in Knossos or Porcupine, gives the
+same results.
 """
 
 from __future__ import annotations
@@ -18,12 +18,12 @@ from tests.support.clients.history import Operation
 
 
 def not_linearizable(operations: Iterable[Operation]) -> list[str]:
-    """What in the history of one key no single copy of it could have answered."""
+    """Report the operations on one key that a single copy of it could not have produced."""
     history = list(operations)
     read = {(o.number, o.token) for o in history if o.kind == "read"}
-    # A write that nobody knows the end of counts only if somebody saw its value.
+    # A write with an unknown outcome counts only if a read returned its value.
     counted = [o for o in history if o.kind == "read" or o.acknowledged or (o.number, o.token) in read]
-    return _phantoms(counted) + _rivals(counted) + _out_of_order(counted)
+    return _phantoms(counted) + _conflicting_writes(counted) + _out_of_order(counted)
 
 
 def _phantoms(counted: list[Operation]) -> list[str]:
@@ -35,8 +35,8 @@ def _phantoms(counted: list[Operation]) -> list[str]:
     ]
 
 
-def _rivals(counted: list[Operation]) -> list[str]:
-    """Two writes of one number both took effect, though each was to happen only if the other had not."""
+def _conflicting_writes(counted: list[Operation]) -> list[str]:
+    """Report two mutually exclusive writes of the same number that both took effect."""
     tokens: dict[int, str] = {}
     found = []
     for operation in counted:
@@ -48,7 +48,7 @@ def _rivals(counted: list[Operation]) -> list[str]:
 def _out_of_order(counted: list[Operation]) -> list[str]:
     found = []
     latest: Operation | None = None
-    """Of all that must come earlier, the one that began last."""
+    """The operation that started last among those that must come earlier."""
     ordered = sorted(counted, key=_class)
     start = 0
     while start < len(ordered):
@@ -71,7 +71,7 @@ def _out_of_order(counted: list[Operation]) -> list[str]:
 
 
 def _class(operation: Operation) -> tuple[int, bool]:
-    """Its place in the order; reads of one value have none among themselves."""
+    """Return an operation's position in the order. Reads of the same value share a position."""
     return operation.number, operation.kind == "read"
 
 

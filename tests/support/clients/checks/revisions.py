@@ -1,7 +1,7 @@
-"""The store's revision never goes back: no answer shows an older state than one that was there before it was asked for.
+"""Checks that the store's revision never decreases: no response is older than one received before its request.
 
-This holds across keys and clients, so it finds what no check of single keys can: a member that answers from a fork, or
-a restore that lost something nobody reads.
+This holds across keys and clients, so it detects what per-key checks cannot, such as a member that serves a forked
+history or a restore that lost an unread key.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ class _Answer(NamedTuple):
 
 
 def revisions_gone_back(history: History) -> list[str]:
-    """Answers from an older state than one that was known before, and revisions that were given out twice."""
+    """Report responses from an outdated revision, and revisions that were assigned twice."""
     answers = _answers(history)
     found = []
     ends = sorted(answers, key=lambda a: a.returned)

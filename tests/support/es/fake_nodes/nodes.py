@@ -17,14 +17,14 @@ from typing import Any, Self
 import msgspec
 from aiohttp import web
 
-from es_operator.client import PORT
-from es_operator.versions import version_of
+from es_operator.api.versions import parse_version
+from es_operator.client.cluster import PORT
 from tests.support.es.fake_nodes.repositories import Repositories
 from tests.support.simulation.es.answers import Answer, Api
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.node import Disk, Node, settings_in
 from tests.support.simulation.es.shards import Shard
-from tests.support.simulation.trace import Story
+from tests.support.simulation.trace import Trace
 
 PROCESS = Path(__file__).with_name("process.py")
 """What a pod runs in the place of Elasticsearch."""
@@ -53,7 +53,7 @@ class Nodes:
         """The UUIDs of all clusters that were ever formed."""
         self.was_red = False
         self.es = Elasticsearch(
-            random.Random(0), Story(told=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
+            random.Random(0), Trace(told=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
         )
         self._api = Api(self.es)
         self._repositories = Repositories(self.es)
@@ -108,7 +108,7 @@ class Nodes:
         self._processes[task] = writer
         try:
             told = msgspec.json.decode(await reader.readline(), type=Told)
-            version = version_of(told.version)
+            version = parse_version(told.version)
             assert version is not None
             outcome = self.es.start(told.name, life, self._disks.get(told.data), version, settings_in(told.settings))
             if isinstance(outcome, str):

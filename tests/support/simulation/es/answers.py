@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import parse_qs, unquote
 
-from es_operator.versions import Version
+from es_operator.api.versions import Version
 from tests.support.simulation.es.elasticsearch import ABSENT, Elasticsearch
 from tests.support.simulation.es.node import ROLE_LETTERS, Node
 from tests.support.simulation.es.shards import Shard

@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from common.kube.resource import CLAIM, POD, STATEFUL_SET
-from es_operator.layout import DRAINED
-from es_operator.versions import version_of
+from common.kube.resource import POD, PVC, STATEFUL_SET
+from es_operator.api.versions import parse_version
+from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.faults import FAULTS, SUDDEN, mend
 from tests.support.simulation.es.user import heed
 from tests.support.simulation.es.world import EsWorld, size_of
-from tests.support.simulation.play import Course
+from tests.support.simulation.scenario import Scenario
 from tests.support.simulation.volumes import too_small
 
 
@@ -32,8 +32,10 @@ def unwanted(world: EsWorld) -> str:
         return "not all pods are of the present template"
     if es.temporary_settings or es.transient or es.exclusions:
         return f"left behind are {es.persistent} {es.transient} {es.exclusions}"
-    volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(CLAIM).items()}
-    if left := sorted(n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED) == c.metadata.uid):
+    volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(PVC).items()}
+    if left := sorted(
+        n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED_ANNOTATION) == c.metadata.uid
+    ):
         return f"the PVCs of {left} are marked as drained"
     if any(claim.metadata.deletion_timestamp for claim in volumes.values()) or world.arrivals:
         return "a PVC is terminating, or an import is not finished"
@@ -56,7 +58,9 @@ def _unwanted_version(world: EsWorld) -> str:
     held = world.conditions.get("VersionAsAsked")
     if held is not None and held["reason"] in ("UpgradeRefused", "IndicesTooOld") and len(versions) == 1:
         return ""
-    return "" if versions == {version_of(world.spec["version"])} else f"the versions are {sorted(map(str, versions))}"
+    return (
+        "" if versions == {parse_version(world.spec["version"])} else f"the versions are {sorted(map(str, versions))}"
+    )
 
 
 def _unwanted_volumes(world: EsWorld) -> str:
@@ -64,4 +68,4 @@ def _unwanted_volumes(world: EsWorld) -> str:
     return next((wrong for name, size in sizes.items() if (wrong := too_small(world.api, name, size))), "")
 
 
-ES = Course("es", EsWorld, unwanted, mend, FAULTS, SUDDEN, heed)
+ES = Scenario("es", EsWorld, unwanted, mend, FAULTS, SUDDEN, heed)

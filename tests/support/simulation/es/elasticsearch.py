@@ -8,11 +8,11 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
-from es_operator.observation import ALLOCATION, AWARENESS, EXCLUDED
-from es_operator.versions import Version
+from es_operator.api.versions import Version
+from es_operator.observation.settings import ALLOCATION_SETTING, AWARENESS_SETTING, EXCLUDE_SETTING
 from tests.support.simulation.es.node import Disk, Node, refuses_to_start
 from tests.support.simulation.es.shards import ALL, Allocator, Shard
-from tests.support.simulation.trace import Story
+from tests.support.simulation.trace import Trace
 
 ABSENT = "_absent_"
 """The ID in an exclusion from voting of a node that was not there."""
@@ -23,7 +23,7 @@ class Elasticsearch:
     """All nodes that run, and the cluster that they form."""
 
     rng: random.Random
-    story: Story
+    story: Trace
     now: Callable[[], float]
     forms: Callable[[str], None]
     """Told of each cluster that is formed."""
@@ -78,7 +78,7 @@ class Elasticsearch:
     @property
     def temporary_settings(self) -> dict[str, Any]:
         """Persistent settings other than awareness, which may stay for as long as the cluster lives."""
-        return {name: value for name, value in self.persistent.items() if name != AWARENESS}
+        return {name: value for name, value in self.persistent.items() if name != AWARENESS_SETTING}
 
     def round(self) -> None:
         """What the nodes do every second or so."""
@@ -172,15 +172,15 @@ class Elasticsearch:
     @property
     def excluded(self) -> frozenset[str]:
         """Names of the nodes that no shard may be on."""
-        return frozenset(str(self.setting(EXCLUDED) or "").split(","))
+        return frozenset(str(self.setting(EXCLUDE_SETTING) or "").split(","))
 
     @property
     def allocator(self) -> Allocator:
-        return Allocator(self.rng, aware=bool(self.setting(AWARENESS)))
+        return Allocator(self.rng, aware=bool(self.setting(AWARENESS_SETTING)))
 
     def allocate(self) -> None:
         """Copies go where they belong."""
-        allocator, enabled = self.allocator, str(self.setting(ALLOCATION) or ALL)
+        allocator, enabled = self.allocator, str(self.setting(ALLOCATION_SETTING) or ALL)
         there = {i: n for i, n in self.members.items() if not n.ended}
         for shard in self.shards:
             if shard.nodes <= there.keys():  # else the master is about to notice that somebody has left

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from common.kube.resource import CLAIM, CONFIG_MAP, DISRUPTION_BUDGET, POD, SERVICE, STATEFUL_SET
-from es_operator.distribution import DISTRIBUTIONS
-from es_operator.layout import CLUSTER_RECORD
-from es_operator.observation import ALLOCATION
+from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVICE, STATEFUL_SET
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION
+from es_operator.observation.settings import ALLOCATION_SETTING
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.node import Node
 from tests.support.simulation.es.world import VERSIONS, EsWorld, node_set, size_of
 from tests.support.simulation.faults import (
     cordon,
-    delete_claim_by_hand,
     failing_api,
     kill_all_pods,
     kill_operator,
@@ -24,6 +23,7 @@ from tests.support.simulation.faults import (
     node_gone,
     pause,
     some_node,
+    user_deletes_claim,
 )
 from tests.support.simulation.operations import (
     export_and_import,
@@ -56,7 +56,7 @@ def lose_machine(world: EsWorld) -> None:
 def delete_crd(world: EsWorld) -> None:
     """The CRD is deleted and re-created, once the operator has had the chance to record the version on the PVCs."""
     versions = [volume.data.version for volume in world.kubernetes.volumes.values() if volume.data]
-    records = [claim.metadata.annotations.get(CLUSTER_RECORD, "") for claim in world.api.of(CLAIM).values()]
+    records = [claim.metadata.annotations.get(CLUSTER_RECORD_ANNOTATION, "") for claim in world.api.of(PVC).values()]
     if versions and all(f" {max(versions)} " in record for record in records):
         recreate_crd(world)
 
@@ -164,10 +164,10 @@ def change_roles(world: EsWorld) -> None:
 def turn_allocation_off(world: EsWorld) -> None:
     """A person turns the allocation of shards off, as guides say before work on machines, or on again."""
     if world.es.master is not None:
-        off = world.es.transient.pop(ALLOCATION, None) is None
+        off = world.es.transient.pop(ALLOCATION_SETTING, None) is None
         world.story.say("** the allocation of shards is {}", "off" if off else "on")
         if off:
-            world.es.transient[ALLOCATION] = "none"
+            world.es.transient[ALLOCATION_SETTING] = "none"
 
 
 def break_image(world: EsWorld) -> None:
@@ -243,11 +243,12 @@ def half_made(world: EsWorld) -> bool:
 
 def mend(world: EsWorld) -> None:
     """Who turned the allocation off turns it on again."""
-    world.es.transient.pop(ALLOCATION, None)
+    world.es.transient.pop(ALLOCATION_SETTING, None)
 
 
 FAULTS: dict[Fault, int] = {
-    kill_pod: 10, kill_all_pods: 2, crash_node: 6, lose_volume: 10, delete_claim_by_hand: 4, node_down: 4, node_back: 5,
+    kill_pod: 10, kill_all_pods: 2, crash_node: 6, lose_volume: 10, user_deletes_claim: 4, node_down: 4,
+    node_back: 5,
     lose_machine: 3, cordon: 2, cut_off_operator: 3, kill_operator: 8, failing_api: 4,
     create_index: 8, delete_index: 2, change_replicas: 3,
     resize: 8, edit_template: 6, pause: 1, meddle: 2, orphan_set: 1,

@@ -8,7 +8,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from typing import Any
 
-from es_operator.versions import Version
+from es_operator.api.versions import Version
 
 STATE = "java.lang.IllegalStateException"
 ROLE_LETTERS = {"master": "m", "data": "d", "ingest": "i"}

@@ -11,7 +11,7 @@ import random
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
-from es_operator.versions import Version
+from es_operator.api.versions import Version
 from tests.support.simulation.es.node import Node
 
 DELAYED = 60.0  # seconds for which Elasticsearch waits for a node that left before it builds its replicas elsewhere

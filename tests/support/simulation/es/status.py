@@ -1,10 +1,10 @@
 """The invariant that the status agrees with the world."""
 
-from common.kube.resource import CLAIM, POD
-from es_operator.layout import DRAINED
+from common.kube.resource import POD, PVC
+from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.answers import Api
-from tests.support.simulation.invariants import Broken
+from tests.support.simulation.invariants import InvariantViolation
 
 
 def truth(world):
@@ -13,12 +13,12 @@ def truth(world):
     if any(node.unseen for node in world.kubernetes.nodes.values()):
         return None
     answering = any(node.ip and world.es.joined(node) for node in world.es.running.values())
-    used = (claim.metadata for name, claim in world.api.of(CLAIM).items() if name.removeprefix("data-") in pods)
+    used = (claim.metadata for name, claim in world.api.of(PVC).items() if name.removeprefix("data-") in pods)
     terminating = [meta for meta in used if meta.deletion_timestamp]
     return {
         "health": Api(world.es).health()["status"] if answering else "unknown",
         "ready": sum(pod.ready for pod in pods.values()),
-        "terminating": any(meta.annotations.get(DRAINED) != meta.uid for meta in terminating),
+        "terminating": any(meta.annotations.get(DRAINED_ANNOTATION) != meta.uid for meta in terminating),
         "any terminating": bool(terminating),
     }
 
@@ -29,17 +29,19 @@ def check_status(world, actual):
     conditions = {type_: condition["status"] for type_, condition in world.conditions.items()}
     health = status.get("health", "unknown")
     if health not in ("unknown", actual["health"]):
-        raise Broken(f"the status says {health}, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status says {health}, and the cluster is {actual['health']}")
     if "ready" in status and int(status["ready"].partition("/")[0]) != actual["ready"]:
-        raise Broken(f"the status says {status['ready']} ready, and {actual['ready']} pods are")
+        raise InvariantViolation(f"the status says {status['ready']} ready, and {actual['ready']} pods are")
     if conditions.get("Available") == "True" and actual["health"] not in ("green", "yellow"):
-        raise Broken(f"the status says Available, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status says Available, and the cluster is {actual['health']}")
     if conditions.get("Degraded") == "False" and "clusterUUID" in status and actual["health"] != "green":
-        raise Broken(f"the status says not Degraded, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status says not Degraded, and the cluster is {actual['health']}")
     if "ready" in status and (conditions.get("AtRisk") == "True") not in (
         actual["terminating"],
         actual["any terminating"],
     ):
-        raise Broken(f"AtRisk is {conditions.get('AtRisk')}, and a PVC in use is terminating: {actual['terminating']}")
+        raise InvariantViolation(
+            f"AtRisk is {conditions.get('AtRisk')}, and a PVC in use is terminating: {actual['terminating']}"
+        )
     if "ready" in status and bool(world.invalid) != (conditions.get("Accepted") == "False"):
-        raise Broken(f"Accepted is {conditions.get('Accepted')}, and the invalid edit is {world.invalid}")
+        raise InvariantViolation(f"Accepted is {conditions.get('Accepted')}, and the invalid edit is {world.invalid}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 
-from common.kube.resource import CLAIM, POD
+from common.kube.resource import POD, PVC
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.es.world import EsWorld
 
@@ -20,7 +20,7 @@ def heed(world: EsWorld) -> None:
                 world.story.say("** {}: {} replicas, as the status says", *found.groups())
                 shard.resize(int(found[2]))
     if "PVCTerminating" in said:
-        for name, claim in world.api.of(CLAIM).items():
+        for name, claim in world.api.of(PVC).items():
             pod = world.api.get(POD, name.removeprefix("data-"))
             if claim.metadata.deletion_timestamp and pod is not None and name in world.conditions["AtRisk"]["message"]:
                 world.story.say("** {} is deleted to release its PVC, as the status says", pod.metadata.name)

@@ -10,20 +10,12 @@ import msgspec
 
 from common.kube.errors import ApiError
 from common.kube.objects import Pod
-from common.kube.resource import (
-    CLAIM,
-    CONFIG_MAP,
-    DISRUPTION_BUDGET,
-    POD,
-    SECRET,
-    SERVICE,
-    STATEFUL_SET,
-)  # fmt: skip
+from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SECRET, SERVICE, STATEFUL_SET
 from es_operator.api import v1
-from es_operator.client import Failed
-from es_operator.objects import UUID_KEY
+from es_operator.api.versions import Version, image_tag, parse_version
+from es_operator.client.cluster import RequestFailed
+from es_operator.observation.state import UUID_KEY
 from es_operator.operator import OPERATOR
-from es_operator.versions import Version, tag_of, version_of
 from tests.support.simulation.cluster import NAME, Kubernetes
 from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.invariants import Judge
@@ -32,10 +24,10 @@ from tests.support.simulation.es.shards import Shard
 from tests.support.simulation.es.status import check_status, truth
 from tests.support.simulation.es.transport import Wires
 from tests.support.simulation.machines import CannotRun, Volume
-from tests.support.simulation.operator import Trade
+from tests.support.simulation.operator import OperatorDefinition
 from tests.support.simulation.world import World
 
-WATCHED = (POD, STATEFUL_SET, CLAIM, CONFIG_MAP, SECRET, SERVICE, DISRUPTION_BUDGET, v1.KIND.resource)
+WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SECRET, SERVICE, DISRUPTION_BUDGET, v1.KIND.resource)
 VERSIONS = ("7.17.29", "8.18.8", "8.19.0", "8.19.4", "8.19.4", "8.19.9", "9.2.4")
 
 
@@ -69,8 +61,8 @@ class EsWorld(World[Judge]):
         )
 
     @property
-    def trade(self) -> Trade:
-        return Trade(OPERATOR, v1.KIND, WATCHED, (ApiError, OSError, Failed))
+    def trade(self) -> OperatorDefinition:
+        return OperatorDefinition(OPERATOR, v1.KIND, WATCHED, (ApiError, OSError, RequestFailed))
 
     @property
     def formed(self) -> bool:
@@ -128,7 +120,7 @@ class EsWorld(World[Judge]):
     def _start(self, pod: Pod, volume: Volume) -> str:
         uid = pod.metadata.uid
         text = self._mounts[uid] = self._mounted(self.kubernetes.running[uid].template, self._mounts.get(uid, ""))
-        version = version_of(tag_of(pod.spec.containers[0].image))
+        version = parse_version(image_tag(pod.spec.containers[0].image))
         assert version is not None
         self.judge.starts(pod.metadata.name, version)
         outcome = self.es.start(pod.metadata.name, uid, volume.data, version, settings_in(text))

@@ -4,8 +4,8 @@ from __future__ import annotations
 
 from dataclasses import dataclass, field
 
-from etcd_operator.care.alarm import CORRUPT, NOSPACE, Alarm
-from etcd_operator.client import Unanswered
+from etcd_operator.client.cluster import EtcdError
+from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm
 from tests.support.simulation.etcd.raft import DataDir, Process
 
 QUOTA = 2 << 30
@@ -63,5 +63,5 @@ def defragment(process: Process) -> None:
 def hash_of(process: Process, leads: Process | None) -> tuple[int, int]:
     """HashKV: the same for all members whose data is the same."""
     if leads is None:
-        raise Unanswered(f"{process.pod}: etcdserver: no leader")
+        raise EtcdError(f"{process.pod}: etcdserver: no leader")
     return 0xBAD if process.data.differs else 0x600D, 0

@@ -2,15 +2,15 @@
 
 from __future__ import annotations
 
-from common.kube.resource import CLAIM, POD, STATEFUL_SET
-from etcd_operator.objects import VERSION_NOTE
-from etcd_operator.versions import Version, parse
+from common.kube.resource import POD, PVC, STATEFUL_SET
+from etcd_operator.api.versions import Version, parse_version
+from etcd_operator.objects.names import VERSION_ANNOTATION
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd.faults import FAULTS, SUDDEN, mend, rescue_claims
 from tests.support.simulation.etcd.invariants import is_sound
 from tests.support.simulation.etcd.raft import voters
 from tests.support.simulation.etcd.world import EtcdWorld
-from tests.support.simulation.play import Course
+from tests.support.simulation.scenario import Scenario
 from tests.support.simulation.volumes import too_small
 
 
@@ -69,9 +69,9 @@ def _stale_status(world):
 
 
 def _unwanted_volumes(world: EtcdWorld, names: set[str]) -> str:
-    if {c.removeprefix("data-") for c in world.api.of(CLAIM)} != names:
-        return f"the claims are {sorted(world.api.of(CLAIM))}"
-    if any(claim.metadata.deletion_timestamp for claim in world.api.of(CLAIM).values()):
+    if {c.removeprefix("data-") for c in world.api.of(PVC)} != names:
+        return f"the claims are {sorted(world.api.of(PVC))}"
+    if any(claim.metadata.deletion_timestamp for claim in world.api.of(PVC).values()):
         return "a claim is being deleted"
     return too_small(world.api, NAME, world.storage)
 
@@ -89,9 +89,9 @@ def _version(world: EtcdWorld) -> Version:
     """The version that is asked for, or where that is refused, the present one."""
     if not any(c["reason"] == "UpgradeRefused" and c["status"] == "True" for c in world.conditions.values()):
         return world.version
-    present = parse(world.api.get(STATEFUL_SET, NAME).metadata.annotations[VERSION_NOTE])
+    present = parse_version(world.api.get(STATEFUL_SET, NAME).metadata.annotations[VERSION_ANNOTATION])
     assert present is not None
     return present
 
 
-ETCD = Course("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN, rescue_claims)
+ETCD = Scenario("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN, rescue_claims)

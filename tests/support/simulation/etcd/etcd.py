@@ -8,9 +8,9 @@ import zlib
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from etcd_operator.client import Answer, Listed, TooSoon, Unanswered
-from etcd_operator.record import INITIAL_CLUSTER, INITIAL_STATE
-from etcd_operator.versions import Version
+from etcd_operator.api.versions import Version
+from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, UnhealthyClusterError
+from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
 from tests.support.simulation.etcd.alarms import IN_USE, Alarms
 from tests.support.simulation.etcd.protocol import STORAGE_HAS_FORMS, refuses_to_start, see_to
 from tests.support.simulation.etcd.raft import (
@@ -25,7 +25,7 @@ from tests.support.simulation.etcd.raft import (
     majority,
     voters,
 )
-from tests.support.simulation.trace import Story
+from tests.support.simulation.trace import Trace
 
 ENTRIES = 700  # raft entries that one write of this world stands for
 HEALTH_INTERVAL = 5.0  # seconds for which members must have been connected before etcd changes its list
@@ -37,7 +37,7 @@ class Etcd:
     """All members that run, by pod."""
 
     rng: random.Random
-    story: Story
+    story: Trace
     ensemble: Ensemble
     now: Callable[[], float]
     joins: Callable[[DataDir, Config], None]
@@ -164,12 +164,12 @@ class Etcd:
 
     # The API of one member.
 
-    def answer(self, process: Process, address: str) -> Answer:
+    def answer(self, process: Process, address: str) -> MemberStatus:
         """Maintenance.Status."""
         me = process.data.config.get(process.member)
         data, states = process.data, process.version.line >= STORAGE_HAS_FORMS
         target = data.agreed.downgrade_to
-        return Answer(
+        return MemberStatus(
             address=address,
             member_id=process.member,
             cluster_id=process.data.cluster,
@@ -185,20 +185,20 @@ class Etcd:
             downgrade_to=_written(target) if states else "",
         )
 
-    def members(self, process: Process) -> tuple[Listed, ...]:
+    def members(self, process: Process) -> tuple[MemberListEntry, ...]:
         """Cluster.MemberList, linearizable."""
         config = self.leader(process).data.config
-        return tuple(Listed(p.id, (p.url,), p.learner, p.started) for p in config.values())
+        return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in config.values())
 
-    def own_list(self, process: Process) -> tuple[Listed, ...]:
+    def local_members(self, process: Process) -> tuple[MemberListEntry, ...]:
         """Cluster.MemberList, as this member has it."""
-        return tuple(Listed(p.id, (p.url,), p.learner, p.started) for p in process.data.config.values())
+        return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in process.data.config.values())
 
     def leader(self, process: Process) -> Process:
         """Who decides for a member. Raises Unanswered where nobody does."""
         found = self.ensemble.leader_of(process)
         if found is None:
-            raise Unanswered(f"{process.pod}: etcdserver: no leader")
+            raise EtcdError(f"{process.pod}: etcdserver: no leader")
         return found
 
     def add_learner(self, process: Process, url: str) -> int:
@@ -206,11 +206,11 @@ class Etcd:
         leader = self.leader(process)
         config = leader.data.config
         if any(p.url == url for p in config.values()):
-            raise Unanswered("etcdserver: Peer URLs already exists")
+            raise EtcdError("etcdserver: Peer URLs already exists")
         if any(p.learner for p in config.values()):
-            raise Unanswered("etcdserver: too many learner members in cluster")
+            raise EtcdError("etcdserver: too many learner members in cluster")
         if any(self._connected(leader, p) is None for p in voters(config)) and len(config) > 1:
-            raise TooSoon("etcdserver: unhealthy cluster")
+            raise UnhealthyClusterError("etcdserver: unhealthy cluster")
         new = next(self._ids)
         self._change(leader, {**config, new: Peer(new, url, learner=True)})
         return new
@@ -221,9 +221,9 @@ class Etcd:
         config = leader.data.config
         learner = config.get(member)
         if learner is None or not learner.learner:
-            raise Unanswered("etcdserver: can only promote a learner member")
+            raise EtcdError("etcdserver: can only promote a learner member")
         if leader.match.get(member, 0) < READY * len(leader.data.log):
-            raise Unanswered("etcdserver: can only promote a learner member which is in sync with leader")
+            raise EtcdError("etcdserver: can only promote a learner member which is in sync with leader")
         self._change(leader, {**config, member: replace(learner, learner=False)})
 
     def remove(self, process: Process, member: int) -> None:
@@ -231,36 +231,36 @@ class Etcd:
         leader = self.leader(process)
         config = leader.data.config
         if member not in config:
-            raise Unanswered("etcdserver: member not found")
+            raise EtcdError("etcdserver: member not found")
         peers = voters(config)
         if not config[member].learner:
             started = sum(p.started for p in peers if p.id != member)
             if len(peers) > 1 and started < majority(len(peers) - 1):
-                raise Unanswered("etcdserver: re-configuration failed due to not enough started members")
+                raise EtcdError("etcdserver: re-configuration failed due to not enough started members")
             active = sum(self._connected(leader, p) is not None for p in peers)
             if self.ensemble.reach(leader, config[member]) is not None and active - 1 < 1 + (len(peers) - 1) // 2:
-                raise TooSoon("etcdserver: unhealthy cluster")
+                raise UnhealthyClusterError("etcdserver: unhealthy cluster")
         self._change(leader, {i: p for i, p in config.items() if i != member})
 
     def move_leader(self, process: Process, member: int) -> None:
         """Maintenance.MoveLeader."""
         if not process.leads:
-            raise Unanswered("etcdserver: not leader")
+            raise EtcdError("etcdserver: not leader")
         peer = process.data.config.get(member)
         target = None if peer is None or peer.learner else self.ensemble.reach(process, peer)
         if target is None:
-            raise Unanswered("etcdserver: bad leader transferee")
+            raise EtcdError("etcdserver: bad leader transferee")
         self.ensemble.replicate(process)
         if not target.data.as_new_as(process.data):
-            raise Unanswered("etcdserver: request timed out, leader transfer took too long")
+            raise EtcdError("etcdserver: request timed out, leader transfer took too long")
         process.leads, process.match = False, {}
         self.ensemble.crown(target, process.data.term + 1, [process, target])
 
     def _change(self, leader: Process, config: Config) -> None:
         if leader.data.changing:
-            raise Unanswered("etcdserver: request timed out")
+            raise EtcdError("etcdserver: request timed out")
         if not self.ensemble.propose(leader, Entry(leader.data.term, config=config)):
-            raise Unanswered("etcdserver: request timed out")
+            raise EtcdError("etcdserver: request timed out")
 
     def _connected(self, leader: Process, peer: Peer) -> Process | None:
         found = self.ensemble.reach(leader, peer)

@@ -4,14 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from common.kube.resource import CLAIM, CONFIG_MAP, DISRUPTION_BUDGET, POD, SERVICE, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, POD, PVC, SERVICE, STATEFUL_SET
 from etcd_operator.api.v1 import DEFAULT_REPOSITORY
 from tests.support.simulation.cluster import NAME
 from tests.support.simulation.etcd.raft import Process, majority, voters
 from tests.support.simulation.etcd.world import VERSIONS, EtcdWorld
 from tests.support.simulation.faults import (
     cordon,
-    delete_claim_by_hand,
     destroy,
     failing_api,
     kill_all_pods,
@@ -23,6 +22,7 @@ from tests.support.simulation.faults import (
     node_gone,
     pause,
     some_node,
+    user_deletes_claim,
 )
 from tests.support.simulation.machines import Node
 from tests.support.simulation.operations import (
@@ -57,7 +57,7 @@ def lose_majority(world: EtcdWorld) -> None:
     ):
         return
     lost = world.rng.sample([p.pod for p in peers], majority(len(peers)))
-    claims = [c for pod in lost if (c := world.api.get(CLAIM, f"data-{pod}")) is not None]
+    claims = [c for pod in lost if (c := world.api.get(PVC, f"data-{pod}")) is not None]
     if not world.judge.known(claims) or any(world.judge.unnoticed(c.metadata.uid) for c in claims):
         return
     world.doomed, world.judge.destroyed, world.judge.ever_destroyed = False, True, True
@@ -204,7 +204,7 @@ def back_up_and_restore(world):
 
 
 FAULTS: dict[Fault, int] = {
-    kill_pod: 10, kill_all_pods: 2, crash_member: 6, lose_volume: 12, lose_majority: 3, delete_claim_by_hand: 4,
+    kill_pod: 10, kill_all_pods: 2, crash_member: 6, lose_volume: 12, lose_majority: 3, user_deletes_claim: 4,
     node_down: 4, node_back: 4, node_gone: 3, cordon: 2, part_network: 5, heal_network: 6, slow_member: 6,
     write_burst: 8, fill_space: 2, spoil_data: 4,
     break_image: 2, kill_operator: 8, failing_api: 4, meddle: 3, orphan_set: 1, clear_out: 1,
@@ -225,7 +225,7 @@ def mend(world: EtcdWorld) -> None:
 def rescue_claims(world):
     """The user follows the AtRisk condition: with the volumes retained, the pods can let go of their PVCs."""
     at_risk = world.conditions.get("AtRisk", {})
-    for name, claim in world.api.of(CLAIM).items():
+    for name, claim in world.api.of(PVC).items():
         pod = world.api.get(POD, name.removeprefix("data-"))
         if pod is not None and claim.metadata.deletion_timestamp and name in at_risk.get("message", ""):
             world.kubernetes.end(pod)

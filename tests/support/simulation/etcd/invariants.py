@@ -8,25 +8,25 @@ from typing import Any
 import msgspec
 
 from common.control.plan import Plan
-from common.kube.objects import Claim, Pod
-from common.kube.resource import CLAIM, CONFIG_MAP, POD, STATEFUL_SET, Resource
-from etcd_operator.record import Record, read
-from etcd_operator.rules.membership import PROMOTE_LAG
-from etcd_operator.versions import MOVE_LEADER, Version
+from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET, Resource
+from etcd_operator.api.versions import MOVE_LEADER_SINCE, Version
+from etcd_operator.observation.state import ClusterRecord, decode_record
+from etcd_operator.rules.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes, number
 from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, founding_id
 from tests.support.simulation.etcd.raft import Config, DataDir, Process, majority, voters
-from tests.support.simulation.invariants import Broken
-from tests.support.simulation.trace import Story
-from tests.support.simulation.volumes import grows
+from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.trace import Trace
+from tests.support.simulation.volumes import is_expanding
 
 
-class Judge(invariants.Judge):
+class Judge(invariants.InvariantChecker):
     """Knows all of the world, and raises Broken."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, story: Story) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, story: Trace) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._etcd = etcd
@@ -63,14 +63,16 @@ class Judge(invariants.Judge):
         reach = self._etcd.ensemble.reach
         return {p.id: q for p in leader.data.config.values() if (q := reach(leader, p)) is not None}
 
-    def record(self) -> Record:
+    def record(self) -> ClusterRecord:
         """What the operator wrote down."""
         found = self._api.get(CONFIG_MAP, f"{NAME}-members")
-        return Record(()) if found is None else read(msgspec.json.decode(found.data, type=dict[str, str]))
+        return (
+            ClusterRecord(()) if found is None else decode_record(msgspec.json.decode(found.data, type=dict[str, str]))
+        )
 
-    def known(self, claims: Iterable[Claim]) -> bool:
+    def known(self, claims: Iterable[PersistentVolumeClaim]) -> bool:
         """The operator has written down that these claims hold members' data."""
-        held = {h.volume for h in self.record().held.values() if h.id}
+        held = {h.volume for h in self.record().volumes.values() if h.id}
         return all(c.metadata.uid in held for c in claims)
 
     def unnoticed(self, volume: str) -> bool:
@@ -82,10 +84,7 @@ class Judge(invariants.Judge):
     def intact(self, without: str = "") -> bool:
         """A majority of the voters has its data, and will keep it; without one volume."""
         going = {without} | {
-            o.metadata.uid
-            for kind in (CLAIM, POD)
-            for o in self._api.of(kind).values()
-            if o.metadata.deletion_timestamp
+            o.metadata.uid for kind in (PVC, POD) for o in self._api.of(kind).values() if o.metadata.deletion_timestamp
         }
         kept = {
             v.data.member: v.data
@@ -105,22 +104,22 @@ class Judge(invariants.Judge):
         """A member starts without data."""
         if not config:
             if self._cluster and (self._cluster != data.cluster or self._etcd.acknowledged):
-                raise Broken("a second cluster was formed")
+                raise InvariantViolation("a second cluster was formed")
             self._cluster = data.cluster
         elif data.member in self._had_data and not config[data.member].learner:
-            raise Broken(f"voter {data.member:x} came back under its old ID without its data")
+            raise InvariantViolation(f"voter {data.member:x} came back under its old ID without its data")
         self._had_data.add(data.member)
 
     def starts(self, version: Version) -> None:
         """A member is started by its pod; only neighbouring minors get on with each other."""
         for process in self._etcd.ensemble if self.rested else ():
             if abs(process.version.minor - version.minor) > 1:
-                raise Broken(f"{version} is started beside {process.version} of {process.pod}")
+                raise InvariantViolation(f"{version} is started beside {process.version} of {process.pod}")
 
     def forces(self, data: DataDir) -> None:
         """A cluster of one is made of a member's data."""
         if not self.destroyed or self.intact():
-            raise Broken(f"a cluster is made of {data.member:x} alone, although a majority has its data")
+            raise InvariantViolation(f"a cluster is made of {data.member:x} alone, although a majority has its data")
         self.destroyed = False
 
     def elected(self, leader: Process) -> None:
@@ -135,7 +134,7 @@ class Judge(invariants.Judge):
         has = {e.write for e in leader.data.log}
         lost = [w for w in self._etcd.acknowledged if w not in has]
         if lost:
-            raise Broken(f"{leader.pod} leads without the acknowledged writes {lost}")
+            raise InvariantViolation(f"{leader.pod} leads without the acknowledged writes {lost}")
 
     # What the operator asks for.
 
@@ -148,7 +147,9 @@ class Judge(invariants.Judge):
         if data is not None and run.volume == pod.metadata.uid and self.record().existing:
             peer = self.config().get(data.member)
             if peer is not None and not peer.learner:
-                raise Broken(f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}")
+                raise InvariantViolation(
+                    f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}"
+                )
         if data is not None and run.volume == pod.metadata.uid and data.term == 1:
             self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
         self._releases_claim(pod, data)
@@ -159,15 +160,17 @@ class Judge(invariants.Judge):
             self._interrupts(leader, alive, data.member, pod.metadata.name)
 
     def _releases_claim(self, pod, data):
-        claim = self._api.get(CLAIM, f"data-{pod.metadata.name}")
+        claim = self._api.get(PVC, f"data-{pod.metadata.name}")
         if claim is None or data is None or not claim.metadata.deletion_timestamp:
             return
         if data.member in {peer.id for peer in voters(self.config())} and not self._durable():
-            raise Broken(f"{pod.metadata.name} is deleted, and its terminating claim holds a copy that is needed")
+            raise InvariantViolation(
+                f"{pod.metadata.name} is deleted, and its terminating claim holds a copy that is needed"
+            )
 
     def _durable(self):
         """A majority of the voters has its data on claims that stay."""
-        staying = [c.metadata.uid for c in self._api.of(CLAIM).values() if not c.metadata.deletion_timestamp]
+        staying = [c.metadata.uid for c in self._api.of(PVC).values() if not c.metadata.deletion_timestamp]
         kept = {data.member for uid in staying if (data := self._kubernetes.volumes[uid].data) is not None}
         peers = voters(self.config())
         return sum(peer.id in kept for peer in peers) >= majority(len(peers))
@@ -176,17 +179,17 @@ class Judge(invariants.Judge):
         peers = voters(leader.data.config)
         others = sum(p.id in alive for p in peers if p.id != member)
         if len(peers) > 2 and others < majority(len(peers)):
-            raise Broken(f"the restart of {pod} costs the quorum")
+            raise InvariantViolation(f"the restart of {pod} costs the quorum")
         self._leads(leader, alive, member, pod)
         steady = alive[member].since < self._api.now - HEALTH_INTERVAL
         if steady and self.interrupted not in (0, member) and self.interrupted in leader.data.config:
-            raise Broken(f"{pod} is interrupted while {self.interrupted:x} is not back")
+            raise InvariantViolation(f"{pod} is interrupted while {self.interrupted:x} is not back")
         self.interrupted = member
 
     def _leads(self, leader: Process, alive: Mapping[int, Process], member: int, pod: str) -> None:
         others = [p for p in voters(leader.data.config) if p.id in alive and p.id != member]
-        if leader.member == member and others and leader.version >= MOVE_LEADER:
-            raise Broken(f"{pod} leads, and did not hand over before it went")
+        if leader.member == member and others and leader.version >= MOVE_LEADER_SINCE:
+            raise InvariantViolation(f"{pod} leads, and did not hand over before it went")
 
     def sees(self) -> None:
         """Time passes: an interrupted member may be back."""
@@ -194,26 +197,28 @@ class Judge(invariants.Judge):
         if leader is not None and self.interrupted in self.alive(leader):
             self.interrupted = 0
 
-    def deletes_claim(self, claim: Claim) -> None:
+    def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
         """A claim is deleted by the operator."""
         volume = self._kubernetes.volumes.get(claim.metadata.uid)
         if volume is not None and volume.data is not None and volume.data.member in self.config():
-            raise Broken(f"{claim.metadata.name} holds the data of member {volume.data.member:x}, and is deleted")
+            raise InvariantViolation(
+                f"{claim.metadata.name} holds the data of member {volume.data.member:x}, and is deleted"
+            )
 
     def grows(self, name: str, size: str) -> None:
         """A claim asks for more."""
         growing = [
             c.metadata.name
-            for c in self._api.of(CLAIM).values()
-            if c.metadata.name != name and grows(c) and c.metadata.deletion_timestamp is None
+            for c in self._api.of(PVC).values()
+            if c.metadata.name != name and is_expanding(c) and c.metadata.deletion_timestamp is None
         ]
         if growing:
-            raise Broken(f"{name} is to grow while {growing} has yet to show that it can")
+            raise InvariantViolation(f"{name} is to grow while {growing} has yet to show that it can")
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
         """Another object is deleted by the operator."""
         if resource == STATEFUL_SET and propagation != "Orphan":
-            raise Broken("the StatefulSet is deleted together with its pods")
+            raise InvariantViolation("the StatefulSet is deleted together with its pods")
 
     def removes(self, member: int) -> None:
         """A member is taken out of the list."""
@@ -224,7 +229,7 @@ class Judge(invariants.Judge):
         rest = [p for p in voters(leader.data.config) if p.id != member]
         pod = leader.data.config[member].pod
         if sum(p.id in alive for p in rest) < majority(len(rest)):
-            raise Broken(f"the removal of {pod} costs the quorum")
+            raise InvariantViolation(f"the removal of {pod} costs the quorum")
         self._leads(leader, alive, member, pod)
 
     def defragments(self, process: Process) -> None:
@@ -234,19 +239,19 @@ class Judge(invariants.Judge):
             return  # nobody is served anyway
         alive, peers = self.alive(leader), voters(leader.data.config)
         if len(peers) > 2 and sum(p.id in alive for p in peers if p.id != process.member) < majority(len(peers)):
-            raise Broken(f"defragmenting {process.pod} costs the quorum")
+            raise InvariantViolation(f"defragmenting {process.pod} costs the quorum")
         self._leads(leader, alive, process.member, process.pod)
 
     def adds(self, url: str) -> None:
         """A member is added."""
         pod = url.partition("://")[2].partition(".")[0]
-        claim = self._api.get(CLAIM, f"data-{pod}")
+        claim = self._api.get(PVC, f"data-{pod}")
         running = self._api.get(POD, pod)
         holder = claim or running if not self._ephemeral else running
         volume = self._kubernetes.volumes.get(holder.metadata.uid) if holder is not None else None
-        held = self.record().held.get(pod)
+        held = self.record().volumes.get(pod)
         if volume is not None and volume.data is not None and held is not None and held.volume == holder.metadata.uid:
-            raise Broken(f"{pod} is added, and its volume holds the data of {volume.data.member:x}")
+            raise InvariantViolation(f"{pod} is added, and its volume holds the data of {volume.data.member:x}")
 
     def promotes(self, member: int) -> None:
         """A learner gets its vote."""
@@ -255,8 +260,10 @@ class Judge(invariants.Judge):
             return
         has = max((len(p.data.log) for p in self._etcd.ensemble if p.data.member == member), default=0)
         lag = len(leader.data.log) - has
-        if lag * ENTRIES > PROMOTE_LAG:
-            raise Broken(f"{leader.data.config[member].pod} gets its vote, and lacks {lag * ENTRIES} entries")
+        if lag * ENTRIES > MAX_LAG_ENTRIES:
+            raise InvariantViolation(
+                f"{leader.data.config[member].pod} gets its vote, and lacks {lag * ENTRIES} entries"
+            )
 
     def scales(self, replicas: int) -> None:
         """The StatefulSet is applied: pods from this number on will end."""
@@ -266,7 +273,7 @@ class Judge(invariants.Judge):
             if not peer.started:
                 continue  # it has no data yet; its pod comes back with the next look at the member list
             if number(peer.pod) >= replicas and self._api.get(POD, peer.pod) is not None:
-                raise Broken(f"{peer.pod} is scaled away, and is still in the member list")
+                raise InvariantViolation(f"{peer.pod} is scaled away, and is still in the member list")
 
     def applies(self, manifest: Mapping[str, Any]) -> None:
         """An object is applied by the operator."""
@@ -278,14 +285,16 @@ class Judge(invariants.Judge):
         conditions = {c.type: (c.status, c.reason) for c in plan.conditions}
         running = {process.member for process in self._etcd.ensemble}
         if plan.status.get("readyMembers", 0) > len(running):
-            raise Broken(f"{plan.status['readyMembers']} members are reported as ready, and {len(running)} run")
+            raise InvariantViolation(
+                f"{plan.status['readyMembers']} members are reported as ready, and {len(running)} run"
+            )
         if conditions.get("Available", ("",))[0] == "True" and self.leader() is None:
-            raise Broken("the cluster is reported as available, and has no leader")
+            raise InvariantViolation("the cluster is reported as available, and has no leader")
         down = [peer.pod for peer in voters(self.config()) if peer.id not in running]
         if conditions.get("Degraded") == ("False", "Healthy") and down:
-            raise Broken(f"the cluster is reported as healthy, and {down} is down")
+            raise InvariantViolation(f"the cluster is reported as healthy, and {down} is down")
         if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
-            raise Broken("data is reported as lost, and a majority has always had it")
+            raise InvariantViolation("data is reported as lost, and a majority has always had it")
 
     def looked(self, plan: Plan) -> None:
         """The operator has carried out a whole look, and told which members it saw."""

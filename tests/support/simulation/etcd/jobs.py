@@ -8,20 +8,20 @@ from __future__ import annotations
 import msgspec
 
 from common.kube.objects import Job, JobCondition, JobStatus
-from common.kube.resource import CLAIM, JOB, POD
-from etcd_operator.restore.jobs import PART
+from common.kube.resource import JOB, POD, PVC
+from etcd_operator.objects.restore import RESTORE_PART_LABEL
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd.etcd import Etcd
 from tests.support.simulation.etcd.invariants import Judge
 from tests.support.simulation.etcd.raft import DataDir, Entry
-from tests.support.simulation.trace import Story
+from tests.support.simulation.trace import Trace
 
 
 class Jobs:
     """Runs them, one after the other, when their volume is free."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, story: Story) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, story: Trace) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._etcd = etcd
@@ -31,13 +31,13 @@ class Jobs:
     def run(self) -> None:
         """What is to be run and can be."""
         for job in list(self._api.of(JOB).values()):
-            part = job.metadata.labels.get(PART)
+            part = job.metadata.labels.get(RESTORE_PART_LABEL)
             if job.end is None and part == "tidy":
                 done = JobStatus(conditions=(JobCondition("Complete", "True"),))
                 self._api.put_status(JOB, msgspec.structs.replace(job, status=done))
             if job.end is not None or part != "rebuild":
                 continue
-            claim = self._api.get(CLAIM, _claim_of(job))
+            claim = self._api.get(PVC, _claim_of(job))
             pod = _claim_of(job).removeprefix("data-")
             volume = None if claim is None else self._kubernetes.volumes[claim.metadata.uid]
             if self._api.get(POD, pod) is not None:

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from etcd_operator.client import Unanswered
-from etcd_operator.versions import Version
+from etcd_operator.api.versions import Version
+from etcd_operator.client.cluster import EtcdError
 from tests.support.simulation.etcd.raft import Agreed, DataDir, Ensemble, Entry, Line, Process
 
 STORAGE_HAS_FORMS = (3, 6)
@@ -63,7 +63,7 @@ def _lead(ensemble: Ensemble, leader: Process) -> None:
         _agree(ensemble, leader, Agreed(min(lines)))
 
 
-def speaks(agreed: Agreed, line: Line) -> tuple[bool, bool]:
+def probe_cluster_version(agreed: Agreed, line: Line) -> tuple[bool, bool]:
     """What a downgrade to the minor below would be answered."""
     return (True, agreed.downgrade_to is not None) if agreed.line == line else (False, False)
 
@@ -73,16 +73,16 @@ def enable_downgrade(ensemble: Ensemble, leader: Process, target: str) -> None:
     major, minor = (int(part) for part in target.split(".")[:2])
     agreed = leader.data.agreed
     if agreed.line != (major, minor + 1):
-        raise Unanswered("etcdserver: invalid downgrade target version")
+        raise EtcdError("etcdserver: invalid downgrade target version")
     if agreed.downgrade_to is not None:
-        raise Unanswered("etcdserver: cluster has a downgrade job in progress")
+        raise EtcdError("etcdserver: cluster has a downgrade job in progress")
     _agree(ensemble, leader, Agreed(agreed.line, (major, minor)))
 
 
 def cancel_downgrade(ensemble: Ensemble, leader: Process) -> None:
     """Maintenance.Downgrade, CANCEL."""
     if leader.data.agreed.downgrade_to is None:
-        raise Unanswered("etcdserver: no inflight downgrade job")
+        raise EtcdError("etcdserver: no inflight downgrade job")
     _agree(ensemble, leader, Agreed(leader.data.agreed.line))
 
 

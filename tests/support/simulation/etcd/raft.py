@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
 
-from etcd_operator.versions import Version
+from etcd_operator.api.versions import Version
 
 
 @dataclass(frozen=True, slots=True)

@@ -9,9 +9,9 @@ from typing import Any
 
 from common.kube.errors import ApiError
 from common.kube.resource import POD
-from etcd_operator import client as etcd_client
-from etcd_operator.care.alarm import Alarm
-from etcd_operator.client import Answer, Unanswered
+from etcd_operator.client import cluster as etcd_client
+from etcd_operator.client.cluster import EtcdError, MemberStatus
+from etcd_operator.observation.members import Alarm
 from tests.support.simulation.api import Api
 from tests.support.simulation.client import Gate
 from tests.support.simulation.cluster import Kubernetes
@@ -22,7 +22,7 @@ from tests.support.simulation.etcd.raft import Line, Process
 
 
 class FakeSession:
-    """etcd_operator.client.Session with one member of the world."""
+    """etcd_operator.client.cluster.Session with one member of the world."""
 
     def __init__(self, etcd: Etcd, judge: Judge, gate: Gate, process: Process, address: str) -> None:
         self._etcd = etcd
@@ -31,14 +31,14 @@ class FakeSession:
         self._process = process
         self._address = address
 
-    async def status(self) -> Answer:
+    async def status(self) -> MemberStatus:
         return self._etcd.answer(self._process, self._address)
 
     async def members(self) -> Any:
         return self._etcd.members(self._process)
 
-    async def own_list(self) -> Any:
-        return self._etcd.own_list(self._process)
+    async def local_members(self) -> Any:
+        return self._etcd.local_members(self._process)
 
     async def alarms(self) -> tuple[Alarm, ...]:
         self._etcd.leader(self._process)
@@ -51,7 +51,7 @@ class FakeSession:
     async def hash_kv(self, revision: int) -> tuple[int, int]:
         return alarms.hash_of(self._process, self._etcd.ensemble.leader_of(self._process))
 
-    async def turn_log(self, entries: int) -> None:
+    async def advance_log(self, entries: int) -> None:
         leader = self._etcd.leader(self._process)
         self._change(f"turn the log by {entries}", lambda: self._etcd.go_on(leader, entries))
 
@@ -63,10 +63,10 @@ class FakeSession:
         self._judge.defragments(self._process)
         self._change(f"defragment {self._process.pod}", lambda: alarms.defragment(self._process))
 
-    async def speaks(self, line: Line) -> tuple[bool, bool]:
-        return protocol.speaks(self._etcd.leader(self._process).data.agreed, line)
+    async def probe_cluster_version(self, line: Line) -> tuple[bool, bool]:
+        return protocol.probe_cluster_version(self._etcd.leader(self._process).data.agreed, line)
 
-    async def authenticates(self) -> bool:
+    async def auth_enabled(self) -> bool:
         return False
 
     async def enable_downgrade(self, version: str) -> None:
@@ -99,7 +99,7 @@ class FakeSession:
             answer = call()
             self._gate.after(what)
         except ApiError as error:
-            raise Unanswered(str(error)) from None
+            raise EtcdError(str(error)) from None
         return answer
 
 
@@ -122,23 +122,23 @@ class Wires:
                 return process if reached else None
         return None
 
-    async def ask(self, addresses: Iterable[str], *_: Any) -> dict[str, Answer]:
-        """etcd_operator.client.ask."""
+    async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
+        """etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
         return {a: self._etcd.answer(p, a) for a, p in found.items() if p is not None}
 
     @asynccontextmanager
     async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:
-        """etcd_operator.client.session."""
+        """etcd_operator.client.cluster.session."""
         process = self.process(address)
         if process is None:
-            raise Unanswered(f"{address}: UNAVAILABLE")
+            raise EtcdError(f"{address}: UNAVAILABLE")
         yield self._session(process, address)
 
     @contextmanager
     def connected(self) -> Iterator[None]:
         """Wherever the operator would call a member, it calls one of this world."""
-        new = {"ask": self.ask, "session": self.session}
+        new = {"fetch_statuses": self.fetch_statuses, "session": self.session}
         old = {name: getattr(etcd_client, name) for name in new}
         places = [
             (module, name)

@@ -8,11 +8,11 @@ from typing import Any
 import msgspec
 
 from common.kube.objects import Pod
-from common.kube.resource import CLAIM, CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, SERVICE, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, DISRUPTION_BUDGET, JOB, POD, PVC, SERVICE, STATEFUL_SET
 from etcd_operator.api import v1
-from etcd_operator.objects import VERSION_NOTE
+from etcd_operator.api.versions import Version, parse_version
+from etcd_operator.objects.names import VERSION_ANNOTATION
 from etcd_operator.operator import OPERATOR
-from etcd_operator.versions import Version, parse
 from tests.support.simulation.api import NAMESPACE
 from tests.support.simulation.cluster import NAME, Kubernetes
 from tests.support.simulation.etcd.etcd import Etcd
@@ -21,10 +21,10 @@ from tests.support.simulation.etcd.jobs import Jobs
 from tests.support.simulation.etcd.raft import Ensemble, Process
 from tests.support.simulation.etcd.session import Wires
 from tests.support.simulation.machines import CannotRun, Node, Volume
-from tests.support.simulation.operator import Trade
+from tests.support.simulation.operator import OperatorDefinition
 from tests.support.simulation.world import World
 
-WATCHED = (POD, STATEFUL_SET, CLAIM, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, v1.KIND.resource)
+WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, v1.KIND.resource)
 VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
 
 
@@ -66,8 +66,8 @@ class EtcdWorld(World[Judge]):
         )  # fmt: skip
 
     @property
-    def trade(self) -> Trade:
-        return Trade(OPERATOR, v1.KIND, WATCHED)
+    def trade(self) -> OperatorDefinition:
+        return OperatorDefinition(OPERATOR, v1.KIND, WATCHED)
 
     def connected(self) -> AbstractContextManager[None]:
         return self.wires.connected()
@@ -102,7 +102,7 @@ class EtcdWorld(World[Judge]):
         env = msgspec.json.decode(found.data, type=dict[str, str])
         url = f"http://{name}.{NAME}.{NAMESPACE}.svc:2380"
         image = pod.spec.containers[0].image
-        version = parse(image.rpartition(":")[2])
+        version = parse_version(image.rpartition(":")[2])
         assert version is not None
         self.judge.starts(version)
         outcome = self.etcd.start(name, pod.metadata.uid, url, volume.data, env, version)
@@ -146,11 +146,11 @@ class EtcdWorld(World[Judge]):
     @property
     def version(self) -> Version:
         """The version that is asked for."""
-        wanted = parse(self.spec["version"])
+        wanted = parse_version(self.spec["version"])
         assert wanted is not None
         return wanted
 
     def made_as_asked(self) -> bool:
         """The pods are made with the version that is asked for, and so a lost StatefulSet would be."""
         found = self.api.get(STATEFUL_SET, NAME)
-        return found is not None and bool(found.metadata.annotations[VERSION_NOTE] == str(self.version))
+        return found is not None and bool(found.metadata.annotations[VERSION_ANNOTATION] == str(self.version))

@@ -1,4 +1,4 @@
-"""A storm's count of samples: what a replica had shown and has no longer is found, and so is a hole."""
+"""The sample check detects lost samples and gaps in scraping."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ TARGET = {"job": "itself"}
 
 
 class Replicas:
-    """Two that scrape in turn, the second of which is killed after its first sample and forgets it."""
+    """Two replicas that scrape in turn. The second is killed after its first sample and loses it."""
 
     name = "p"
 
@@ -27,7 +27,9 @@ class Replicas:
     def query(self, expression: str, pod: str) -> list[dict[str, Any]]:
         second = pod.endswith("-1")
         if expression != "timestamp(up)":
-            assert int(expression.removeprefix("up[").removesuffix("s]")) >= 300, "the first look shows older ones, too"
+            assert int(expression.removeprefix("up[").removesuffix("s]")) >= 300, (
+                "the first poll also returns older samples"
+            )
             values = [[20.5, "1"]] if second else [[10.001, "1"], [11.001, "1"]]
             kept = [] if second and self.forgetful else [[12.0, "1"]] if second else []
             return [{"metric": {"__name__": "up", **TARGET}, "values": [*kept, *values]}]
@@ -39,17 +41,17 @@ class Replicas:
 
 
 def result_of(replicas: Replicas, monkeypatch: pytest.MonkeyPatch) -> dict[str, Any]:
-    monkeypatch.setattr(module, "PAUSE", 0.0)
+    monkeypatch.setattr(module, "POLL_SECONDS", 0.0)
     samples = Samples(cast(Prometheus, replicas))
     samples.watch(replicas.stop)
     return samples.result()
 
 
-def test_what_was_shown_and_kept_is_not_missing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_retained_samples_are_not_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     found = result_of(Replicas(forgetful=False), monkeypatch)
     assert found == {"seen": 2, "unanswered": 2, "missing": 0, "longest_gap_s": 8.5}
 
 
-def test_what_was_shown_and_is_gone_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lost_sample_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     found = result_of(Replicas(forgetful=True), monkeypatch)
     assert (found["missing"], found["longest_gap_s"]) == (1, 9.5)

@@ -1,4 +1,4 @@
-"""The clients against a store that is honest, that is unwell, and that lies: only lies are broken promises."""
+"""The clients against a correct, an unavailable and an inconsistent store. Only inconsistency is a violation."""
 
 from __future__ import annotations
 
@@ -7,47 +7,47 @@ import time
 import pytest
 
 from tests.support.clients.connection import Dial
-from tests.support.clients.fake_store import LIES, Store
-from tests.support.clients.load import Broken, Load, Mix
+from tests.support.clients.fake_store import FAULT_COUNT, Store
+from tests.support.clients.load import ConsistencyViolation, Load, Mix
 
-REVISIONS = 250  # after which the clients have seen enough
-PATIENCE = 120.0  # seconds
+REVISIONS = 250  # enough for the clients to detect a fault
+TIMEOUT_SECONDS = 120.0
 MIX = Mix(writes_per_second=120, others_per_second=40, counters=3)
 
 
 def run(fault: str) -> Load:
     with Store(fault) as store:
         with Load(Dial((f"127.0.0.1:{store.port}",)), MIX) as load:
-            end = time.monotonic() + PATIENCE
-            while (store.revision < REVISIONS or store.lies < LIES * bool(fault)) and time.monotonic() < end:
+            end = time.monotonic() + TIMEOUT_SECONDS
+            while (store.revision < REVISIONS or store.injected < FAULT_COUNT * bool(fault)) and time.monotonic() < end:
                 time.sleep(0.05)
         return load
 
 
-def test_an_honest_store_passes_and_its_figures_are_told() -> None:
+def test_correct_store_passes_and_metrics_are_reported() -> None:
     load = run("")
     summary = load.figures.summary()
     assert summary["acknowledged_writes"] > 50
     assert (summary["retried"], summary["failed_after_retry"]) == (0, 0)
     assert 0 < summary["p50_ms"] <= summary["p99_ms"]
-    assert 0 < summary["longest_gap_s"] < PATIENCE
+    assert 0 < summary["longest_gap_s"] < TIMEOUT_SECONDS
     assert any(o.kind == "read" and o.number > 0 for o in load.history.operations)
     assert all(stream.events for stream in load.history.streams.values())
 
 
 @pytest.mark.parametrize("trouble", ["refuses", "drops proposals", "answers too late"])
-def test_failed_requests_are_tried_once_more_and_counted(trouble: str) -> None:
+def test_failed_requests_are_retried_once_and_counted(trouble: str) -> None:
     load = run(trouble)
     assert load.figures.summary()["retried"] > 0
     assert len(load.figures.failures) == 1
 
 
-def test_broken_watches_are_resumed_without_a_hole() -> None:
+def test_broken_watches_resume_without_a_gap() -> None:
     load = run("breaks watches")
     assert sum(stream.connections for stream in load.history.streams.values()) > 2
 
 
-def test_compacted_history_is_no_hole() -> None:
+def test_compacted_history_is_not_a_gap() -> None:
     load = run("compacts")
     assert any(stream.compacted for stream in load.history.streams.values())
 
@@ -59,18 +59,18 @@ def test_compacted_history_is_no_hole() -> None:
         ("reads old values", "shows an older state"),
         ("answers from a fork", "was answered from revision"),
         ("compares with nothing", "both took effect"),
-        ("swallows events", "never told of"),
-        ("repeats events", "was told of revision"),
+        ("swallows events", "never received"),
+        ("repeats events", "received revision"),
     ],
 )
-def test_a_lie_is_found(lie: str, said: str) -> None:
-    with pytest.raises(Broken) as broken:
+def test_inconsistency_is_detected(lie: str, said: str) -> None:
+    with pytest.raises(ConsistencyViolation) as broken:
         run(lie)
     assert any(said in sentence for sentence in broken.value.found)
 
 
-def test_a_cluster_that_answers_nobody_is_no_success() -> None:
+def test_unresponsive_cluster_fails() -> None:
     load = Load(Dial(("127.0.0.1:1",)), Mix(), run="none")
     load.patience = 0.5
-    with pytest.raises(Broken, match="not every client was answered"), load:
+    with pytest.raises(ConsistencyViolation, match="not every client was answered"), load:
         pass

@@ -1,4 +1,4 @@
-"""The checker of registers: good histories pass, bad ones do not, and it agrees with a search through all orders."""
+"""The linearizability checker accepts valid histories, rejects invalid ones, and agrees with an exhaustive search."""
 
 from __future__ import annotations
 
@@ -26,13 +26,18 @@ def read(number: int, invoked: float, returned: float, token: str = "w") -> Oper
     "history",
     [
         [write(1, 0, 1), read(1, 2, 3)],
-        [read(0, 0, 5), write(1, 1, 2), read(0, 1, 2), read(1, 3, 4)],  # reads that overlap the write may go either way
-        [write(1, 0, None), read(0, 5, 6), read(1, 7, 8)],  # nobody knows when it took effect, but now it has
-        [write(1, 0, None), write(2, 1, 2), read(2, 3, 4)],  # it never did
+        [
+            read(0, 0, 5),
+            write(1, 1, 2),
+            read(0, 1, 2),
+            read(1, 3, 4),
+        ],  # reads that overlap the write may return either value
+        [write(1, 0, None), read(0, 5, 6), read(1, 7, 8)],  # the write took effect at an unknown time
+        [write(1, 0, None), write(2, 1, 2), read(2, 3, 4)],  # the write never took effect
         [write(1, 0, 1, "a"), write(2, 1, 2, "b"), read(2, 3, 4, "b")],
     ],
 )
-def test_what_one_copy_could_have_answered_passes(history: list[Operation]) -> None:
+def test_linearizable_history_passes(history: list[Operation]) -> None:
     assert not_linearizable(history) == []
 
 
@@ -48,13 +53,16 @@ def test_what_one_copy_could_have_answered_passes(history: list[Operation]) -> N
         ([write(2, 0, 1), write(1, 2, 3)], "the write of 1"),  # a smaller number was written over a larger one
     ],
 )
-def test_what_no_single_copy_could_have_answered_is_named(history: list[Operation], said: str) -> None:
+def test_non_linearizable_history_is_reported(history: list[Operation], said: str) -> None:
     assert said in " ".join(not_linearizable(history))
 
 
 def linearizable_by_search(operations: Sequence[Operation]) -> bool:
-    """Try every order that time allows, as Wing and Gong do: at each point any operation whose begin no other's end
-    precedes may be next, if the register is in a state in which it is legal."""
+    """Search all orders that real time allows (the Wing and Gong algorithm).
+
+    An operation may come next if no remaining operation ended before it started and it is legal in the register's
+    current state.
+    """
 
     def possible(left: frozenset[int], number: int, token: str) -> bool:
         pending = [operations[i] for i in left]
@@ -76,7 +84,7 @@ def linearizable_by_search(operations: Sequence[Operation]) -> bool:
 
 @st.composite
 def histories(draw: st.DrawFn) -> list[Operation]:
-    """Few numbers, few moments: so that many are good and many are bad."""
+    """Generate histories from few values and times, so that valid and invalid ones are both common."""
     operations = []
     written: set[tuple[int, str]] = set()
     for moment in range(draw(st.integers(1, 6))):
@@ -93,5 +101,5 @@ def histories(draw: st.DrawFn) -> list[Operation]:
 
 
 @given(histories())
-def test_it_agrees_with_a_search_through_all_orders(history: list[Operation]) -> None:
+def test_checker_agrees_with_exhaustive_search(history: list[Operation]) -> None:
     assert (not_linearizable(history) == []) == linearizable_by_search(history)

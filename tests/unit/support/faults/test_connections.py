@@ -1,4 +1,4 @@
-"""A connection that was given up at the worst moment is waited for."""
+"""Teardown waits for a connection that was cancelled right after its TLS handshake."""
 
 from __future__ import annotations
 
@@ -9,14 +9,14 @@ from pathlib import Path
 
 import pytest
 
-from common.pki.certify import certify, new_authority
-from common.pki.pair import Subject
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
 from tests.support import connections
 
 
-async def test_a_connection_given_up_as_its_handshake_ends_is_closed(tmp_path: Path) -> None:
-    authority = new_authority("db", time.time())
-    pair = certify(authority, Subject(common_name="db", names=("127.0.0.1",), server=True), time.time(), 3600)
+async def test_connection_cancelled_after_its_handshake_is_closed(tmp_path: Path) -> None:
+    authority = generate_ca("db", time.time())
+    pair = issue_certificate(authority, Subject(common_name="db", names=("127.0.0.1",), server=True), time.time(), 3600)
     (tmp_path / "pair").write_bytes(pair.certificate + pair.key)
     serving = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     serving.load_cert_chain(tmp_path / "pair")

@@ -1,4 +1,4 @@
-"""An operator that is killed and started again."""
+"""Killing and restarting an operator process."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from pathlib import Path
 from tests.support.faults.process import OperatorProcess
 
 
-async def test_its_end_is_noticed_and_it_can_be_started_again(tmp_path: Path) -> None:
-    """There is no API server: it says so and ends."""
+async def test_exit_is_detected_and_process_can_restart(tmp_path: Path) -> None:
+    """Without an API server, the operator logs an error and exits."""
     kubeconfig, log = tmp_path / "kubeconfig", tmp_path / "log"
     kubeconfig.write_text("{}")
     for _ in range(3):
@@ -21,7 +21,7 @@ async def test_its_end_is_noticed_and_it_can_be_started_again(tmp_path: Path) ->
     assert log.read_text().count("Cannot start") == 3
 
 
-async def test_a_killed_one_is_gone(tmp_path: Path) -> None:
+async def test_killed_process_exits(tmp_path: Path) -> None:
     process = OperatorProcess("tests.toy.operator", tmp_path / "none", "a", tmp_path / "log", "http://127.0.0.1:9")
     process.kill()
     async with asyncio.timeout(60):

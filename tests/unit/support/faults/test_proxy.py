@@ -1,4 +1,4 @@
-"""The proxy between a client and a small API server that is not at fault itself."""
+"""The fault proxy between a client and a correct fake API server."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ from common.kube import informer as informer_module
 from common.kube import transport
 from common.kube.client import Client
 from common.kube.codec import Bookmark
-from common.kube.config import Access
+from common.kube.config import ClientConfig
 from common.kube.errors import ApiError, Gone, TooManyRequests, Unreachable
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP
 from tests.support.faults.proxy import Proxy
-from tests.support.faults.vocabulary import (
+from tests.support.faults.rules import (
     Cut,
     End,
     Ending,
@@ -28,7 +28,7 @@ from tests.support.faults.vocabulary import (
     Hang,
     Lag,
     Lose,
-    On,
+    Match,
     Refuse,
     Repeat,
     Rule,
@@ -39,16 +39,16 @@ from tests.support.faults.vocabulary import (
 )
 from tests.support.kube.api_server import ApiServer, config_map, until
 
-WRITE = On(verbs=frozenset({"apply", "create", "patch", "delete"}))
-LIST = On(verbs=frozenset({"list"}))
-WATCH = On(verbs=frozenset({"watch"}))
+WRITE = Match(verbs=frozenset({"apply", "create", "patch", "delete"}))
+LIST = Match(verbs=frozenset({"list"}))
+WATCH = Match(verbs=frozenset({"watch"}))
 
 
 @pytest.fixture(autouse=True)
 def quick(monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(informer_module, "FIRST_PAUSE", 0.01)
-    monkeypatch.setattr(informer_module, "LONGEST_PAUSE", 0.02)
-    monkeypatch.setattr(transport, "LONGEST_WAIT", 0.01)
+    monkeypatch.setattr(informer_module, "INITIAL_BACKOFF_SECONDS", 0.01)
+    monkeypatch.setattr(informer_module, "MAX_BACKOFF_SECONDS", 0.02)
+    monkeypatch.setattr(transport, "MAX_RETRY_AFTER_SECONDS", 0.01)
 
 
 @asynccontextmanager
@@ -56,7 +56,7 @@ async def proxied(api: ApiServer, *rules: Rule, seed: int = 0) -> AsyncIterator[
     async with (
         api.client() as direct,
         Proxy(direct.access, rules, seed) as proxy,
-        Client(Access(server=proxy.url)) as client,
+        Client(ClientConfig(server=proxy.url)) as client,
     ):
         yield proxy, client
 
@@ -67,7 +67,7 @@ async def names(client: Client) -> list[str]:
 
 
 async def seen(client: Client, most: int = 100) -> list[str]:
-    """The names in the events of one watch from the beginning."""
+    """Return the object names in the events of one watch from the beginning."""
     told = []
     async for event in client.watch(CONFIG_MAP, "a", Object, "100"):
         assert not isinstance(event, Bookmark)
@@ -101,7 +101,7 @@ async def test_without_rules_everything_passes_and_writes_are_counted() -> None:
         (Hang(0.05, after=True), Unreachable, True),
     ],
 )
-async def test_a_write_fails_before_or_after_it_took_effect(fault: Fault, error: type[ApiError], there: bool) -> None:
+async def test_write_fails_before_or_after_taking_effect(fault: Fault, error: type[ApiError], there: bool) -> None:
     api = ApiServer()
     async with proxied(api, Rule(WRITE, fault)) as (proxy, client):
         with pytest.raises(error):
@@ -111,32 +111,32 @@ async def test_a_write_fails_before_or_after_it_took_effect(fault: Fault, error:
 
 
 @pytest.mark.parametrize("after", [False, True])
-async def test_a_cut_patch_is_sent_again_by_the_client_and_shows_so_in_the_count(after: bool) -> None:
+async def test_cut_patch_is_retried_and_counted_again(after: bool) -> None:
     api = ApiServer()
     async with proxied(api, Rule(WRITE, Cut(after=after))) as (proxy, client):
         await client.apply(config_map("x"), "test")
         assert len(proxy.writes) == 1 + after
 
 
-async def test_a_server_that_sheds_load_is_asked_again() -> None:
+async def test_throttled_request_is_retried() -> None:
     api = ApiServer()
-    shed = Rule(On(times=3), Refuse(429, retry_after=1))
+    shed = Rule(Match(times=3), Refuse(429, retry_after=1))
     async with proxied(api, shed) as (proxy, client):
         await client.apply(config_map("x"), "test")
         assert len(proxy.faults.happened) == 3
-        proxy.faults.set([Rule(On(times=None), Refuse(429, retry_after=1))])
+        proxy.faults.set([Rule(Match(times=None), Refuse(429, retry_after=1))])
         with pytest.raises(TooManyRequests):
             await client.apply(config_map("x"), "test")
 
 
-async def test_what_is_slow_arrives_late() -> None:
+async def test_slow_request_is_delayed() -> None:
     async with proxied(ApiServer(), Rule(WRITE, Slow(0.2))) as (_, client):
         began = time.monotonic()
         await client.apply(config_map("x"), "test")
         assert time.monotonic() - began >= 0.2
 
 
-async def test_a_stopped_client_hears_and_says_nothing_more() -> None:
+async def test_stopped_client_can_neither_send_nor_receive() -> None:
     api = ApiServer()
     async with proxied(api, stop_after(2)) as (proxy, client):
         ended: list[int] = []
@@ -157,7 +157,7 @@ async def test_a_stopped_client_hears_and_says_nothing_more() -> None:
         assert len(api.objects["configmaps"]) == 3
 
 
-async def test_calls_of_another_api_count_as_writes_when_they_are_told() -> None:
+async def test_reported_application_calls_count_as_writes() -> None:
     async with proxied(ApiServer(), stop_after(2)) as (proxy, client), aiohttp.ClientSession() as session:
         await client.apply(config_map("x"), "test")
         with pytest.raises(aiohttp.ClientConnectionError):
@@ -166,7 +166,7 @@ async def test_calls_of_another_api_count_as_writes_when_they_are_told() -> None
         assert proxy.stopped.is_set()
 
 
-async def test_a_stale_list_is_the_first_one_and_its_watch_tells_what_it_missed() -> None:
+async def test_only_first_list_is_stale_and_its_watch_delivers_missed_events() -> None:
     api = ApiServer()
     async with proxied(api) as (proxy, client):
         _, version = await client.list_(CONFIG_MAP, "a", Object)
@@ -187,7 +187,7 @@ async def test_a_stale_list_is_the_first_one_and_its_watch_tells_what_it_missed(
 @pytest.mark.parametrize(
     ("by", "error"), [("gone", Gone), ("error", ApiError), ("half", Unreachable), ("cut", Unreachable), ("close", None)]
 )
-async def test_a_watch_ends_in_every_way(by: Ending, error: type[ApiError] | None) -> None:
+async def test_every_watch_ending(by: Ending, error: type[ApiError] | None) -> None:
     api = ApiServer()
     for number in range(5):
         await api.put("configmaps", config_map(f"x{number}"))
@@ -205,9 +205,9 @@ async def test_a_watch_ends_in_every_way(by: Ending, error: type[ApiError] | Non
         assert told == ["x0", "x1", "x2"]
 
 
-async def test_a_watch_that_is_refused_or_ended_at_once() -> None:
+async def test_watch_is_rejected_or_ended_immediately() -> None:
     api = ApiServer()
-    rules = [Rule(WATCH, Refuse(410)), Rule(On(verbs=WATCH.verbs, times=3), Cut())]  # aiohttp itself asks once more
+    rules = [Rule(WATCH, Refuse(410)), Rule(Match(verbs=WATCH.verbs, times=3), Cut())]  # aiohttp retries once by itself
     async with proxied(api, *rules) as (_, client):
         with pytest.raises(Gone):
             await seen(client)
@@ -215,7 +215,7 @@ async def test_a_watch_that_is_refused_or_ended_at_once() -> None:
             await seen(client)
 
 
-async def test_a_long_event_comes_whole() -> None:
+async def test_large_event_arrives_intact() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("x", data="y" * 1_000_000))
     async with proxied(api) as (_, client):
@@ -243,9 +243,9 @@ EVERY_WAY: Iterable[tuple[Fault, ...]] = (
 
 
 @pytest.mark.parametrize("faults", EVERY_WAY, ids=lambda faults: "+".join(type(f).__name__ for f in faults))
-async def test_an_informer_knows_the_truth_in_the_end_whatever_befalls_its_watch(faults: tuple[Fault, ...]) -> None:
+async def test_informer_converges_under_any_watch_fault(faults: tuple[Fault, ...]) -> None:
     api = ApiServer()
-    rules = [Rule(On(verbs=WATCH.verbs, times=None), fault) for fault in faults]
+    rules = [Rule(Match(verbs=WATCH.verbs, times=None), fault) for fault in faults]
     async with proxied(api, *rules) as (proxy, client), followed(client) as informer:
         for number in range(40):
             await api.put("configmaps", config_map(f"x{number % 7}", n=str(number)))

@@ -1,4 +1,4 @@
-"""Processes that stand for containers."""
+"""The fake kubelet's container processes."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.support.kubelet import container as module
 from tests.support.kubelet.container import Command, Container, never, on_failure
 
 pytestmark = pytest.mark.skipif(
-    os.geteuid() != 0 or not shutil.which("setpriv"), reason="mount namespaces need root, and setpriv util-linux"
+    os.geteuid() != 0 or not shutil.which("setpriv"), reason="mount namespaces need root, and setpriv from util-linux"
 )
 
 
@@ -45,7 +45,7 @@ def ours() -> str:
     return Path("/etc/hosts").read_text()
 
 
-async def test_it_runs_in_its_own_world_of_names_and_variables(tmp_path: Path) -> None:
+async def test_container_has_its_own_hosts_file_and_environment(tmp_path: Path) -> None:
     async with running(tmp_path, 'cat /etc/hosts; echo "$A $HOME"; exec sleep 60', A="b") as container:
         await until(lambda: log_of(tmp_path).endswith("b \n"))
         assert log_of(tmp_path) == "127.9.9.9 x-0.x.n.svc\nb \n"
@@ -55,8 +55,8 @@ async def test_it_runs_in_its_own_world_of_names_and_variables(tmp_path: Path) -
     assert container.status()["state"]["terminated"]["exitCode"] != 0
 
 
-async def test_it_is_started_again_and_its_last_words_show(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "FIRST_BACKOFF", 0.01)
+async def test_container_restarts_and_reports_its_log_tail(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(module, "INITIAL_BACKOFF_SECONDS", 0.01)
     async with running(tmp_path, "echo failed; exit 3") as container:
         await until(lambda: container.status()["restartCount"] >= 2)
         status = container.status()
@@ -64,22 +64,22 @@ async def test_it_is_started_again_and_its_last_words_show(tmp_path: Path, monke
         assert status["lastState"]["terminated"]["message"].startswith("failed")
 
 
-async def test_a_process_that_ignores_its_end_is_killed(tmp_path: Path) -> None:
+async def test_process_that_ignores_sigterm_is_killed(tmp_path: Path) -> None:
     async with running(tmp_path, "trap '' TERM; echo up; while :; do sleep 0.05; done") as container:
         await until(lambda: "up" in log_of(tmp_path))
         await container.end(0.2)
         assert not container.running
 
 
-async def test_what_is_done_once_is_tried_until_it_went_well(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(module, "FIRST_BACKOFF", 0.01)
+async def test_on_failure_restarts_until_success(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(module, "INITIAL_BACKOFF_SECONDS", 0.01)
     container = Container("c", "image", lambda: None)
     script = f"mkdir {tmp_path}/tried || exit 0; exit 1"
     assert await container.run(command(tmp_path, script, {}), on_failure) == 0
     assert container.status()["restartCount"] == 1
 
 
-async def test_what_it_left_is_told_with_the_exit_code(tmp_path: Path) -> None:
+async def test_termination_message_is_reported_with_the_exit_code(tmp_path: Path) -> None:
     container = Container("c", "image", lambda: None)
     script = f"echo log; echo message > {tmp_path}/message; kill -9 $$"
     assert await container.run(command(tmp_path, script, {}), never) == 137

@@ -1,0 +1,192 @@
+"""Carries out what is decided about certificates: reads the Secrets as they are now, makes keys, writes.
+
+A Secret is created only where there is none, and changed only in the state that was read, so that no two writers undo
+each other and a step that was cut off can be taken again. Keys are made in a thread: they take the loop's time.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from common.certificates import secret_annotations
+from common.certificates.calls import Certify, DropAuthority, MakeAuthority, RotateAuthority, TlsCall, Trust
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.parse import merge_bundles, parse_certificate, parse_chain
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY
+from common.certificates.spec import DesiredCertificates, KeyPair
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.objects import Secret
+from common.kube.resource import SECRET
+from common.kube.secrets import read_secret
+from common.resources.kind import CustomResource
+
+PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
+"""In the authority's Secret while another takes over from it."""
+
+SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], dict[str, Any]]
+"""From name, annotations and data to the whole Secret, with the operator's labels and owner."""
+
+
+class Issuer:
+    """Does one call for one cluster."""
+
+    def __init__(
+        self, operator: str, key: Key, resource: CustomResource, desired: DesiredCertificates,
+        build_secret: SecretBuilder, world: World, client: Client,
+    ) -> None:  # fmt: skip
+        self._operator = operator
+        self._key = key
+        self._resource = resource
+        self._desired = desired
+        self._build_secret = build_secret
+        self._world = world
+        self._client = client
+
+    async def do(self, call: TlsCall) -> None:
+        """Carry it out. Raises Conflict where things are not (any more) as it was decided on."""
+        match call:
+            case MakeAuthority():
+                await self._create_ca(call)
+            case RotateAuthority():
+                await self._rotate(call)
+            case DropAuthority():
+                await self._remove_previous_ca(call)
+            case Certify():
+                ca = await self._read_ca()
+                leaves = zip(call.secrets, call.parts, call.instead_of, strict=True)
+                await asyncio.gather(*(self._issue(ca, call.by_newest, *leaf) for leaf in leaves))
+            case Trust():
+                ca = await self._read_ca()
+                await asyncio.gather(*(self._update_trust(ca, name) for name in call.secrets))
+            case _:
+                raise TypeError(f"there is no call {type(call).__name__} about certificates")
+
+    async def _create_ca(self, call: MakeAuthority) -> None:
+        present = await self._read(call.secret)
+        if present is not None:
+            await self._restore_annotations(present, call)
+            return
+        leaves = await asyncio.gather(
+            *(self._read(name) for name in self._desired.secrets.values() if self._is_cached(name))
+        )
+        trusted = [s.data[CA_BUNDLE] for s in leaves if s is not None and s.data.get(CA_BUNDLE)]
+        pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
+        await self._write_ca(call.secret, None, pair, [*trusted, pair.certificate], call.trust, "")
+
+    async def _restore_annotations(self, present: Secret, call: MakeAuthority) -> None:
+        """There is one, of which the caches do not know yet; or somebody took its annotations away."""
+        owner = present.metadata.controller
+        if owner is not None and owner.uid != self._resource.metadata.uid:
+            raise _conflict(call.secret)  # an earlier cluster's, which is about to go
+        if secret_annotations.parse_ca(present.metadata.annotations) is None:
+            trusted = [present.data[CA_BUNDLE]]
+            await self._write_ca(call.secret, present, _key_pair(present), trusted, call.trust, "")
+
+    async def _rotate(self, call: RotateAuthority) -> None:
+        secret = await self._read_ca()
+        observed = secret_annotations.parse_ca(secret.metadata.annotations)
+        if observed is None or observed.key_id != call.from_key_id or len(observed.trusted) > 1:
+            return
+        previous = _key_pair(secret)
+        pair = await asyncio.to_thread(generate_ca, self._desired.common_name, self._world.now)
+        trusted = [secret.data[CA_BUNDLE], pair.certificate]
+        await self._write_ca(call.secret, secret, pair, trusted, observed.trust + 1, call.request, previous)
+
+    async def _remove_previous_ca(self, call: DropAuthority) -> None:
+        secret = await self._read_ca()
+        observed = secret_annotations.parse_ca(secret.metadata.annotations)
+        if observed is None or observed.trusted == (call.keep_key_id,):
+            return
+        if observed.key_id != call.keep_key_id:
+            raise _conflict(call.secret)
+        pair = _key_pair(secret)
+        await self._write_ca(call.secret, secret, pair, [pair.certificate], observed.trust + 1, observed.rotation)
+
+    async def _write_ca(
+        self, name: str, before: Secret | None, pair: KeyPair, trusted: list[bytes], trust: int, request: str,
+        previous: KeyPair | None = None,
+    ) -> None:  # fmt: skip
+        ca_bundle = merge_bundles(trusted)
+        data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca_bundle}
+        if previous is not None:
+            data |= {PREVIOUS_CA_CERTIFICATE: previous.certificate, PREVIOUS_CA_KEY: previous.key}
+        ids = tuple(info.key_id for info in parse_chain(ca_bundle))
+        if before is None:
+            request = request or self._resource.metadata.annotations.get(secret_annotations.ROTATE_CA, "")
+        await self._write(
+            name,
+            before,
+            data,
+            secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request),
+        )
+
+    async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, instead_of: str) -> None:
+        subject = self._desired.subjects[part]
+        previous = KeyPair(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""), ca.data.get(PREVIOUS_CA_KEY, b""))
+        signer = _key_pair(ca) if by_newest or not previous.key else previous
+        # Of a new cluster nothing is known: then creating it is the test whether there is one all the same.
+        before = await self._read(name) if instead_of or self._is_cached(name) else None
+        if before is not None and before.metadata.annotations.get(secret_annotations.FINGERPRINT, "") != instead_of:
+            raise _conflict(name)
+        pair = await asyncio.to_thread(issue_certificate, signer, subject, self._world.now, self._desired.life)
+        data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
+        annotations = secret_annotations.leaf_annotations(
+            parse_certificate(pair.certificate), subject.digest, _trust_revision(ca)
+        )
+        await self._write(name, before, data, annotations)
+
+    async def _update_trust(self, ca: Secret, name: str) -> None:
+        before = await self._read(name)
+        if before is None:
+            raise _conflict(name)
+        data = {**before.data, CA_BUNDLE: ca.data[CA_BUNDLE]}
+        kept = {k: v for k, v in before.metadata.annotations.items() if k in secret_annotations.LEAF_ANNOTATIONS}
+        await self._write(name, before, data, {**kept, secret_annotations.TRUST_REVISION: str(_trust_revision(ca))})
+
+    async def _read_ca(self) -> Secret:
+        name = self._desired.authority
+        found = await self._read(name)
+        if found is None or not {CERTIFICATE, KEY, CA_BUNDLE} <= found.data.keys():
+            raise _conflict(name)
+        return found
+
+    def _is_cached(self, name: str) -> bool:
+        return self._world.store(SECRET).get(self._key.namespace, name) is not None
+
+    async def _read(self, name: str) -> Secret | None:
+        return await read_secret(self._client, self._key.namespace, name)
+
+    async def _write(
+        self, name: str, before: Secret | None, data: Mapping[str, bytes], annotations: Mapping[str, str]
+    ) -> None:
+        encoded = {key: base64.b64encode(value).decode() for key, value in data.items()}
+        manifest = self._build_secret(name, annotations, encoded)
+        if before is None:
+            response = await self._client.create(manifest)
+        else:
+            manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
+            response = await self._client.apply(manifest, self._operator)
+        store = self._world.store(SECRET)
+        if store.decode is not None:
+            store.put(store.decode(response))
+
+
+def _key_pair(ca: Secret) -> KeyPair:
+    return KeyPair(ca.data[CERTIFICATE], ca.data[KEY])
+
+
+def _trust_revision(ca: Secret) -> int:
+    observed = secret_annotations.parse_ca(ca.metadata.annotations)
+    if observed is None:
+        raise _conflict(ca.metadata.name)
+    return observed.trust
+
+
+def _conflict(name: str) -> Conflict:
+    return Conflict(409, "Changed", f"the Secret {name} changed meanwhile")

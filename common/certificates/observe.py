@@ -1,0 +1,67 @@
+"""Seeing certificates: those that an operator made by their annotations, a user's by the certificate itself."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from msgspec import Struct, field
+
+from common.certificates import secret_annotations
+from common.certificates.observation import ObservedCA, ObservedCertificate
+from common.certificates.parse import bundle_digest, check_key_pair, parse_certificate
+from common.certificates.secret_keys import SecretKeys
+from common.certificates.spec import DesiredCertificates
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Secret
+from common.kube.resource import SECRET
+from common.resources.kind import CustomResource
+
+
+class ManagedCertificates(Struct, frozen=True, kw_only=True):
+    """What there is of the certificates that the operator makes."""
+
+    authority: ObservedCA | None = None
+    leaves: Mapping[str, ObservedCertificate] = field(default_factory=dict)
+    taken: tuple[str, ...] = ()
+    """Secrets of the names that it needs, which are somebody else's."""
+
+
+def observe_managed(
+    key: Key, resource: CustomResource, desired: DesiredCertificates, labels: Mapping[str, str], world: World
+) -> ManagedCertificates:
+    """From the caches. `labels` are those of the operator's Secrets for this cluster."""
+    names = (desired.authority, *desired.secrets.values())
+    found = {name: world.store(SECRET).get(key.namespace, name) for name in names}
+    existing = {name: secret.metadata for name, secret in found.items() if secret is not None}
+    taken = tuple(name for name, meta in existing.items() if not labels.items() <= meta.labels.items())
+    usable = {
+        name: meta.annotations
+        for name, meta in existing.items()
+        # One of an earlier cluster of the name goes as soon as the garbage collector comes to it.
+        if name not in taken and (meta.controller is None or meta.controller.uid == resource.metadata.uid)
+    }
+    return ManagedCertificates(
+        authority=secret_annotations.parse_ca(usable.get(desired.authority, {})),
+        leaves={
+            part: secret_annotations.parse_leaf(usable[name])
+            for part, name in desired.secrets.items()
+            if name in usable
+        },
+        taken=taken,
+    )
+
+
+def observe_provided(secret: Secret, keys: SecretKeys) -> ObservedCertificate:
+    """The certificate in a user's Secret. Raises Unreadable, which says what is wrong with it."""
+    info = parse_certificate(secret.data[keys.certificate])
+    check_key_pair(secret.data[keys.certificate], secret.data[keys.key])
+    return ObservedCertificate(
+        common_name=info.common_name,
+        names=info.names,
+        not_before=info.not_before,
+        not_after=info.not_after,
+        issuer=info.issuer_key_id,
+        fingerprint=info.fingerprint,
+        trust=bundle_digest(secret.data[keys.authorities]),
+    )

@@ -1,0 +1,113 @@
+"""Reading certificates: who, by whom, until when. Never a key, but to see that it belongs to its certificate."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterable
+from typing import TYPE_CHECKING, TypeVar
+
+from common.certificates.observation import CertificateInfo
+
+if TYPE_CHECKING:
+    from cryptography import x509
+
+E = TypeVar("E", bound="x509.ExtensionType")
+
+
+class InvalidCertificate(ValueError):
+    """No certificate, or no key, or not those of each other; the message says which, and shows nothing of them."""
+
+
+def parse_certificate(pem: bytes) -> CertificateInfo:
+    """Of the first certificate in the text. Raises Unreadable."""
+    return _info(_load_all(pem)[0])
+
+
+def parse_chain(pem: bytes) -> tuple[CertificateInfo, ...]:
+    """Of every certificate in the text, in its order. Raises Unreadable for one that cannot be read, and for none."""
+    return tuple(_info(certificate) for certificate in _load_all(pem))
+
+
+def merge_bundles(pems: Iterable[bytes]) -> bytes:
+    """All certificates in these texts, each once, in their order."""
+    from cryptography.hazmat.primitives.serialization import Encoding
+
+    found: dict[str, bytes] = {}
+    for pem in pems:
+        for certificate in _load_all(pem):
+            found.setdefault(_fingerprint(certificate), certificate.public_bytes(Encoding.PEM))
+    return b"".join(found.values())
+
+
+def bundle_digest(pem: bytes) -> str:
+    """Of the set of certificates in a text: order, comments and white space are no difference."""
+    prints = sorted({info.fingerprint for info in parse_chain(pem)})
+    return hashlib.sha256(",".join(prints).encode()).hexdigest()[:16]
+
+
+def check_key_pair(certificate: bytes, key: bytes) -> None:
+    """Raises Unreadable where the key is not that of the certificate."""
+    from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
+
+    try:
+        private = load_pem_private_key(key, None)
+    except (ValueError, TypeError) as error:
+        raise InvalidCertificate(
+            f"the key cannot be read ({type(error).__name__}); it must be PEM, without a password"
+        ) from None
+    form = (Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
+    if private.public_key().public_bytes(*form) != _load_all(certificate)[0].public_key().public_bytes(*form):
+        raise InvalidCertificate("the key is not that of the certificate")
+
+
+def _load_all(pem: bytes) -> list[x509.Certificate]:
+    from cryptography import x509
+
+    try:
+        return x509.load_pem_x509_certificates(pem)
+    except ValueError:
+        raise InvalidCertificate("there is no certificate (PEM) in it, or one that cannot be read") from None
+
+
+def _info(certificate: x509.Certificate) -> CertificateInfo:
+    from cryptography import x509
+    from cryptography.x509.oid import NameOID
+
+    common = certificate.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
+    constraints = _extension(certificate, x509.BasicConstraints)
+    own = _extension(certificate, x509.SubjectKeyIdentifier)
+    issuer = _extension(certificate, x509.AuthorityKeyIdentifier)
+    return CertificateInfo(
+        common_name=str(common[0].value) if common else "",
+        names=_subject_alt_names(_extension(certificate, x509.SubjectAlternativeName)),
+        not_before=certificate.not_valid_before_utc.timestamp(),
+        not_after=certificate.not_valid_after_utc.timestamp(),
+        fingerprint=_fingerprint(certificate),
+        key_id=own.digest.hex() if own is not None else "",
+        issuer_key_id=(issuer.key_identifier or b"").hex() if issuer is not None else "",
+        certifies=constraints is not None and constraints.ca,
+    )
+
+
+def _subject_alt_names(alternatives: x509.SubjectAlternativeName | None) -> tuple[str, ...]:
+    from cryptography import x509
+
+    if alternatives is None:
+        return ()
+    addresses = (str(a) for a in alternatives.get_values_for_type(x509.IPAddress))
+    return (*alternatives.get_values_for_type(x509.DNSName), *addresses)
+
+
+def _extension(certificate: x509.Certificate, type_: type[E]) -> E | None:
+    from cryptography import x509
+
+    try:
+        return certificate.extensions.get_extension_for_class(type_).value
+    except (x509.ExtensionNotFound, ValueError):
+        return None
+
+
+def _fingerprint(certificate: x509.Certificate) -> str:
+    from cryptography.hazmat.primitives.hashes import SHA256
+
+    return certificate.fingerprint(SHA256()).hex()

@@ -1,0 +1,307 @@
+"""The loop: take a key, observe, analyze, act, report, and know when to look again."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+import time
+from collections.abc import Iterable, Sequence
+from contextlib import AsyncExitStack, suppress
+from typing import Any
+
+import msgspec
+
+from common.control import metrics
+from common.control.bookkeeping import Bookkeeper, same_input
+from common.control.events import EventRecorder, record_conditions, record_plan_events, record_steps
+from common.control.executor import Executor, needed_steps, step_batches
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.control.plan import Apply, Call, Manifest, Plan, Step
+from common.control.planner import compute_plan
+from common.control.queue import WorkQueue
+from common.control.status import build_status, merge_patch, unobserved_status, with_previous_generation
+from common.kube.apply import Applier
+from common.kube.client import Client
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NameTaken, NotFound
+from common.resources.decode import decode
+from common.resources.kind import CustomResource
+from common.workload.manifests import to_unstructured
+
+log = logging.getLogger(__name__)
+
+MAX_CONCURRENT_RECONCILES = 1000  # a cluster that does not answer holds one of these for as long as its time-outs last
+MAX_CONCURRENT_PLANS = (
+    64  # that are carried out; twice the requests that are made at once, and each holds a cluster's objects
+)
+REQUEUE_AFTER_CALL_SECONDS = 1.0  # seconds until the next look after the application was called
+REQUEUE_AFTER_DENIAL_SECONDS = (
+    60.0  # seconds until the next look where something was refused: no watch tells when it no longer would be
+)
+RECONCILE_TIMEOUT_SECONDS = 300.0  # seconds; a look that takes longer is cut off and counted as failed
+STALE_SECONDS = 60.0  # how long a status may stand while its cluster cannot be observed
+
+
+class Controller:
+    """Runs one operator's looks. One task for each look, so that no cluster waits for another."""
+
+    def __init__(
+        self, operator: Operator, world: World, client: Client, applier: Applier, recorder: EventRecorder
+    ) -> None:
+        self.queue: WorkQueue[Key] = WorkQueue(operator.name)
+        self._operator = operator
+        self._world = world
+        self._client = client
+        self._applier = applier
+        self._recorder = recorder
+        self._executor = Executor(operator, world, client, applier, self._on_skipped)
+        self._bookkeeper = Bookkeeper(operator, world, client, self.queue.add)
+        self._unobserved_since: dict[Key, float] = {}
+        self._blocked: dict[Key, tuple[str, ...]] = {}
+        self._plan_slots = asyncio.Semaphore(MAX_CONCURRENT_PLANS)
+
+    async def run(self) -> None:
+        """Look at keys until cancelled; looks under way are then cut off, which every step allows."""
+        slots = asyncio.Semaphore(MAX_CONCURRENT_RECONCILES)
+        async with asyncio.TaskGroup() as reconciles:
+            while True:
+                await slots.acquire()
+                key = await self.queue.get()
+                reconciles.create_task(self._reconcile_with_backoff(key)).add_done_callback(lambda _: slots.release())
+
+    async def _reconcile_with_backoff(self, key: Key) -> None:
+        """One look whose failure goes to the backoff and nowhere else."""
+        started_at = time.perf_counter()
+        try:
+            async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
+                result = await self._reconcile(key)
+            self.queue.reset_backoff(key)
+        except asyncio.CancelledError:
+            self.queue.add(key)  # kopf, ending, also ends what it did not start: such a look is made again
+            raise
+        except Conflict as conflict:
+            result = "requeue"
+            backoff = self.queue.add_rate_limited(key)
+            log.info("Something changed meanwhile", extra={"key": str(key), "error": str(conflict), "backoff": backoff})
+        except Exception as error:
+            result = "error"
+            backoff = self.queue.add_rate_limited(key)
+            metrics.RECONCILE_ERRORS.labels(self._operator.name).inc()
+            log.warning(
+                "A look failed",
+                extra={"key": str(key), "error": f"{type(error).__name__}: {error}", "backoff": round(backoff, 3)},
+                exc_info=log.isEnabledFor(logging.DEBUG) or not isinstance(error, ApiError | OSError),
+            )
+        finally:
+            self.queue.done(key)
+        metrics.RECONCILES.labels(self._operator.name, result).inc()
+        metrics.RECONCILE_SECONDS.labels(self._operator.name).observe(time.perf_counter() - started_at)
+
+    async def _reconcile(self, key: Key) -> str:
+        resource = self._world.custom[key.kind].get(key.namespace, key.name)
+        if resource is None or resource.metadata.deletion_timestamp is not None:
+            self._world.rejections.pop(key, None)
+            self._unobserved_since.pop(key, None)
+            self._set_blocked(key, ())
+            metrics.CLUSTER_METRICS.update(key, {})
+            return "success"
+        async with AsyncExitStack() as slot:
+            return await self._plan_and_act(key, resource, slot)
+
+    async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
+        plan = await self._compute_plan(key, resource, slot)
+        steps = needed_steps(plan.steps, self._applier)
+        if await self._bookkeeper.rejects(key, resource, plan, steps):
+            self.queue.add(key)
+            return "requeue"
+        resource = await self._bookkeeper.before_steps(resource, plan)
+        await self._bookkeeper.protect(key)
+        if recreated := self._objects_to_recreate(resource, steps):
+            await self._confirm(resource)
+            for manifest in recreated:
+                await self._executor.confirm_missing(manifest)
+        elif any(isinstance(s.action, Apply) and self._applier.adopts(s.action.object) for s in steps):
+            # During a deletion with --cascade=orphan, restoring the owner reference would get the object collected.
+            await self._confirm(resource)
+        self._set_blocked(key, tuple(reason.code for reason in plan.reasons))
+        if not plan.refused:
+            metrics.CLUSTER_METRICS.update(key, plan.metrics)
+        record_plan_events(self._recorder, resource, plan)
+        applied = called = completed = False
+        try:
+            applied, called = await self._act(key, resource, steps, slot)
+            completed = True
+        except (Forbidden, Invalid, NameTaken) as refused:
+            self._record_denial(key, refused)
+            self.queue.add_after(
+                key, REQUEUE_AFTER_DENIAL_SECONDS
+            )  # also who has no quota left is looked after: the backoff grows too long
+            raise
+        finally:
+            if not applied and (completed or plan.reasons or resource.status):
+                # After a failed step, a plan without reasons must not read as "this generation is applied".
+                await self._report(resource, plan, settled=completed or bool(plan.reasons))
+        if applied:
+            # What was seen is no longer so: an edit that was just carried over to a StatefulSet is not settled yet.
+            self.queue.add(key)
+            return "requeue"
+        requeue_after = REQUEUE_AFTER_CALL_SECONDS if called and plan.requeue_after is None else plan.requeue_after
+        if requeue_after is None:
+            return "success"
+        self.queue.add_after(key, requeue_after)
+        return "requeue_after"
+
+    async def _compute_plan(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> Plan:
+        """The plan. If planning keeps failing, the status stops claiming health."""
+        try:
+            plan = await compute_plan(
+                self._operator, key, resource, self._world, lambda: slot.enter_async_context(self._plan_slots)
+            )
+        except Exception as error:
+            now = self._world.now
+            if now - self._unobserved_since.setdefault(key, now) >= STALE_SECONDS:
+                why = f"Reconciliation keeps failing with {type(error).__name__}. Check the operator's log."
+                with suppress(ApiError):
+                    await self._write_status(resource, unobserved_status(resource, why, now))
+            raise
+        self._unobserved_since.pop(key, None)
+        return plan
+
+    def _objects_to_recreate(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
+        """Those of its objects that seem to be missing although it was looked after before."""
+        desired = (s.action.object for s in steps if isinstance(s.action, Apply))
+        return [manifest for manifest in desired if self._applier.creates(manifest)] if resource.status else []
+
+    async def _confirm(self, resource: CustomResource) -> None:
+        """Read the resource itself anew, before a step that cannot be taken back. Raises Conflict where it changed.
+
+        A cache that fell behind, after a start or in the gap after a 410, may still have an earlier wish; to shrink a
+        cluster that was asked to grow would be no small mistake. Nor are objects made anew that vanished because their
+        owner did: kopf never tells of a deletion in such a gap, and until the next sweep they would be made and
+        collected over and over. The cache learns what was found.
+        """
+        meta, kind = resource.metadata, resource.kind
+        raw = await self._client.get(kind.resource, meta.namespace, meta.name)
+        if raw is None:
+            self._evict(resource)
+            raise Conflict(409, "Gone", f"{kind.resource.kind} {meta.name} was deleted")
+        live = decode(kind, raw)
+        self._world.custom[kind.key].put(live)
+        now = live.metadata
+        if (now.uid, now.generation, now.deletion_timestamp) != (meta.uid, meta.generation, meta.deletion_timestamp):
+            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} was changed")
+
+    def _evict(self, resource: CustomResource) -> None:
+        """Take a resource that is not there any more out of the cache, unless another of its name came meanwhile.
+
+        The event of its deletion will be no news then, so whoever waits for its name is told here.
+        """
+        meta, store = resource.metadata, self._world.custom[resource.kind.key]
+        cached = store.get(meta.namespace, meta.name)
+        if cached is not None and cached.metadata.uid == meta.uid:
+            store.discard(meta.namespace, meta.name)
+            for key in self._world.keys_to_enqueue(resource.kind.key, meta.namespace, meta.name):
+                self.queue.add(key)
+
+    async def _act(
+        self, key: Key, resource: CustomResource, steps: Sequence[Step], slot: AsyncExitStack
+    ) -> tuple[bool, bool]:
+        """Carry out what is needed; the `turn` ends before the first call, which may take minutes.
+
+        Returns whether objects were applied, and whether the application was called: no watch tells of what that
+        changed. What the API server refused is raised when the steps that heal were taken all the same.
+        """
+        applied, unreported, refused = False, list[Step](), None
+        try:
+            for group in step_batches(steps):
+                if refused is not None and not all(step.healing for step in group):
+                    continue
+                applies = all(isinstance(step.action, Apply) for step in group)
+                if not applies:
+                    self._record_steps(key, resource, unreported)
+                    unreported = []
+                    await slot.aclose()
+                    await self._confirm(resource)
+                try:
+                    executed = await self._executor.execute(key, group)
+                except (Forbidden, Invalid) as error:
+                    if not applies or group[0].alone:
+                        raise
+                    refused = error
+                    continue
+                unreported += executed
+                applied = applied or (applies and bool(executed))
+        finally:
+            self._record_steps(key, resource, unreported)
+        if refused is not None:
+            raise refused
+        return applied, any(isinstance(s.action, Call) for s in steps)
+
+    def _on_skipped(self, key: Key, refused: NameTaken | Invalid) -> None:
+        self._record_denial(key, refused)
+        self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
+
+    def _record_denial(self, key: Key, refused: ApiError) -> None:
+        if (resource := self._world.resource(key)) is not None:
+            message = f"what is to be done was refused: {refused.message}"
+            self._recorder.record(resource, "Warning", refused.reason, "Act", message)
+
+    def _record_steps(self, key: Key, resource: CustomResource, executed: Sequence[Step]) -> None:
+        """One line in the log, and one event for each reason."""
+        if executed:
+            log.info("Steps taken", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in executed))})
+            record_steps(self._recorder, resource, executed)
+
+    async def _report(self, resource: CustomResource, plan: Plan, *, settled: bool) -> None:
+        record_conditions(self._recorder, resource, plan)
+        status = build_status(self._operator, resource, plan, self._world.now)
+        if settled:
+            resource, status = await self._bookkeeper.before_status(resource, plan, status)
+        elif resource.kind.one_shot is None:
+            status = with_previous_generation(resource, status)
+        else:
+            return  # a final phase would keep the failed step from being retried
+        await self._write_status(resource, status)
+
+    async def _write_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
+        """Write the status if it differs from what the resource says; the answer goes into the cache at once."""
+        patch = merge_patch(resource.status, status)
+        if not patch:
+            return
+        meta, kind = resource.metadata, resource.kind
+        try:
+            written = await self._client.merge_patch(
+                kind.resource, meta.namespace, meta.name, {"metadata": {"uid": meta.uid}, "status": patch}, "status"
+            )
+        except NotFound:
+            await self._cache_status(resource, status)
+            return
+        response = decode(kind, written)
+        self._world.custom[kind.key].put(response)
+        if not same_input(resource, response):
+            # The answer overtook the event of an edit, which will be taken for an echo when it comes.
+            self.queue.add(Key(kind.key, meta.namespace, meta.name))
+
+    async def _cache_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
+        """No status was found: the resource is gone, or its type is somebody else's and has none.
+
+        Then the cache alone keeps it, or the same would be told again and again.
+        """
+        meta, kind = resource.metadata, resource.kind
+        if await self._client.get(kind.resource, meta.namespace, meta.name) is None:
+            self._evict(resource)
+            return
+        store = self._world.custom[kind.key]
+        if store.get(meta.namespace, meta.name) is resource:
+            store.discard(meta.namespace, meta.name)
+            store.put(msgspec.structs.replace(resource, status=to_unstructured(status)))
+
+    def _set_blocked(self, key: Key, reasons: tuple[str, ...]) -> None:
+        """Show in the metrics which rules hold the cluster."""
+        before = self._blocked.pop(key, ())
+        for reason in set(before) - set(reasons):
+            metrics.BLOCKED.remove(*key, reason)
+        for reason in set(reasons) - set(before):
+            metrics.BLOCKED.labels(*key, reason).set(1)
+        if reasons:
+            self._blocked[key] = reasons

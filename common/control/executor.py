@@ -1,0 +1,127 @@
+"""Carrying out a plan's steps: neighbouring applies side by side, everything else one after the other."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.control.plan import Apply, Call, Delete, Manifest, Step
+from common.kube.apply import Applier, dry_run_create
+from common.kube.client import Client
+from common.kube.errors import Conflict, Invalid, NameTaken
+from common.kube.objects import StatefulSet
+from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE, STATEFUL_SET, resource_of
+from common.workload.names import MANAGED_BY
+
+OPTIONAL_KINDS = frozenset(r.kind for r in (CRON_JOB, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE))
+"""No later step rests on these: that one of them is somebody else's must not keep a member from being replaced."""
+
+
+def needed_steps(steps: Iterable[Step], applier: Applier) -> tuple[Step, ...]:
+    """The steps that would change something: an Apply whose object already is so is left out."""
+    return tuple(s for s in steps if not isinstance(s.action, Apply) or applier.needed(s.action.object))
+
+
+def step_batches(steps: Sequence[Step]) -> Iterator[tuple[Step, ...]]:
+    """The steps in the portions in which they are carried out."""
+    batch: list[Step] = []
+    for step in steps:
+        if isinstance(step.action, Apply) and not step.alone:
+            batch.append(step)
+            continue
+        if batch:
+            yield tuple(batch)
+            batch = []
+        yield (step,)
+    if batch:
+        yield tuple(batch)
+
+
+class Executor:
+    """Carries out the steps of one operator's plans."""
+
+    def __init__(
+        self, operator: Operator, world: World, client: Client, applier: Applier,
+        on_skipped: Callable[[Key, NameTaken | Invalid], None],
+    ) -> None:  # fmt: skip
+        """`left_out` hears of objects that the other steps do without."""
+        self._operator = operator
+        self._world = world
+        self._client = client
+        self._applier = applier
+        self._on_skipped = on_skipped
+
+    async def execute(self, key: Key, group: Sequence[Step]) -> tuple[Step, ...]:
+        """Carry out one portion; returns the steps that changed something.
+
+        Every step of it is tried; the first failure is raised when all have ended.
+        """
+        outcomes = await asyncio.gather(*(self._execute_step(key, step) for step in group), return_exceptions=True)
+        for outcome in outcomes:
+            if isinstance(outcome, BaseException):
+                raise outcome
+        return tuple(step for step, changed in zip(group, outcomes, strict=True) if changed)
+
+    async def confirm_missing(self, manifest: Manifest) -> None:
+        """Raises Conflict where a watched object that was not seen is there by a live read; the cache learns of it.
+
+        A plan that took it for missing may be that of a new cluster, with fewer pods than the running one has voters.
+        Of an object without our label no watch would tell: that is left to the apply.
+        """
+        resource, meta = resource_of(manifest), manifest["metadata"]
+        store = self._world.store(resource)
+        raw = await self._client.get(resource, meta.get("namespace"), meta["name"])
+        if raw is None or store.decode is None:
+            return
+        live = store.decode(raw)
+        if live.metadata.labels.get(MANAGED_BY) == self._operator.name:
+            store.put(live)
+            raise Conflict(409, "Changed", f"the {resource.kind} {meta['name']} is there already")
+
+    async def _confirm_replicas(self, manifest: Manifest, observed: int) -> None:
+        """Raises Conflict where the StatefulSet has another size by a live read; the cache learns of it.
+
+        After a start a cache may be of the time before it grew: "grow from 2 to 3" then takes a fourth pod away.
+        Source: ECK #5274.
+        """
+        meta = manifest["metadata"]
+        live = await self._client.get_as(STATEFUL_SET, meta["namespace"], meta["name"], StatefulSet)
+        if live is None or live.replicas == observed:
+            return
+        owners = {owner["uid"] for owner in meta["ownerReferences"]}
+        if owners & {owner.uid for owner in live.metadata.owner_references}:  # of somebody else's the apply tells
+            self._world.store(STATEFUL_SET).put(live)
+            raise Conflict(
+                409, "Changed", f"the StatefulSet {meta['name']} has {live.replicas} replicas, not {observed}"
+            )
+
+    async def _execute_step(self, key: Key, step: Step) -> bool:
+        match step.action:
+            case Apply(object=manifest, replicas_seen=replicas):
+                if replicas is not None:
+                    await self._confirm_replicas(manifest, replicas)
+                try:
+                    return await self._applier.apply(manifest)
+                except (NameTaken, Invalid) as refused:
+                    # Kubernetes 1.25 does not know all fields of a budget.
+                    optional = OPTIONAL_KINDS if isinstance(refused, NameTaken) else {DISRUPTION_BUDGET.kind}
+                    if manifest["kind"] not in optional:
+                        raise
+                    self._on_skipped(key, refused)
+                    return False
+            case Delete() as delete:
+                if delete.successor is not None:
+                    await dry_run_create(self._client, delete.successor, self._operator.name)
+                return await self._client.delete(
+                    resource_of({"apiVersion": delete.api_version, "kind": delete.kind}),
+                    delete.namespace,
+                    delete.name,
+                    uid=delete.uid,
+                    resource_version=delete.resource_version,
+                    propagation=delete.propagation,
+                )
+            case Call() as call:
+                await self._operator.act(call, key, self._world, self._client)
+                return True

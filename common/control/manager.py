@@ -1,0 +1,254 @@
+"""The daemon: register the types, fill the caches, elect a leader, and let the loop work."""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import gc
+import logging
+import os
+import socket
+import time
+from collections.abc import Coroutine, Sequence
+from contextlib import AsyncExitStack
+from functools import partial
+from typing import Any
+
+from common.control import metrics
+from common.control.controller import Controller
+from common.control.events import EventRecorder
+from common.control.health import HealthServer
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.control.source import ResourceSource, create_informers, live_world, run_kopf
+from common.kube.apply import Applier
+from common.kube.client import Client
+from common.kube.config import ClientConfig, load_client_config, operator_namespace
+from common.kube.errors import ApiError
+from common.kube.informer import INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS, Backoff, Watch
+from common.kube.kubeconfig import ConfigError
+from common.kube.lease import LeaderElection
+from common.resources.crd import build_crds
+from common.resources.kind import Kind
+from common.resources.register import RegistrationError, register
+
+log = logging.getLogger(__name__)
+
+BACKOFF_RESET_SECONDS = (
+    60.0  # seconds that kopf must have run for its end not to count towards the pause before the next start
+)
+DISCOVERY_SECONDS = 2.0  # between checks for a CRD that was deleted
+SHUTDOWN_TIMEOUT_SECONDS = 10.0  # for Operator.on_shutdown; the pod's grace period is 30
+
+
+async def run(operator: Operator, options: argparse.Namespace) -> int:
+    """Run one operator until a signal. Returns 0 after a signal, 1 when it cannot start or cannot go on."""
+    try:
+        return await _run(operator, options)
+    except (ConfigError, RegistrationError, ApiError) as error:
+        log.error("Cannot start", extra={"operator": operator.name, "error": str(error)})
+        return 1
+
+
+async def _run(operator: Operator, options: argparse.Namespace) -> int:
+    access = load_client_config(options.kubeconfig, getattr(options, "context", None))
+    own_namespace = operator_namespace(access.namespace)
+    namespaces: list[str | None] = [None] if options.all_namespaces else list(options.namespace or [own_namespace])
+    async with AsyncExitStack() as stack:
+        client = await stack.enter_async_context(Client(access, on_request=_count_request))
+        await register(client, build_crds((*operator.kinds, *operator.dependents)), operator.name)
+        world = live_world(operator, client)
+        recorder = EventRecorder(client, operator.name)
+        stack.push_async_callback(recorder.close)
+        controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
+        stack.callback(controller.queue.close)
+        manager = _Manager(operator, world, client, controller, namespaces)
+        health = HealthServer(options.metrics_bind_address, lambda: manager.ready)
+        await health.start()
+        stack.push_async_callback(health.close)
+        election = (
+            LeaderElection(client, own_namespace, f"{operator.name}.triad.dev", lease_identity())
+            if options.leader_elect
+            else None
+        )
+        return await manager.run(access, election)
+
+
+class _Manager:
+    """The tasks of one operator's process."""
+
+    def __init__(
+        self,
+        operator: Operator,
+        world: World,
+        client: Client,
+        controller: Controller,
+        namespaces: Sequence[str | None],
+    ) -> None:
+        self.ready = False
+        self._operator = operator
+        self._world = world
+        self._client = client
+        self._controller = controller
+        self._namespaces = namespaces
+        self._stop = asyncio.Event()
+        self._is_leader = asyncio.Event()
+        self._failed = False
+        self._unserved: list[Kind] = []
+        self._tasks: list[asyncio.Task[None]] = []
+        self._reconciles: asyncio.Task[None] | None = None
+        self._source = ResourceSource(world, operator.kinds, controller.queue.add)
+
+    async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
+        """Fill the caches, then work until kopf ends: upon a signal, or because a watch of its own broke."""
+        informers = create_informers(self._operator, self._client, self._world, self._namespaces)
+        for informer in informers:
+            self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
+        try:
+            await asyncio.gather(
+                *(i.synced.wait() for i in informers), self._source.resync(self._client, self._namespaces)
+            )
+            for informer in informers:
+                informer.on_change.append(partial(self._on_change, informer.watch))
+            gc.freeze()  # what start-up made stays: later collections need not walk it
+            self.ready = True
+            log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
+            self._start(self._source.resync_forever(self._client, self._namespaces), "sweep")
+            # Before kopf, which in ending also ends every task that is younger than itself.
+            self._reconciles = self._start(self._work(), "looks")
+            if election is None:
+                self._is_leader.set()
+            else:
+                self._start(self._lead(election, self._reconciles), "election")
+            await self._watch_resources(access)
+        finally:
+            await self._shut_down()
+        return 1 if self._failed else 0
+
+    def _start(self, work: Coroutine[Any, Any, None], name: str) -> asyncio.Task[None]:
+        task = asyncio.create_task(work, name=name)
+        task.add_done_callback(self._on_task_done)
+        self._tasks.append(task)
+        return task
+
+    async def _shut_down(self) -> None:
+        """End everything but kopf; looks under way are cut off, and the Lease is released."""
+        self.ready = False
+        try:
+            await self._call_on_shutdown()
+        finally:
+            for task in self._tasks:
+                task.cancel()
+            await asyncio.gather(*self._tasks, return_exceptions=True)
+
+    async def _call_on_shutdown(self) -> None:
+        """Only once, and only in a leader that was signalled: after a failure, another replica may be acting."""
+        on_shutdown, reconciles = self._operator.on_shutdown, self._reconciles
+        if on_shutdown is None or reconciles is None or reconciles.done():
+            return
+        if self._failed or not self._stop.is_set() or not self._is_leader.is_set():
+            return
+        reconciles.cancel()
+        await asyncio.wait([reconciles])
+        try:
+            await asyncio.wait_for(on_shutdown(self._world), SHUTDOWN_TIMEOUT_SECONDS)
+        except Exception as error:
+            log.warning("Cleanup at shutdown did not finish", extra={"error": f"{type(error).__name__}: {error}"})
+
+    async def _watch_resources(self, access: ClientConfig) -> None:
+        """Run kopf until a signal. It ends on an ERROR in a watch, and when the API server stays away.
+
+        Then it is started afresh, after a sweep for what was missed: caches and informers are as good as before.
+        A kind whose CRD was deleted is skipped until the CRD is back, so that the others are still served.
+        """
+        backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
+        while not self._stop.is_set():
+            started_at = time.monotonic()
+            served = [kind for kind in self._operator.kinds if kind not in self._unserved]
+            restart = self._until_crd_returns if self._unserved else None
+            try:
+                await run_kopf(self._source, served, self._namespaces, access, self._stop, self._shut_down, restart)
+                if self._stop.is_set() or restart is None:
+                    return
+            except Exception as error:
+                log.warning("kopf ended, starting it afresh", extra={"error": f"{type(error).__name__}: {error}"})
+            if time.monotonic() - started_at > BACKOFF_RESET_SECONDS:
+                backoff.reset()
+            await self._until_stopped(self._catch_up(backoff))
+
+    async def _catch_up(self, backoff: Backoff) -> None:
+        await backoff.next()
+        await self._source.resync_or_log(self._client, self._namespaces)
+        self._unserved = await self._without_crd(self._operator.kinds)
+        for kind in self._unserved:
+            log.error("The CRD was deleted. Re-create it, or restart the operator", extra={"kind": kind.key})
+
+    async def _until_crd_returns(self) -> None:
+        while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs
+            await asyncio.sleep(DISCOVERY_SECONDS)
+
+    async def _without_crd(self, kinds: Sequence[Kind]) -> list[Kind]:
+        try:
+            return [kind for kind in kinds if not await self._client.serves(kind.resource)]
+        except (ApiError, OSError, TimeoutError):
+            return self._unserved
+
+    async def _until_stopped(self, work: Coroutine[Any, Any, None]) -> None:
+        """Do it, unless a signal comes: the Lease is to be released before the kubelet's patience is at its end."""
+        tasks: list[asyncio.Task[Any]] = [asyncio.create_task(work), asyncio.create_task(self._stop.wait())]
+        try:
+            done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
+            for task in done:
+                task.result()
+        finally:
+            for task in tasks:
+                task.cancel()
+
+    async def _work(self) -> None:
+        """Look at keys while this process leads."""
+        await self._is_leader.wait()
+        await self._controller.run()
+
+    async def _lead(self, election: LeaderElection, reconciles: asyncio.Task[None]) -> None:
+        """Work only while this process holds the Lease. A process that lost it ends."""
+
+        def started() -> None:
+            metrics.IS_LEADER.labels(self._operator.name).set(1)
+            log.info("This replica leads")
+            self._is_leader.set()
+
+        def lost() -> None:
+            metrics.IS_LEADER.labels(self._operator.name).set(0)
+            log.error("The lease was lost; ending, so that only one replica acts")
+            reconciles.cancel()
+            self._failed = True
+            self._stop.set()
+
+        await election.run(started, lost)
+
+    def _on_task_done(self, task: asyncio.Task[None]) -> None:
+        """A task that ends by itself ends the process: Kubernetes starts it afresh, with nothing half alive."""
+        if task.cancelled():
+            return
+        error = task.exception()
+        if error is not None:
+            log.error("A part of the operator failed; ending", extra={"part": task.get_name()}, exc_info=error)
+        self._failed = True
+        self._stop.set()
+
+    def _on_change(self, watch: Watch[Any], old: Any, new: Any) -> None:
+        """A watched object changed: its cluster looks again, or those that it affects."""
+        keys: set[Key] = {k for k in map(watch.key_of, filter(None, (old, new))) if isinstance(k, Key)}
+        keys.update(self._operator.affected(watch.resource, old, new, self._world))
+        for key in keys:
+            if key.kind in self._world.custom:
+                self._controller.queue.add(key)
+
+
+def lease_identity() -> str:
+    """Names this process in the Lease: host name and process, as client-go's `<host>_<unique>`."""
+    return f"{socket.gethostname()}_{os.getpid()}_{time.time_ns():x}"
+
+
+def _count_request(method: str, code: str) -> None:
+    metrics.REQUESTS.labels(method, code).inc()

@@ -1,0 +1,114 @@
+"""From a key to a plan: what the loop and the `plan` command have in common."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+
+import msgspec
+
+from common.control import accepted_spec, inventory, one_shot
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.control.plan import (
+    Action,
+    Apply,
+    Delete,
+    Plan,
+    Reason,
+    Refused,
+    refused_plan,
+    with_rejection,
+)
+from common.resources.kind import CustomResource, InvalidResource
+from common.workload.registry import Registry
+
+
+async def _no_wait() -> None:
+    """Nothing to wait for."""
+
+
+async def compute_plan(
+    operator: Operator,
+    key: Key,
+    resource: CustomResource,
+    world: World,
+    acquire_slot: Callable[[], Awaitable[None]] = _no_wait,
+) -> Plan:
+    """Observe and analyze one cluster. If its spec is rejected, the plan follows the last accepted one and says why.
+
+    `turn` is awaited once, in between: what was seen is small, a plan holds every object of the cluster.
+    """
+    resource = resource.submitted or resource
+    if (conflict := _name_conflict(key, world)) is not None and resource.problem is None:
+        return refused_plan(conflict)
+    if (blocked := one_shot.blocked(resource, world) or inventory.await_import(resource, world)) is not None:
+        return blocked
+    turns = [acquire_slot]
+
+    async def first_turn() -> None:
+        if turns:
+            await turns.pop()()
+
+    rejection = world.rejections.pop(key, None)
+    if rejection is not None and rejection.reason is not None and rejection.holds(resource, world.now):
+        plan = refused_plan(rejection.reason, rejection.until - world.now)
+    else:
+        rejection = accepted_spec.Rejection.of(resource)
+        plan = await _observe_and_analyze(operator, key, resource, world, first_turn)
+    previous = accepted_spec.fallback(resource) if plan.rejects_spec and conflict is None else None
+    if previous is None:
+        return plan
+    world.rejections[key] = rejection
+    continued = await _observe_and_analyze(operator, key, previous, world, first_turn)
+    if continued.rejects_spec:
+        # Its status is the better one: it describes the cluster that runs.
+        return with_rejection(plan.reasons[0], continued, plan.requeue_after) if continued.status else plan
+    reason = plan.reasons[0]
+    message = f"{reason.message.rstrip('.')}. The cluster is still reconciled with the last accepted spec."
+    return with_rejection(Reason(reason.code, message), continued, plan.requeue_after)
+
+
+async def _observe_and_analyze(
+    operator: Operator, key: Key, resource: CustomResource, world: World, acquire_slot: Callable[[], Awaitable[None]]
+) -> Plan:
+    if resource.problem is not None:
+        return refused_plan(Reason(resource.problem.code, resource.problem.message))
+    try:
+        observed = await operator.observe(key, resource, world)
+        await acquire_slot()
+        return _with_registry(operator.analyze(observed), world.registry)
+    except Refused as refused:
+        return refused_plan(refused.reason, refused.requeue_after)
+    except InvalidResource as invalid:
+        return refused_plan(Reason(invalid.problem.code, str(invalid)))
+
+
+def _with_registry(plan: Plan, registry: Registry) -> Plan:
+    """Apply the mirror and the pull secrets to every pod template of the plan.
+
+    A builder whose result is hashed or serialized during analysis has to apply them itself.
+    """
+    if not (registry.mirror or registry.pull_secrets):
+        return plan
+    steps = tuple(msgspec.structs.replace(step, action=_rewrite_images(step.action, registry)) for step in plan.steps)
+    return msgspec.structs.replace(plan, steps=steps)
+
+
+def _rewrite_images(action: Action, registry: Registry) -> Action:
+    if isinstance(action, Apply):
+        return msgspec.structs.replace(action, object=registry.manifest(action.object))
+    if isinstance(action, Delete) and action.successor is not None:
+        return msgspec.structs.replace(action, successor=registry.manifest(action.successor))
+    return action
+
+
+def _name_conflict(key: Key, world: World) -> Reason | None:
+    """Both would own the same StatefulSet and Services, and undo each other's work for ever."""
+    rival = world.rival(key)
+    if rival is None:
+        return None
+    return Reason(
+        "NameTaken",
+        f"{rival.kind} {rival.namespace}/{rival.name} is older and owns the objects of this name; "
+        f"delete one of the two, or create this one under another name",
+    )

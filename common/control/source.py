@@ -1,0 +1,242 @@
+"""Fills the caches: informers for owned objects, and kopf with a periodic resync for custom resources.
+
+kopf reports no deletion that falls into the gap after a 410, so every key in the cache is checked against a list from
+time to time. The first sweep runs before kopf starts: then all kinds are known before the first look, and no look
+mistakes a resource that has not been read yet for one that is not there.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import importlib
+import logging
+import os
+import sys
+from collections.abc import Awaitable, Callable, Coroutine, Mapping, Sequence
+from contextlib import contextmanager
+from signal import SIGINT, SIGTERM
+from typing import TYPE_CHECKING, Any
+
+from common.control import metrics
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.kube.client import Client
+from common.kube.config import ClientConfig
+from common.kube.errors import ApiError, NotFound
+from common.kube.informer import Informer
+from common.kube.kubeconfig import ConfigError
+from common.kube.lookup import Lookup
+from common.kube.objects import Object, ObjectMeta
+from common.kube.secrets import SecretCache
+from common.kube.store import parse_resource_version
+from common.kube.transport import open_session
+from common.resources.decode import Malformed, decode
+from common.resources.kind import Kind
+from common.workload.registry import Registry
+
+if TYPE_CHECKING:
+    from collections.abc import Iterator
+
+log = logging.getLogger(__name__)
+
+RESYNC_SECONDS = 600.0
+LOG_IN_SECONDS = 600.0  # unused; public since 0.1.0
+CANCEL_INTERVAL_SECONDS = 0.5
+_EXCLUDED_PACKAGES = ("kubernetes", "kubernetes_asyncio", "pykube")
+
+
+class ResourceSource:
+    """Puts custom resources into the world, and their keys on the queue when there is news."""
+
+    def __init__(self, world: World, kinds: Sequence[Kind], enqueue: Callable[[Key], None]) -> None:
+        self._world = world
+        self._kinds = kinds
+        self._enqueue = enqueue
+
+    def event(self, kind: Kind, type_: str | None, body: Mapping[str, Any]) -> None:
+        """An event of a watch: what it tells is put in the cache; an echo of our own write is no news."""
+        try:
+            resource = decode(kind, body)
+        except Malformed as error:
+            log.warning("A resource has no usable metadata", extra={"kind": kind.key, "error": str(error)})
+            return
+        meta, store = resource.metadata, self._world.custom[kind.key]
+        if type_ == "DELETED":
+            if not store.discard(meta.namespace, meta.name, meta.resource_version):
+                return
+        elif not store.put(resource):
+            return
+        self._enqueue_affected(kind, meta.namespace, meta.name)
+
+    async def resync(self, client: Client, namespaces: Sequence[str | None]) -> None:
+        """Make the cache equal to what the API server has, and look at whatever differed."""
+        unserved: NotFound | None = None
+        for kind in self._kinds:
+            try:
+                await self._resync_kind(client, kind, namespaces)
+            except NotFound as missing:  # somebody deleted the type; that is no reason to overlook the others
+                unserved = missing
+        if unserved is not None:
+            raise unserved
+
+    async def _resync_kind(self, client: Client, kind: Kind, namespaces: Sequence[str | None]) -> None:
+        store = self._world.custom[kind.key]
+        present: set[tuple[str, str, str]] = set()
+        before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in store.all()}
+        for namespace in namespaces:
+            items, _ = await client.list_(kind.resource, namespace, Object)
+            for meta in (item.metadata for item in items):
+                present.add((meta.namespace, meta.name, meta.uid))
+                cached = store.get(meta.namespace, meta.name)
+                if cached is None or cached.metadata.uid != meta.uid or _is_older(cached.metadata, meta):
+                    await self._read(client, kind, meta.namespace, meta.name)
+        for namespace_, name, uid in before - present:
+            cached = store.get(namespace_, name)
+            if cached is not None and cached.metadata.uid == uid:
+                store.discard(namespace_, name)
+                self._enqueue_affected(kind, namespace_, name)
+
+    async def resync_forever(self, client: Client, namespaces: Sequence[str | None]) -> None:
+        """Sweep from time to time."""
+        while True:
+            await asyncio.sleep(RESYNC_SECONDS)
+            await self.resync_or_log(client, namespaces)
+
+    async def resync_or_log(self, client: Client, namespaces: Sequence[str | None]) -> None:
+        """Sweep; where the API server cannot be asked, the next sweep finds what this one would have."""
+        try:
+            await self.resync(client, namespaces)
+        except (ApiError, OSError, TimeoutError) as error:
+            log.warning("A sweep failed", extra={"error": str(error)})
+
+    async def _read(self, client: Client, kind: Kind, namespace: str, name: str) -> None:
+        raw = await client.get(kind.resource, namespace, name)
+        if raw is not None and self._world.custom[kind.key].put(decode(kind, raw)):
+            self._enqueue_affected(kind, namespace, name)
+
+    def _enqueue_affected(self, kind: Kind, namespace: str, name: str) -> None:
+        for key in self._world.keys_to_enqueue(kind.key, namespace, name):
+            self._enqueue(key)
+        metrics.RESOURCES.labels(kind.key).set(len(self._world.custom[kind.key]))
+
+
+def _is_older(cached: ObjectMeta, listed: ObjectMeta) -> bool:
+    return parse_resource_version(cached.resource_version) < parse_resource_version(listed.resource_version)
+
+
+async def run_kopf(
+    source: ResourceSource,
+    kinds: Sequence[Kind],
+    namespaces: Sequence[str | None],
+    access: ClientConfig,
+    stop: asyncio.Event,
+    shut_down: Callable[[], Awaitable[None]],
+    restart: Callable[[], Coroutine[Any, Any, None]] | None = None,
+) -> None:
+    """Run kopf until `stop` is set, which a signal does too, until it fails, or until `restart` returns.
+
+    `end_work` is awaited before kopf is through with stopping: it gives every other task of the process five seconds
+    to end, and would let the Lease wait for that long.
+    """
+    with _hide_packages(*_EXCLUDED_PACKAGES):
+        kopf = importlib.import_module("kopf")
+    registry = kopf.OperatorRegistry()
+    settings = kopf.OperatorSettings()
+    settings.posting.enabled = False
+    settings.scanning.disabled = True
+    settings.watching.connect_timeout = 10.0
+    session = open_session(access)
+    del session.headers["User-Agent"]  # kopf sets its own
+
+    @kopf.on.login(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
+    async def _log_in(**_: Any) -> Any:
+        # The session renews credentials itself. If a 401 persists, kopf refuses to take the same session again and
+        # exits, and is restarted with backoff.
+        return kopf.AiohttpSession(server=access.server, default_namespace=access.namespace, aiohttp_session=session)
+
+    @kopf.on.cleanup(registry=registry)  # type: ignore[untyped-decorator,unused-ignore]
+    async def _shut_down(**_: Any) -> None:
+        if stop.is_set():
+            await shut_down()
+
+    for kind in kinds:
+        _subscribe(kopf, registry, kind, source)
+    everywhere = None in namespaces
+    others = asyncio.all_tasks()
+    try:
+        tasks = await kopf.spawn_tasks(
+            registry=registry,
+            settings=settings,
+            standalone=True,
+            clusterwide=everywhere,
+            namespaces=() if everywhere else [n for n in namespaces if n is not None],
+            stop_flag=stop,
+        )
+        for signal in (SIGINT, SIGTERM):  # kopf has set its own in between; they stop kopf and tell nobody
+            asyncio.get_running_loop().add_signal_handler(signal, stop.set)
+        if restart is not None:
+            tasks = [*tasks, asyncio.create_task(restart())]
+        reaper = asyncio.create_task(_cancel_orphans(tasks))
+        try:
+            await kopf.run_tasks(tasks, ignored=others | {reaper})
+        finally:
+            reaper.cancel()
+    finally:
+        await session.close()
+
+
+async def _cancel_orphans(roots: Sequence[asyncio.Task[Any]]) -> None:
+    """Cancel what kopf leaves running after its root tasks have ended.
+
+    When one watch fails, kopf orphans the others. They swallow the one cancellation that it sends, wait for a login
+    that never comes, and keep kopf from returning: the operator would stay up and receive no more events.
+    """
+    await asyncio.wait(roots)
+    while True:
+        for task in asyncio.all_tasks():
+            frame = getattr(task.get_coro(), "cr_frame", None)
+            if frame is not None and frame.f_globals["__name__"].startswith("kopf."):
+                task.cancel()
+        await asyncio.sleep(CANCEL_INTERVAL_SECONDS)
+
+
+def _subscribe(kopf: Any, registry: Any, kind: Kind, source: ResourceSource) -> None:
+    resource = kind.resource
+
+    @kopf.on.event(resource.group, resource.version, resource.plural, registry=registry, id=kind.key)  # type: ignore[untyped-decorator,unused-ignore]
+    async def _event(type: str | None, body: Mapping[str, Any], **_: Any) -> None:
+        source.event(kind, type, dict(body))
+
+
+@contextmanager
+def _hide_packages(*packages: str) -> Iterator[None]:
+    """Import without these packages: kopf takes the official clients along where they are installed, 50 MiB of them,
+
+    for a log-in that is done here.
+    """
+    kept = {name: sys.modules.pop(name) for name in list(sys.modules) if name.split(".")[0] in packages}
+    sys.modules.update(dict.fromkeys(packages))  # type: ignore[arg-type]
+    try:
+        yield
+    finally:
+        for name in packages:
+            sys.modules.pop(name, None)
+        sys.modules.update(kept)
+
+
+def live_world(operator: Operator, client: Client) -> World:
+    """Empty caches, with the ways to read what is not cached. Raises ConfigError."""
+    world = World(operator.kinds, operator.watches, clock=client.now)
+    world.secrets, world.lookup = SecretCache(client), Lookup(client)
+    try:
+        world.registry = Registry.from_environment(os.environ)
+    except ValueError as error:
+        raise ConfigError(str(error)) from None
+    return world
+
+
+def create_informers(
+    operator: Operator, client: Client, world: World, namespaces: Sequence[str | None]
+) -> list[Informer[Any]]:
+    """One for each watch; they fill the caches once they run."""
+    return [Informer(client, watch, namespaces, store=world.store(watch.resource)) for watch in operator.watches]

@@ -1,0 +1,91 @@
+"""The `why` command: one look at running clusters, with the operator's own eyes. It changes nothing."""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import sys
+from collections.abc import AsyncIterator, Iterator, Sequence
+from contextlib import asynccontextmanager
+
+from common.control.events import step_object, step_reason
+from common.control.executor import needed_steps
+from common.control.key import Key
+from common.control.operator import Operator, World
+from common.control.plan import Plan
+from common.control.plan_command import describe_plans, plan_for, print_error, write_output
+from common.control.source import ResourceSource, create_informers, live_world
+from common.kube.apply import Applier
+from common.kube.client import Client
+from common.kube.config import load_client_config, operator_namespace
+from common.kube.errors import ApiError
+from common.kube.kubeconfig import ConfigError
+
+SYNC_TIMEOUT_SECONDS = 30.0  # seconds; an informer whose list is refused tries again for ever
+NO_STEPS = "nothing is to be done"
+
+
+async def show_why(operator: Operator, options: argparse.Namespace) -> int:
+    """Print what is seen of the named clusters, or of all there are. Returns 1 where one is missing or unreadable."""
+    try:
+        access = load_client_config(options.kubeconfig, getattr(options, "context", None))
+        namespace = None if options.all_namespaces else options.namespace or operator_namespace(access.namespace)
+        async with Client(access) as client, _synced_world(operator, client, namespace) as world:
+            plans = {key: await plan_for(operator, key, world) for key in _keys(world, options.names)}
+    except (ConfigError, ApiError, OSError, TimeoutError) as error:
+        print_error(operator, "Unreadable", str(error) or type(error).__name__)
+        return 1
+    if options.output == "text":
+        sys.stdout.writelines(
+            f"{line}\n" for key, plan in plans.items() for line in _summary(operator, key, plan, world)
+        )
+    else:
+        write_output(describe_plans(operator, plans, world), options.output)
+    missing = sorted(set(options.names) - {key.name for key in plans})
+    if missing or not plans:
+        where = namespace or "any namespace"
+        print_error(operator, "NotFound", f"there is no {', '.join(missing) or 'resource of this operator'} in {where}")
+        return 1
+    return 0
+
+
+def _keys(world: World, names: Sequence[str]) -> list[Key]:
+    found = [resource for store in world.custom.values() for resource in store.all()]
+    keys = (Key(r.kind.key, r.metadata.namespace, r.metadata.name) for r in found)
+    return sorted(key for key in keys if not names or key.name in names)
+
+
+@asynccontextmanager
+async def _synced_world(operator: Operator, client: Client, namespace: str | None) -> AsyncIterator[World]:
+    """The caches as the operator has them, filled once."""
+    world = live_world(operator, client)
+    informers = create_informers(operator, client, world, [namespace])
+    tasks = [asyncio.create_task(informer.run()) for informer in informers]
+    try:
+        await ResourceSource(world, operator.kinds, lambda _: None).resync(client, [namespace])
+        try:
+            async with asyncio.timeout(SYNC_TIMEOUT_SECONDS):
+                await asyncio.gather(*(informer.synced.wait() for informer in informers))
+        except TimeoutError:
+            late = ", ".join(i.watch.resource.plural for i in informers if not i.synced.is_set())
+            raise TimeoutError(f"these could not be listed within {SYNC_TIMEOUT_SECONDS:g} s: {late}") from None
+        yield world
+    finally:
+        for task in tasks:
+            task.cancel()
+        await asyncio.gather(*tasks, return_exceptions=True)
+
+
+def _summary(operator: Operator, key: Key, plan: Plan, world: World) -> Iterator[str]:
+    """A cluster in a few lines: how it is, what it waits for, and what comes next."""
+    yield f"{key.kind.partition('.')[0]} {key.namespace}/{key.name}"
+    yield from _lines("is", (f"{c.type} {c.status}, {c.reason}: {c.message}".rstrip(": ") for c in plan.conditions))
+    yield from _lines("waits", (f"{reason.code}: {reason.message}" for reason in plan.reasons))
+    steps = needed_steps(plan.steps, Applier(None, operator.name, world.stores))
+    next_ = [f"{step_reason(step)} {step_object(step)}".rstrip() + f": {step.why}" for step in steps]
+    yield from _lines("next", next_ or [NO_STEPS])
+
+
+def _lines(heading: str, lines: Iterator[str] | Sequence[str]) -> Iterator[str]:
+    for number, line in enumerate(lines):
+        yield f"  {'' if number else heading:<6} {' '.join(line.split())}"

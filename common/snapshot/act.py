@@ -1,0 +1,18 @@
+"""Executes the calls that the restore controllers of all operators share."""
+
+from __future__ import annotations
+
+import json
+
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.resource import Resource
+from common.snapshot.restore import CreateCluster
+
+
+async def create_restored_cluster(call: CreateCluster, resource: Resource, client: Client) -> None:
+    """Make it; one that is there by now is left as it is."""
+    try:
+        await client.create(json.loads(call.manifest), resource)
+    except Conflict:
+        return

@@ -1,0 +1,203 @@
+"""Reads snapshot and restore Jobs from the caches, with the results in their termination messages."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import Generic, TypeVar
+
+import msgspec
+from msgspec import Struct
+
+from common.control.condition import epoch
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Job, Pod
+from common.kube.resource import CRON_JOB, JOB, POD, SECRET
+from common.resources.kind import CustomResource, Kind
+from common.snapshot.observation import (
+    ON_DEMAND_LABEL,
+    SCHEDULE_LABEL,
+    SNAPSHOTS_CONDITION,
+    ObservedCronJob,
+    ObservedRun,
+    ObservedSnapshots,
+    SnapshotOutcome,
+    T,
+)
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.workload import names
+from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
+
+RESULT_LOST = "ResultLost"
+
+
+class SnapshotJobFormat(Struct, Generic[T], frozen=True):
+    """How an application's Jobs speak."""
+
+    application: str
+    """The label of their pods."""
+    taken: type[T]
+    read: Callable[[str, str], SnapshotOutcome[T] | None]
+    """A termination message, and the schedule's name; None for one that was killed before it could say anything."""
+
+
+def observe_snapshot_jobs(
+    key: Key, resource: CustomResource, world: World, secrets: Iterable[str], job_format: SnapshotJobFormat[T]
+) -> ObservedSnapshots[T]:
+    """All that is known of the snapshots of one resource."""
+    runs = observe_runs(key, world, job_format)
+    reported = _reported_snapshots(resource, job_format)
+    return ObservedSnapshots(
+        catalogue=merge_catalog(reported, runs),
+        runs=runs,
+        schedules=observe_cron_jobs(key, world, job_format.application),
+        told=reported,
+        told_failures=_reported_failures(resource),
+        missing_secrets=find_missing_secrets(key, world, secrets),
+        image=job_image(),
+    )
+
+
+def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:
+    """The CronJobs of a resource that run an application."""
+    return tuple(
+        ObservedCronJob(c.metadata.name, c.metadata.uid, c.metadata.labels.get(SCHEDULE_LABEL, ""))
+        for c in world.owned(key, CRON_JOB)
+        if c.metadata.labels.get(names.APPLICATION) == application
+    )
+
+
+def find_missing_secrets(key: Key, world: World, secrets: Iterable[str]) -> tuple[str, ...]:
+    """Of these Secrets those that are not there."""
+    if world.offline:
+        return ()
+    return tuple(s for s in dict.fromkeys(secrets) if world.store(SECRET).get(key.namespace, s) is None)
+
+
+def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -> list[Key]:
+    """What is asked for by hand and has not begun: a Secret that comes or changes may be what it waits for."""
+    return [
+        Key(kind.key, namespace, resource.metadata.name)
+        for kind in kinds
+        for resource in world.custom[kind.key].of(namespace)
+        if resource.status.get("phase") == "Pending"
+    ]
+
+
+def observe_runs(key: Key, world: World, job_format: SnapshotJobFormat[T]) -> tuple[ObservedRun[T], ...]:
+    """The Jobs, newest first."""
+    runs = [_observe_run(job, pods, job_format) for job, pods in jobs_with_pods(key, world, job_format.application)]
+    return tuple(sorted(runs, key=lambda r: (r.started, r.name), reverse=True))
+
+
+def merge_catalog(reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tuple[T, ...]:
+    """What is there as far as is known: each schedule's newest run listed its own; the rest stays as told.
+
+    So the status is no more than a memory: where a run listed what there is, that counts.
+    """
+    listed: dict[str, tuple[T, ...]] = {}
+    single: list[T] = []
+    for run in runs:
+        if run.running:
+            continue  # its pod has said what it did, and its Job not yet that it is over; told once, and whole
+        if not run.schedule and run.taken is not None:
+            single.append(run.taken)
+        elif run.schedule and run.said is not None and run.said.newest:
+            listed.setdefault(run.schedule, run.said.newest)
+    found = {s.key: s for s in reported if s.schedule not in listed}
+    found |= {s.key: s for group in listed.values() for s in group}
+    found |= {s.key: s for s in single}
+    return tuple(sorted(found.values(), key=lambda s: (s.time, s.key), reverse=True)[:MAX_LISTED_SNAPSHOTS])
+
+
+def _observe_run(job: Job, pods: Sequence[Pod], job_format: SnapshotJobFormat[T]) -> ObservedRun[T]:
+    labels = job.metadata.labels
+    schedule = labels.get(SCHEDULE_LABEL, "")
+    outcome = termination_result(pods, lambda message: job_format.read(message, schedule))
+    end = job.end
+    run: ObservedRun[T] = ObservedRun(
+        name=job.metadata.name,
+        uid=job.metadata.uid,
+        schedule=schedule,
+        by_hand=labels.get(ON_DEMAND_LABEL, ""),
+        started=epoch(job.status.start_time or job.metadata.creation_timestamp),
+        complaint="" if end is not None else pod_start_error(pods),
+        said=outcome,
+    )
+    if end is None:
+        return run
+    succeeded = end.type == "Complete"
+    reason, message = "", ""
+    if not succeeded:
+        reason = outcome.reason if outcome is not None and outcome.reason else end.reason or RESULT_LOST
+        message = outcome.message if outcome is not None and outcome.message else end.message
+    return msgspec.structs.replace(
+        run,
+        ended=epoch(job.status.completion_time or end.last_transition_time) or run.started,
+        succeeded=succeeded,
+        reason=reason,
+        message=message,
+        taken=outcome.taken if succeeded and outcome is not None else None,
+    )
+
+
+def _reported_snapshots(resource: CustomResource, job_format: SnapshotJobFormat[T]) -> tuple[T, ...]:
+    try:
+        return tuple(msgspec.convert(s, job_format.taken) for s in resource.status.get("snapshots") or [])
+    except msgspec.ValidationError:
+        return ()  # somebody else's words
+
+
+def _reported_failures(resource: CustomResource) -> frozenset[str]:
+    messages = (
+        str(c.get("message", ""))
+        for c in resource.status.get("conditions") or ()
+        if c.get("type") == SNAPSHOTS_CONDITION
+    )
+    return frozenset(word for message in messages for word in re.split(r"[\s,;:()]+", message))
+
+
+JOB_NAME = "batch.kubernetes.io/job-name"
+_STARTING = frozenset({"ContainerCreating", "PodInitializing"})
+X = TypeVar("X")
+
+
+def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[Job, list[Pod]]]:
+    """The Jobs of a resource that run an application, each with its pods."""
+    pods: dict[str, list[Pod]] = {}
+    for pod in world.owned(key, POD):
+        if pod.metadata.labels.get(names.APPLICATION) == application:
+            pods.setdefault(pod.metadata.labels.get(JOB_NAME, ""), []).append(pod)
+    for job in world.owned(key, JOB):
+        if job.metadata.labels.get(names.APPLICATION) == application:
+            yield job, pods.get(job.metadata.name, [])
+
+
+def termination_result(pods: Sequence[Pod], read: Callable[[str], X | None]) -> X | None:
+    """The termination message of the newest pod that left one."""
+    for pod in sorted(pods, key=lambda p: (p.metadata.creation_timestamp, p.metadata.name), reverse=True):
+        for container in (*pod.status.container_statuses, *pod.status.init_container_statuses):
+            ended = container.state.terminated
+            if ended is not None and (found := read(ended.message)) is not None:
+                return found
+    return None
+
+
+def pod_start_error(pods: Sequence[Pod]) -> str:
+    """Why a pod does not start, in the kubelet's or the scheduler's words."""
+    for pod in pods:
+        for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
+            waiting = container.state.waiting
+            if waiting is not None and waiting.reason not in _STARTING:
+                return f"{waiting.reason}: {waiting.message}"[:300]
+        for condition in pod.status.conditions:
+            if condition.type == "PodScheduled" and condition.status == "False":
+                return f"{condition.reason}: {condition.message}"[:300]
+    return ""
+
+
+def job_image() -> str:
+    """The image that this process runs from, as its Deployment says. Read where the world is read, not in a rule."""
+    return os.environ.get(IMAGE_VARIABLE) or DEFAULT_OPERATOR_IMAGE

@@ -1,0 +1,39 @@
+"""The call that creates a new cluster from the template of a restore. Pure."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+from common.control.plan import Call
+from common.kube.resource import Resource
+from common.workload.manifests import to_unstructured
+
+CREATED_BY_RESTORE = "triad.dev/restore-uid"
+"""Annotation of a cluster: the UID of the restore that made it."""
+
+
+class CreateCluster(Call, frozen=True):
+    """Make the cluster that the template describes. It is no part of the restore, and outlives it."""
+
+    name: str
+    manifest: str
+    """As JSON."""
+
+
+def create_cluster_call(resource: Resource, namespace: str, name: str, restore_uid: str, spec: Any) -> CreateCluster:
+    """The call for a spec, as Structs or as plain values."""
+    manifest = {
+        "apiVersion": resource.api_version,
+        "kind": resource.kind,
+        "metadata": {"name": name, "namespace": namespace, "annotations": {CREATED_BY_RESTORE: restore_uid}},
+        "spec": without_nulls(to_unstructured(spec)),
+    }
+    return CreateCluster(name, json.dumps(manifest, sort_keys=True))
+
+
+def without_nulls(value: Any) -> Any:
+    """The same without what is not said: a schema may refuse null."""
+    if isinstance(value, dict):
+        return {k: without_nulls(v) for k, v in value.items() if v is not None}
+    return [without_nulls(v) for v in value] if isinstance(value, list) else value

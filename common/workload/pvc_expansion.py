@@ -1,0 +1,44 @@
+"""Volumes that grow: whether their StorageClass lets them, and asking for more.
+
+When to ask, and for which first, each operator decides. Source: Kubernetes, "Expanding Persistent Volumes Claims".
+"""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.kube.client import Client
+from common.kube.lookup import Lookup, LookupForbidden
+from common.kube.objects import Object, PersistentVolumeClaim
+from common.kube.resource import PVC, STORAGE_CLASS
+from common.kube.store import Store
+
+
+class StorageClass(Object, rename="camel", kw_only=True):
+    """The part of a StorageClass that is asked for."""
+
+    allow_volume_expansion: bool = False
+
+
+async def allows_expansion(storage_class: str, lookup: Lookup | None) -> bool | None:
+    """Whether volumes of a class may. None where nobody may say: then it is tried, and the API server has the last
+    word.
+    """
+    if lookup is None or not storage_class:
+        return None
+    try:
+        found = await lookup.get(STORAGE_CLASS, None, storage_class, StorageClass)
+    except LookupForbidden:
+        return None
+    return found is not None and found.allow_volume_expansion
+
+
+async def expand_pvc(
+    client: Client, store: Store[PersistentVolumeClaim], namespace: str, pvc: str, uid: str, size: str
+) -> None:
+    """Let a claim ask for a size, while it still is the one that was seen. Nothing makes one smaller again.
+
+    The answer is known at once: a look before the watch tells of it would ask for another one as the first to grow.
+    """
+    patch = {"metadata": {"uid": uid}, "spec": {"resources": {"requests": {"storage": size}}}}
+    store.put(msgspec.json.decode(await client.merge_patch(PVC, namespace, pvc, patch), type=PersistentVolumeClaim))

@@ -1,0 +1,44 @@
+"""What a pod was told about new files, as it stands in its annotation.
+
+A kubelet refreshes the Secrets that it mounted every 60 to 90 seconds (prometheus-operator #3217, #6310), and at once
+when their pod changes: so the operator changes an annotation of the pod. The kubelet can hear of that before it hears
+of the new Secret, since the two come by different watches, and then mounts the old files anew. So it is told once more
+a little later.
+"""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+REFRESH_DELAYS_SECONDS = (0.0, 5.0)  # seconds after the files were written
+
+
+class VolumeRefresh(Struct, frozen=True):
+    """A digest of files, how often the pod was told of them, and when last."""
+
+    digest: str = ""
+    round: int = 0
+    at: float = 0.0
+    """Seconds since the epoch, whole."""
+
+    def __str__(self) -> str:
+        return f"{self.digest} {self.round} {self.at:.0f}"
+
+
+def parse_refresh(text: str) -> VolumeRefresh:
+    """An annotation's text; what cannot be read counts as nothing."""
+    words = text.split(" ")
+    if len(words) == 3 and words[1].isdecimal() and words[2].isdecimal():
+        return VolumeRefresh(words[0], int(words[1]), float(words[2]))
+    return VolumeRefresh()
+
+
+def next_refresh(last: VolumeRefresh, digest: str, now: float) -> tuple[VolumeRefresh | None, float]:
+    """What to tell next, and in how many seconds; None when all was told."""
+    if last.digest != digest:
+        return VolumeRefresh(digest, 0, now), 0.0
+    following = last.round + 1
+    if following >= len(REFRESH_DELAYS_SECONDS):
+        return None, 0.0
+    due = last.at + REFRESH_DELAYS_SECONDS[following] - REFRESH_DELAYS_SECONDS[last.round]
+    return VolumeRefresh(digest, following, now), max(0.0, due - now)

@@ -1,0 +1,121 @@
+"""Writes the Secrets that hold passwords and the file realm, and sets the owner references of Secrets.
+
+They need neither a master nor an index: so the operator gets in whatever state the cluster is in, and a restored
+snapshot, which may bring other users along, locks nobody out.
+Source: Elasticsearch, "File-based user authentication".
+"""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import hashlib
+import secrets
+from collections.abc import Mapping
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.ownership import set_secret_owner
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.objects import Secret
+from common.kube.resource import SECRET
+from common.kube.secrets import read_secret, secret_version
+from common.resources.kind import CustomResource
+from es_operator.objects.auth import USERS_FILE, desired_realm, parse_users_file, realm_files
+from es_operator.objects.names import OPERATOR, layout_of
+from es_operator.objects.secrets import OPAQUE_SECRET_TYPE, outlives_cluster, secret_manifest
+from es_operator.observation.calls import SetSecretOwners, WriteUsers
+from es_operator.observation.layout import Layout
+from es_operator.observe.auth import USERS_ANNOTATION, read_password, realm_digest
+from es_operator.observe.cache import secrets_with_wrong_owner
+
+PBKDF2_ROUNDS = 10_000  # as Elasticsearch itself makes such hashes
+PBKDF2_ROUNDS_LONG_PASSWORD = 1_000  # the least that it makes: who guesses a random password gets nowhere with any
+GENERATED_PASSWORD_LENGTH = 32  # characters of a password that the operator makes
+PASSWORD_BYTES = GENERATED_PASSWORD_LENGTH * 3 // 4  # random ones, of which each three make four characters
+SALT_BYTES = 32  # bytes
+
+
+class FileRealmWriter:
+    """Writes the users of one cluster. Can be cut off anywhere and made again."""
+
+    def __init__(self, key: Key, resource: CustomResource, layout: Layout, world: World, client: Client) -> None:
+        self._key = key
+        self._resource = resource
+        self._layout = layout
+        self._world = world
+        self._client = client
+        self._realm = desired_realm(layout, resource.hub.auth)
+
+    async def write(self, call: WriteUsers) -> None:
+        """Passwords first, then what nodes read."""
+        await asyncio.gather(
+            *(self._generate_password(user) for user in call.new_passwords if user in self._realm.users)
+        )
+        found = await asyncio.gather(*(self._read(user.password.name) for user in self._realm.users.values()))
+        by_user = {user: secret for user, secret in zip(self._realm.users, found, strict=True) if secret is not None}
+        passwords = {user: read_password(secret, self._realm.users[user]) for user, secret in by_user.items()}
+        hashes = await self._previous_hashes(call.secret)
+        hashes |= await asyncio.to_thread(_hash_passwords, {user: value for user, value in passwords.items() if value})
+        states = {user: secret_version(secret.metadata) for user, secret in by_user.items()}
+        data = {file: base64.b64encode(text).decode() for file, text in realm_files(self._realm, hashes).items()}
+        manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, data)
+        self._update_cache(await self._client.apply(manifest, OPERATOR))
+
+    async def _generate_password(self, user: str) -> None:
+        source = self._realm.users[user].password
+        values = {"username": user, source.key: secrets.token_urlsafe(PASSWORD_BYTES)}
+        data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
+        try:
+            response = await self._client.create(self._secret(source.name, {}, data))
+        except Conflict:  # there is one, of which the caches do not know yet
+            return
+        self._update_cache(response)
+        if self._world.secrets is not None:
+            self._world.secrets.keep(response)
+
+    async def _previous_hashes(self, name: str) -> dict[str, str]:
+        """The hashes so far: who has no password any more keeps the one he had. A lost Secret must lock nobody out."""
+        known = self._world.store(SECRET).get(self._key.namespace, name)
+        before = await read_secret(self._client, self._key.namespace, name) if known is not None else None
+        hashes = parse_users_file(before.data.get(USERS_FILE, b"")) if before is not None else {}
+        return {user: text for user, text in hashes.items() if user in self._realm.users}
+
+    async def _read(self, name: str) -> Secret | None:
+        """As it was last seen, or later. Should it change meanwhile, the next look finds another state of it."""
+        known = self._world.store(SECRET).get(self._key.namespace, name)
+        if known is None or self._world.secrets is None:
+            return await read_secret(self._client, self._key.namespace, name)
+        return await self._world.secrets.read(known.metadata)
+
+    def _secret(self, name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> dict[str, object]:
+        return secret_manifest(self._key, self._resource, self._layout, OPAQUE_SECRET_TYPE, name, annotations, data)
+
+    def _update_cache(self, response: bytes) -> None:
+        store = self._world.store(SECRET)
+        if store.decode is not None:
+            store.put(store.decode(response))
+
+
+def _hash_passwords(passwords: Mapping[str, bytes]) -> dict[str, str]:
+    return {user: hash_password(password) for user, password in passwords.items()}
+
+
+def hash_password(password: bytes) -> str:
+    """A password as the file holds it. All versions take PBKDF2, whichever they make themselves."""
+    salt = secrets.token_bytes(SALT_BYTES)
+    rounds = PBKDF2_ROUNDS_LONG_PASSWORD if len(password) >= GENERATED_PASSWORD_LENGTH else PBKDF2_ROUNDS
+    key = hashlib.pbkdf2_hmac("sha512", password, salt, rounds, 32)
+    return f"{{PBKDF2}}{rounds}${base64.b64encode(salt).decode()}${base64.b64encode(key).decode()}"
+
+
+async def set_secret_owners(
+    call: SetSecretOwners, key: Key, resource: CustomResource, world: World, client: Client
+) -> None:
+    """Add or remove the owner reference. Raises Conflict if a Secret has changed since it was observed."""
+    layout, store = layout_of(key, resource, resource.hub), world.store(SECRET)
+    for name in set(call.secrets).intersection(secrets_with_wrong_owner(key, resource, layout, world)):
+        if (found := store.get(key.namespace, name)) is not None:
+            version = found.metadata.resource_version
+            await set_secret_owner(name, version, resource, world, client, owned=not outlives_cluster(name, layout))

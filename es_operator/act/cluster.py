@@ -1,0 +1,155 @@
+"""Dispatches each call to the function that executes it."""
+
+from __future__ import annotations
+
+import asyncio
+import json
+from contextlib import suppress
+
+from common.certificates.calls import DropAuthority, TlsCall
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Call
+from common.kube.apply import dry_run_create
+from common.kube.client import Client as Kubernetes
+from common.kube.client import annotate_pod
+from common.kube.errors import Conflict
+from common.kube.objects import StatefulSet
+from common.kube.resource import PVC, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.workload.pvc_expansion import expand_pvc
+from es_operator.act.auth import FileRealmWriter, set_secret_owners
+from es_operator.act.keystore import act_on_keystore
+from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
+from es_operator.act.rollout import replace_broken_pod, replace_rejected_node, restart_node
+from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
+from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
+from es_operator.act.tls import certificate_issuer, copy_certificate
+from es_operator.api.v1_restore import KIND as RESTORE
+from es_operator.client.cluster import Client, connect
+from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
+from es_operator.observation import calls
+from es_operator.observation.settings import (
+    ALLOCATION_SETTING,
+    AWARENESS_SETTING,
+    EXCLUDE_SETTING,
+    MINIMUM_MASTERS_SETTING,
+    parse_exclusions,
+)
+from es_operator.observe.cluster import current_credentials, observe, observe_security
+from es_operator.rules.tls import can_remove_previous_ca
+
+
+async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
+    """Carry out one call; raises when it could not be, and then the next look decides anew."""
+    match call:
+        case calls.ReplaceBrokenPod(pod=name, uid=uid):
+            await replace_broken_pod(kubernetes, key, world, name, uid)
+        case calls.AskForRestore(manifest=manifest):
+            with suppress(Conflict):
+                await kubernetes.create(json.loads(manifest), RESTORE.resource)
+        case calls.RenewStatefulSet() | calls.GiveUpMasters() | calls.KeepVolumes():
+            await _act_on_stateful_set(kubernetes, key, world, call)
+        case calls.GrowClaim(claim=name, uid=uid, size=size):
+            await expand_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, size)
+        case calls.KeepClaim(claim=name, uid=uid):
+            await mark_drained(kubernetes, key, world, name, uid, drained=False)
+        case calls.RecordOnClaims():
+            await write_cluster_record(kubernetes, key, world, call)
+        case calls.KeepKeys() | calls.MoveKeys():
+            await act_on_keystore(call, key, require_resource(key, world), world, kubernetes)
+        case calls.SetSecretOwners():
+            await set_secret_owners(call, key, require_resource(key, world), world, kubernetes)
+        case TlsCall() | calls.CopyCertificate() | calls.WriteUsers() | calls.TellPods():
+            await _act_on_security(call, key, require_resource(key, world), world, kubernetes)
+        case _:
+            await _act_with_client(call, key, world, kubernetes)
+
+
+async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
+    async with connect(
+        ready_addresses(key, world), await current_credentials(key, require_resource(key, world), world)
+    ) as client:
+        match call:
+            case calls.RestartNode():
+                await restart_node(client, kubernetes, key, world, call)
+            case calls.ReplaceShutOutNode():
+                await replace_rejected_node(client, kubernetes, key, world, call)
+            case calls.LowerReplicas():
+                await scale_down(client, kubernetes, key, world, call)
+            case calls.DeleteDrainedClaim():
+                await delete_drained_pvc(client, kubernetes, key, world, call)
+            case _:
+                await _call_elasticsearch(client, call)
+
+
+async def _call_elasticsearch(client: Client, call: Call) -> None:
+    """The calls that change nothing but Elasticsearch's own mind."""
+    match call:
+        case calls.ExcludeFromAllocation(nodes=nodes):
+            current = parse_exclusions((await client.settings()).get(EXCLUDE_SETTING, ""))
+            await client.put_setting(EXCLUDE_SETTING, current.with_drained(nodes))
+        case calls.ExcludeFromVoting(node=node):
+            await client.exclude_from_voting(node, min(await node_versions(client)))
+        case calls.ClearVotingExclusions():
+            await client.clear_voting_exclusions()
+        case calls.EnableAllocation(shards=shards):
+            await client.put_setting(ALLOCATION_SETTING, shards)
+        case calls.SetAwareness(attribute=attribute):
+            await client.put_setting(AWARENESS_SETTING, attribute)
+        case calls.SetMinimumMasters(count=count):
+            await client.put_setting(MINIMUM_MASTERS_SETTING, count)
+        case calls.Flush():
+            await client.flush(max(await node_versions(client)))
+        case calls.MigrateFeatures():
+            await client.migrate_features()
+        case calls.LetWriteAgain():
+            await client.clear_read_only_blocks()
+        case calls.RetryAllocation():
+            await client.retry_allocation()
+        case _:
+            raise TypeError(f"no such call: {call!r}")
+
+
+async def _act_on_stateful_set(
+    kubernetes: Kubernetes,
+    key: Key,
+    world: World,
+    call: calls.RenewStatefulSet | calls.GiveUpMasters | calls.KeepVolumes,
+) -> None:
+    """Where no node has to be asked."""
+    match call:
+        case calls.GiveUpMasters():
+            await abandon_initial_masters(kubernetes, key, world, call)
+        case calls.KeepVolumes():
+            await reset_retention_policy(kubernetes, key, world, call)
+        case calls.RenewStatefulSet(name=name, uid=uid, resource_version=version, successor=successor):
+            if successor:
+                await dry_run_create(kubernetes, json.loads(successor), OPERATOR)
+            await kubernetes.delete(
+                STATEFUL_SET, key.namespace, name, uid=uid, resource_version=version, propagation="Orphan"
+            )
+            await refresh_cache(STATEFUL_SET, StatefulSet, kubernetes, key, world, name)
+
+
+SecurityCall = TlsCall | calls.CopyCertificate | calls.WriteUsers | calls.TellPods
+
+
+async def _act_on_security(
+    call: SecurityCall, key: Key, resource: CustomResource, world: World, kubernetes: Kubernetes
+) -> None:
+    """Carry out one call. Raises Conflict where things are not (any more) as it was decided on."""
+    if isinstance(call, calls.TellPods):
+        note = {FILES_ANNOTATION: str(call.told)}
+        await asyncio.gather(*(annotate_pod(kubernetes, key.namespace, name, uid, note) for name, uid in call.pods))
+        return
+    observed = await observe_security(key, resource, world)
+    match call:
+        case calls.CopyCertificate():
+            await copy_certificate(call, key, resource, observed.layout, world, kubernetes)
+        case calls.WriteUsers():
+            await FileRealmWriter(key, resource, observed.layout, world, kubernetes).write(call)
+        case TlsCall():
+            if isinstance(call, DropAuthority) and not can_remove_previous_ca(await observe(key, resource, world)):
+                raise Conflict(409, "Changed", "the former authority is still needed")
+            await certificate_issuer(observed, resource, world, kubernetes).do(call)

@@ -1,0 +1,216 @@
+"""Writes the keystore Secret and the Secret for legacy S3 keys. Both writes are idempotent."""
+
+from __future__ import annotations
+
+import asyncio
+import base64
+import configparser
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.errors import Conflict, NotFound
+from common.kube.objects import Secret
+from common.kube.resource import POD, SECRET
+from common.kube.secrets import read_secret
+from common.resources.kind import CustomResource
+from common.workload import names
+from common.workload.manifests import owner_reference
+from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.api.enterprises_v1_types import ClusterSpec
+from es_operator.objects.keystore import (
+    KEYS_GENERATION_ANNOTATION,
+    keystore_file_name,
+    s3_client_entries,
+    s3_client_name,
+    secure_settings_entries,
+)
+from es_operator.objects.names import APPLICATION, OPERATOR, cluster_labels, layout_of
+from es_operator.observation.calls import KeepKeys, MoveKeys
+from es_operator.observation.state import (
+    KEYSTORE_ANNOTATION,
+    KeystoreState,
+    S3KeySource,
+    decode_keystore_state,
+    encode_keystore_state,
+)
+
+ENTRIES_KEY = "entries.json"
+"""In the Secret beside the keystores: what they hold, to be able to write them anew."""
+SECRET_PROPAGATION_SECONDS = 1.0
+"""For the kubelet to hear of a changed Secret. Only then does it help to have it look at a pod."""
+S3_KEY_FIELDS = {"access-key": "access_key", "secret-key": "secret_key", "session-token": "session_token"}
+"""Keys of the Secret, and what the keystore calls them."""
+_AWS_FILE_FIELDS = {
+    "aws_access_key_id": "access_key",
+    "aws_secret_access_key": "secret_key",
+    "aws_session_token": "session_token",
+}
+
+
+async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+    """Write the keystore anew where keys or formats are missing; of a cluster that may have changed meanwhile."""
+    layout = layout_of(key, resource, resource.hub)
+    before = await read_secret(client, key.namespace, layout.keystore)
+    if before is not None and (owner := before.metadata.controller) is not None and owner.uid != resource.metadata.uid:
+        raise Conflict(409, "Changed", f"the Secret {layout.keystore} is of an earlier cluster, which is about to go")
+    known = decode_keystore_state(before.metadata.annotations) if before is not None else KeystoreState()
+    stored = _stored_entries(before)
+    needed = () if call.remove_s3_keys else {*known.origins, *call.secrets}
+    sources = {name: await read_secret(client, key.namespace, name) for name in needed}
+    origins, desired = _desired_entries(stored, known, sources)
+    given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
+    own, settings = secure_settings_entries(given, stored[SEED_ENTRY])
+    requested = KeystoreState(formats=known.formats | set(call.formats), origins=origins, settings=settings)
+    same = desired == stored and settings.digest == known.settings.digest
+    data: dict[str, bytes] = dict(before.data) if before is not None and same else {}
+    program = DISTRIBUTIONS[resource.hub.distribution].program
+    for format_version in requested.formats:
+        file = keystore_file_name(format_version)
+        data[file] = data.get(file, b"") or await asyncio.to_thread(
+            encode_keystore, {**own, **desired}, format_version, program
+        )
+    data[ENTRIES_KEY] = msgspec.json.encode(desired)
+    manifest: dict[str, Any] = {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {
+            "name": layout.keystore,
+            "namespace": key.namespace,
+            "labels": cluster_labels(key, layout),
+            "annotations": encode_keystore_state(requested),
+            "ownerReferences": [owner_reference(resource.kind.resource, resource.metadata)],
+        },
+        "data": {name: base64.b64encode(value).decode() for name, value in sorted(data.items())},
+    }
+    await _write_secret(manifest, before, world, client)
+    if before is not None and not same:
+        await asyncio.sleep(SECRET_PROPAGATION_SECONDS)
+        await _trigger_volume_sync(key, world, client, str(sorted(o.client for o in origins.values())))
+
+
+async def _require_secret(client: Client, namespace: str, name: str) -> Secret:
+    """A Secret that was deleted by mistake takes no setting out of the keystore."""
+    found = await read_secret(client, namespace, name)
+    if found is None:
+        raise Conflict(409, "Changed", f"the Secret {name} of spec.secureSettings is gone")
+    return found
+
+
+def _stored_entries(before: Secret | None) -> dict[str, str]:
+    if before is not None and ENTRIES_KEY in before.data:
+        return msgspec.json.decode(before.data[ENTRIES_KEY], type=dict[str, str])
+    return {SEED_ENTRY: new_seed()}
+
+
+def _desired_entries(
+    stored: Mapping[str, str], known: KeystoreState, sources: Mapping[str, Secret | None]
+) -> tuple[dict[str, S3KeySource], dict[str, str]]:
+    """Where the entries come from, and all entries: those of each Secret, and of its keys from before."""
+    origins: dict[str, S3KeySource] = {}
+    desired = {SEED_ENTRY: stored[SEED_ENTRY]}
+    for name, secret in sorted(sources.items()):
+        if secret is None:
+            continue
+        before, found = known.origins.get(name), parse_s3_credentials(secret.data)
+        version = secret.metadata.resource_version
+        if not found:
+            needed = " and ".join(list(S3_KEY_FIELDS)[:2])
+            complaint = f"the Secret {name} holds neither {needed} nor an AWS file credentials with a default profile"
+            origins[name] = S3KeySource(version=version, complaint=complaint)
+            continue
+        client = s3_client_name(name, found, stored[SEED_ENTRY])
+        former = "" if before is None else before.former if before.client == client else before.client
+        origins[name] = S3KeySource(version=version, client=client, former=former)
+        desired |= s3_client_entries(client, found)
+        if former:
+            desired |= {entry: value for entry, value in stored.items() if entry.startswith(f"s3.client.{former}.")}
+    return origins, desired
+
+
+async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: World, client: Client) -> None:
+    if before is None:
+        response = await client.create(manifest)
+    else:
+        manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
+        response = await client.apply(manifest, OPERATOR)
+    store = world.store(SECRET)
+    if store.decode is not None:
+        store.put(store.decode(response))
+
+
+async def _trigger_volume_sync(key: Key, world: World, client: Client, told: str) -> None:
+    """A kubelet looks at mounted Secrets once a minute, and at once when the pod changed."""
+    pods = [p.metadata for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
+
+    async def annotate(name: str, uid: str) -> None:
+        patch = {"metadata": {"uid": uid, "annotations": {KEYSTORE_ANNOTATION: told}}}
+        try:
+            await client.merge_patch(POD, key.namespace, name, patch)
+        except (NotFound, Conflict):
+            return
+
+    await asyncio.gather(*(annotate(p.name, p.uid) for p in pods))
+
+
+async def write_legacy_s3_secret(
+    call: MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
+) -> None:
+    """Write the Secret as the resource says now."""
+    legacy: ClusterSpec = resource.spec
+    keys = legacy.snapshot.repo_authentication
+    meta = resource.metadata
+    values = {"access-key": keys.access_key, "secret-key": keys.secret_key}
+    manifest = {
+        "apiVersion": "v1",
+        "kind": "Secret",
+        "metadata": {
+            "name": call.secret,
+            "namespace": key.namespace,
+            "labels": cluster_labels(key, layout_of(key, resource, resource.hub)),
+            "annotations": {KEYS_GENERATION_ANNOTATION: str(meta.generation)},
+            "ownerReferences": [owner_reference(resource.kind.resource, meta)],
+        },
+        "data": {name: base64.b64encode(value.encode()).decode() for name, value in values.items()},
+    }
+    response = await client.apply(manifest, OPERATOR)
+    store = world.store(SECRET)
+    if store.decode is not None:
+        store.put(store.decode(response))
+
+
+async def act_on_keystore(
+    call: KeepKeys | MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
+) -> None:
+    """Carry out either call about keys."""
+    if isinstance(call, MoveKeys):
+        await write_legacy_s3_secret(call, key, resource, world, client)
+    else:
+        await write_keystore(call, key, resource, world, client)
+
+
+def parse_s3_credentials(data: Mapping[str, bytes]) -> dict[str, str]:
+    """The keys, from fields of their own or the AWS file `credentials`; none where the Secret has no pair of them."""
+    found = {name: _decode(data[field]) for field, name in S3_KEY_FIELDS.items() if data.get(field)}
+    if "credentials" in data and not found:
+        found = _parse_aws_file(_decode(data["credentials"]))
+    return found if {"access_key", "secret_key"} <= found.keys() else {}
+
+
+def _parse_aws_file(text: str) -> dict[str, str]:
+    parser = configparser.ConfigParser(interpolation=None)
+    try:
+        parser.read_string(text)
+    except configparser.Error:
+        return {}
+    profile = parser["default"] if parser.has_section("default") else {}
+    return {name: profile[word] for word, name in _AWS_FILE_FIELDS.items() if profile.get(word)}
+
+
+def _decode(value: bytes) -> str:
+    return value.decode(errors="replace").strip()

@@ -1,0 +1,94 @@
+"""Live reads that let a call recheck what it was planned on, because the caches may be stale."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client as Kubernetes
+from common.kube.errors import Conflict
+from common.kube.objects import Object, PersistentVolumeClaim, Pod
+from common.kube.resource import POD, PVC, Resource
+from common.resources.kind import CustomResource
+from common.workload import names
+from common.workload.names import selector
+from es_operator.api.versions import Version, parse_versions
+from es_operator.client.cluster import Client
+from es_operator.objects.names import APPLICATION
+from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observe.cache import observe_cached, parse_pvc
+from es_operator.observe.workloads import parse_pod
+
+
+class PreconditionFailed(Conflict):
+    """What a step rests on is no longer so: look again."""
+
+    def __init__(self, message: str) -> None:
+        super().__init__(409, "Changed", message)
+
+
+async def read_pods_and_pvcs(kubernetes: Kubernetes, key: Key, world: World) -> Observation:
+    """The cached observation, with pods and PVCs from a live read."""
+    observed = observe_cached(key, require_resource(key, world), world)
+    pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
+    claims, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
+    return msgspec.structs.replace(
+        observed, pods=tuple(map(parse_pod, pods)), claims=tuple(parse_pvc(c, observed.layout.claim) for c in claims)
+    )
+
+
+async def read_cluster_state(client: Client) -> ClusterState:
+    """The current health, nodes, settings and shards, read from Elasticsearch."""
+    health = await client.health()
+    state = await client.state()
+    return ClusterState(
+        uuid=state.uuid,
+        votes=state.votes,
+        health=health,
+        nodes=await client.nodes(),
+        settings=await client.settings(),
+        copies=await client.copies(),
+    )
+
+
+async def refresh_cache(
+    kind: Resource, type_: type[Object], kubernetes: Kubernetes, key: Key, world: World, name: str
+) -> None:
+    """Bring the cache up to date with something that was deleted: it is gone, or on its way."""
+    going, known = await kubernetes.get_as(kind, key.namespace, name, type_), world.store(kind)
+    if going is None:
+        known.discard(key.namespace, name)
+    else:
+        known.put(going)
+
+
+def ready_addresses(key: Key, world: World) -> list[str]:
+    """The IP addresses of the ready pods. Raises PreconditionFailed if there are none."""
+    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
+    addresses = [p.status.pod_ip for p in pods if p.ready]
+    if not addresses:
+        raise PreconditionFailed("no node of the cluster is ready")
+    return addresses
+
+
+def require_resource(key: Key, world: World) -> CustomResource:
+    """The cluster's resource. Raises PreconditionFailed if it was deleted or cannot be parsed."""
+    resource = world.resource(key)
+    if resource is None or resource.spec is None:
+        raise PreconditionFailed("the resource is gone")
+    return resource
+
+
+def label_selector(key: Key) -> str:
+    """The label selector that matches the cluster's pods and PVCs."""
+    return ",".join(f"{name}={value}" for name, value in selector(APPLICATION, key.kind, key.name).items())
+
+
+async def node_versions(client: Client) -> list[Version]:
+    """Of the nodes that have joined: a path that one of them does not know is no path."""
+    versions = parse_versions(n.version for n in await client.nodes())
+    if not versions:
+        raise PreconditionFailed("no master is elected")
+    return versions

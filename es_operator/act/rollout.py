@@ -1,0 +1,77 @@
+"""Deletes pods to restart or replace them."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client as Kubernetes
+from common.kube.objects import PersistentVolumeClaim, Pod
+from common.kube.resource import POD, PVC
+from es_operator.act.preconditions import (
+    PreconditionFailed,
+    label_selector,
+    read_cluster_state,
+    read_pods_and_pvcs,
+    refresh_cache,
+)
+from es_operator.client.cluster import Client
+from es_operator.observation.calls import ReplaceShutOutNode, RestartNode
+from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.observe.workloads import parse_pod
+from es_operator.rules.rollout import restart_batch
+from es_operator.rules.rollout_predicates import restart_blockers
+
+
+async def restart_node(client: Client, kubernetes: Kubernetes, key: Key, world: World, call: RestartNode) -> None:
+    """Only if no rule holds the node back when everything is looked at anew: the caches may not know yet that another
+    pod was deleted a moment ago, and that one's node still answers.
+    """
+    observed = await read_pods_and_pvcs(kubernetes, key, world)
+    observed = msgspec.structs.replace(observed, cluster=await observe_elasticsearch(client, observed))
+    if call.uid not in [p.uid for p in observed.outdated]:
+        raise PreconditionFailed(f"{call.pod} need not restart any more")
+    blocker = restart_blockers(observed).get(call.pod)
+    if blocker is not None:
+        raise PreconditionFailed(f"{call.pod} is not restarted: {blocker.message}")
+    await _delete_pod(kubernetes, key, world, call.pod, call.uid)
+    for pod in restart_batch(observed, call.pod):
+        if pod.name in call.along:
+            await _delete_pod(kubernetes, key, world, pod.name, pod.uid)
+
+
+async def replace_rejected_node(
+    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: ReplaceShutOutNode
+) -> None:
+    """Delete the pod of a node that cannot join, unless it has joined in the meantime."""
+    if (await read_cluster_state(client)).node(call.pod) is not None:
+        raise PreconditionFailed(f"{call.pod} has joined")
+    await _delete_pod(kubernetes, key, world, call.pod, call.uid)
+
+
+async def replace_broken_pod(kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str) -> None:
+    """Delete a pod that failed to start, unless it has started in the meantime."""
+    pod = await kubernetes.get_as(POD, key.namespace, name, Pod)
+    if pod is None or pod.metadata.uid != uid:
+        return
+    current = parse_pod(pod)
+    if current.ready or (current.started and not current.trouble):
+        raise PreconditionFailed(f"{name} runs")  # it may be a master already, for whose vote the others wait
+    await _delete_pod(kubernetes, key, world, name, uid)
+
+
+async def _delete_pod(kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str) -> None:
+    """Delete a pod, and know at once that it goes.
+
+    Its node answers for some seconds more. A look that saw it ready and joined would take the restart for done, and let
+    its shards be built elsewhere.
+    """
+    claims, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
+    for claim in (found.metadata for found in claims):
+        if claim.deletion_timestamp is not None and claim.name.endswith(f"-{name}"):
+            raise PreconditionFailed(
+                f"{name} is not restarted: PVC {claim.name} is being deleted, and would go with it"
+            )
+    await kubernetes.delete(POD, key.namespace, name, uid=uid)
+    await refresh_cache(POD, Pod, kubernetes, key, world, name)

@@ -1,0 +1,57 @@
+"""What the operator undoes before it exits, in case it is being uninstalled."""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+
+from common.control.key import Key
+from common.control.operator import World
+from common.resources.kind import CustomResource
+from es_operator.client.cluster import connect
+from es_operator.observation.cluster import Observation
+from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.observe.cache import CLUSTER_KINDS, observe_cached
+from es_operator.observe.cluster import current_credentials
+
+log = logging.getLogger(__name__)
+
+
+async def enable_allocation_on_shutdown(world: World) -> None:
+    """Reset allocation in every cluster that is in a rolling restart. Left at `primaries`, no replica would recover.
+
+    If another operator follows, it restricts allocation again before the next restart.
+    """
+    keys = [
+        Key(kind.key, found.metadata.namespace, found.metadata.name)
+        for kind in CLUSTER_KINDS
+        for found in world.custom[kind.key].all()
+    ]
+    results = await asyncio.gather(*(_enable_allocation(key, world) for key in keys), return_exceptions=True)
+    for key, result in zip(keys, results, strict=True):
+        if isinstance(result, Exception):
+            message = f"Cannot check {ALLOCATION_SETTING}. If it stays primaries without an operator, set it to null"
+            log.warning(message, extra={"key": str(key), "error": str(result)})
+
+
+async def _enable_allocation(key: Key, world: World) -> None:
+    resource = world.resource(key)
+    if resource is None or resource.spec is None:
+        return
+    observed = observe_cached(key, resource, world)
+    addresses = [pod.ip for pod in observed.pods if pod.ready]
+    if not addresses or not _may_be_restarting(resource, observed):
+        return
+    async with connect(addresses, await current_credentials(key, resource, world)) as client:
+        if (await client.settings()).get(ALLOCATION_SETTING) == "primaries":
+            await client.put_setting(ALLOCATION_SETTING, None)
+            log.info("Enabled shard allocation before exiting", extra={"key": str(key)})
+
+
+def _may_be_restarting(resource: CustomResource, observed: Observation) -> bool:
+    """Judged without a request, so that settled clusters do not delay the exit. A paused cluster is never changed."""
+    if resource.hub.paused:
+        return False
+    conditions = resource.status.get("conditions") or ()
+    unsettled = any(c["type"] in ("Progressing", "Degraded") and c["status"] != "False" for c in conditions)
+    return unsettled or bool(observed.outdated)

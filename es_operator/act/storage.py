@@ -1,0 +1,55 @@
+"""Annotates PVCs and deletes those of drained nodes."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client as Kubernetes
+from common.kube.objects import PersistentVolumeClaim, StatefulSet
+from common.kube.resource import PVC, STATEFUL_SET
+from es_operator.act.preconditions import PreconditionFailed, read_cluster_state, read_pods_and_pvcs, refresh_cache
+from es_operator.client.cluster import Client
+from es_operator.objects.names import CLUSTER_RECORD_ANNOTATION, DRAINED_ANNOTATION
+from es_operator.observation.calls import DeleteDrainedClaim, RecordOnClaims
+from es_operator.rules.storage import terminating_pvc_blocker
+
+
+async def mark_drained(kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, *, drained: bool) -> None:
+    """Set or remove the mark that allows a PVC to be deleted. It holds the UID, so an imported copy is unmarked."""
+    await _annotate_pvc(kubernetes, key, world, name, uid, {DRAINED_ANNOTATION: uid if drained else None})
+
+
+async def write_cluster_record(kubernetes: Kubernetes, key: Key, world: World, call: RecordOnClaims) -> None:
+    """Write the cluster's UUID, version and image on PVCs."""
+    for name, uid in call.claims:
+        await _annotate_pvc(kubernetes, key, world, name, uid, {CLUSTER_RECORD_ANNOTATION: call.record})
+
+
+async def _annotate_pvc(
+    kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str, annotations: dict[str, str | None]
+) -> None:
+    patch = {"metadata": {"uid": uid, "annotations": annotations}}
+    written = await kubernetes.merge_patch(PVC, key.namespace, name, patch)
+    world.store(PVC).put(msgspec.json.decode(written, type=PersistentVolumeClaim))
+
+
+async def delete_drained_pvc(
+    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: DeleteDrainedClaim
+) -> None:
+    """The mark says what was true when the node was removed. What is true now is read again."""
+    observed = await read_pods_and_pvcs(kubernetes, key, world)
+    claim = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
+    if claim is not None:
+        owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, claim.group, StatefulSet)
+        if observed.pod(call.node) is not None or (
+            owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
+        ):
+            raise PreconditionFailed(f"PVC {call.claim} is not deleted: {call.node} is running again")
+        if terminating_pvc_blocker(observed) is not None or not (await read_cluster_state(client)).is_complete_without(
+            call.node
+        ):
+            raise PreconditionFailed(f"PVC {call.claim} is not deleted: the cluster may still need its data")
+        await kubernetes.delete(PVC, key.namespace, call.claim, uid=call.uid, resource_version=claim.resource_version)
+    await refresh_cache(PVC, PersistentVolumeClaim, kubernetes, key, world, call.claim)

@@ -1,0 +1,58 @@
+"""Issues certificates, and copies user-provided ones into the Secrets that pods mount."""
+
+from __future__ import annotations
+
+import base64
+from functools import partial
+
+from common.certificates import secret_annotations
+from common.certificates.issuer import Issuer
+from common.certificates.parse import InvalidCertificate, bundle_digest, parse_certificate
+from common.certificates.secret_keys import STANDARD_KEYS, find_keys
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.resource import SECRET
+from common.kube.secrets import read_secret, secret_version
+from common.resources.kind import CustomResource
+from es_operator.objects.names import OPERATOR
+from es_operator.objects.secrets import TLS_SECRET_TYPE, secret_manifest
+from es_operator.objects.tls import ACCEPTED_SECRET_KEYS, desired_certificates
+from es_operator.observation.calls import CopyCertificate
+from es_operator.observation.cluster import Observation
+from es_operator.observation.layout import Layout
+from es_operator.observe.tls import validate_certificate
+
+
+async def copy_certificate(
+    call: CopyCertificate, key: Key, resource: CustomResource, layout: Layout, world: World, client: Client
+) -> None:
+    """Raises Conflict where the user's Secret is not any more, or cannot be used: the next look says why."""
+    source = await read_secret(client, key.namespace, call.source)
+    if source is None:
+        raise Conflict(409, "Changed", f"the Secret {call.source} is gone")
+    try:
+        validate_certificate(source, world.now)
+    except InvalidCertificate as error:
+        raise Conflict(409, "Changed", f"the Secret {call.source} {error}") from None
+    keys = find_keys(ACCEPTED_SECRET_KEYS, source.data) or STANDARD_KEYS
+    annotations = secret_annotations.leaf_annotations(
+        parse_certificate(source.data[keys.certificate]), secret_version(source.metadata), 0
+    )
+    annotations[secret_annotations.TRUST_REVISION] = bundle_digest(source.data[keys.authorities])
+    pairs = zip(STANDARD_KEYS.all, keys.all, strict=True)
+    data = {name: base64.b64encode(source.data[of_user]).decode() for name, of_user in pairs}
+    response = await client.apply(
+        secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data), OPERATOR
+    )
+    store = world.store(SECRET)
+    if store.decode is not None:
+        store.put(store.decode(response))
+
+
+def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:
+    """Where the certificates of one cluster are made."""
+    needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
+    shape = partial(secret_manifest, observed.key, resource, observed.layout, TLS_SECRET_TYPE)
+    return Issuer(OPERATOR, observed.key, resource, needed, shape, world, client)

@@ -1,0 +1,189 @@
+"""Elasticsearch's API of repositories and snapshots, 6.8 to 9, with every refusal turned into a Failure."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+from urllib.parse import quote
+
+import msgspec
+from msgspec import Struct, field
+
+from common.snapshot import failure
+from common.snapshot.failure import Failure
+from es_operator.api.versions import Version
+from es_operator.client.cluster import Client, Unreachable
+
+KEYS_NOT_LOADED = "KeysNotRead"
+PLUGIN_MISSING = "PluginMissing"
+BUSY = "Busy"
+UNREACHABLE = "ElasticsearchUnreachable"
+REQUEST_REJECTED = "ElasticsearchRefused"
+REPOSITORY_TIMEOUT_SECONDS = 120.0  # seconds for calls that make every node talk with S3
+_REASON_BY_ERROR_TEXT = (
+    ("Unknown s3 client", KEYS_NOT_LOADED),
+    ("repository type [s3] does not exist", PLUGIN_MISSING),
+    ("concurrent_snapshot_execution", BUSY),
+    ("repository that is currently used", BUSY),
+    ("trying to modify or unregister repository", BUSY),
+    ("repository_missing", failure.OBJECT_MISSING),
+    ("snapshot_missing", failure.OBJECT_MISSING),
+    ("NoSuchBucket", failure.BUCKET_MISSING),
+    ("bucket does not exist", failure.BUCKET_MISSING),
+    ("InvalidAccessKeyId", failure.ACCESS_DENIED),
+    ("SignatureDoesNotMatch", failure.ACCESS_DENIED),
+    ("AccessDenied", failure.ACCESS_DENIED),
+    ("Access Denied", failure.ACCESS_DENIED),
+    ("Status Code: 403", failure.ACCESS_DENIED),
+    ("master_not_discovered_exception", UNREACHABLE),
+    ("SERVICE_UNAVAILABLE/", UNREACHABLE),
+    ("UnknownHostException", failure.ENDPOINT_UNREACHABLE),
+    ("ConnectException", failure.ENDPOINT_UNREACHABLE),
+    ("Unable to execute HTTP request", failure.ENDPOINT_UNREACHABLE),
+)
+"""What Elasticsearch and its S3 client say, and what that means. The first that is found counts."""
+
+
+class ShardFailure(Struct, frozen=True):
+    """Why one shard is not in a snapshot."""
+
+    index: str = ""
+    shard_id: int = 0
+    reason: str = ""
+
+
+class ShardCounts(Struct, frozen=True):
+    """How many shards are in it."""
+
+    total: int = 0
+    failed: int = 0
+    successful: int = 0
+
+
+class IndexDetails(Struct, frozen=True):
+    """Of one index in a snapshot."""
+
+    size_in_bytes: int = 0
+
+
+class SnapshotInfo(Struct, frozen=True, kw_only=True):
+    """One snapshot, as Elasticsearch lists it."""
+
+    snapshot: str
+    state: str = ""
+    version: str = ""
+    indices: list[str] = field(default_factory=list)
+    start_time_in_millis: int = 0
+    reason: str = ""
+    shards: ShardCounts = ShardCounts()
+    failures: list[ShardFailure] = field(default_factory=list)
+    metadata: dict[str, Any] | None = None
+    index_details: dict[str, IndexDetails] = field(default_factory=dict)
+
+    @property
+    def taken(self) -> float:
+        """Seconds since the epoch."""
+        return self.start_time_in_millis / 1000
+
+    @property
+    def size(self) -> int:
+        """Bytes of all indices in it; 0 where the version does not say."""
+        return sum(d.size_in_bytes for d in self.index_details.values())
+
+
+class SnapshotClient:
+    """Asks one cluster."""
+
+    def __init__(self, client: Client, version: Version) -> None:
+        self._client = client
+        self.version = version
+
+    async def reload_secure_settings(self) -> None:
+        """Have every node read its keystore anew."""
+        await self._request("POST", "/_nodes/reload_secure_settings?filter_path=_nodes.failed")
+
+    async def repository(self, name: str) -> dict[str, Any] | None:
+        """Type and settings of a repository; None where there is none of that name."""
+        try:
+            return dict((await self._request("GET", f"/_snapshot/{_quote(name)}"))[name])
+        except Failure as missing:
+            if missing.reason != failure.OBJECT_MISSING:
+                raise
+            return None
+
+    async def register(self, name: str, settings: Mapping[str, str]) -> None:
+        """Without trying it. Raises Failure BUSY while it is in use."""
+        body = {"type": "s3", "settings": settings}
+        await self._request("PUT", f"/_snapshot/{_quote(name)}?verify=false", body)
+
+    async def unregister(self, name: str) -> None:
+        """Take a repository out. What is in S3 stays."""
+        await self._request("DELETE", f"/_snapshot/{_quote(name)}")
+
+    async def verify(self, name: str) -> None:
+        """Have every node that holds data or may be master write to it, and read."""
+        await self._request("POST", f"/_snapshot/{_quote(name)}/_verify")
+
+    async def start(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
+        """Begin a snapshot."""
+        await self._request("PUT", f"/_snapshot/{_quote(repository)}/{_quote(name)}?wait_for_completion=false", body)
+
+    async def list_(self, repository: str, names: str = "*") -> list[SnapshotInfo]:
+        """Snapshots by name or pattern, oldest first."""
+        details = "&index_details=true" if self.version.api >= Version(7, 13, 0) else ""
+        response = await self._request(
+            "GET", f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
+        )
+        found = msgspec.convert(response.get("snapshots") or [], list[SnapshotInfo])
+        return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))
+
+    async def delete(self, repository: str, name: str) -> None:
+        """Returns when it is gone from the repository."""
+        await self._request("DELETE", f"/_snapshot/{_quote(repository)}/{_quote(name)}", timeout=3600.0)
+
+    async def restore(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
+        """Begin to put indices back."""
+        path = f"/_snapshot/{_quote(repository)}/{_quote(name)}/_restore?wait_for_completion=false"
+        await self._request("POST", path, body)
+
+    async def request(self, method: str, path: str, body: Any = None) -> Any:
+        """Any further call."""
+        return await self._request(method, path, body)
+
+    async def _request(
+        self, method: str, path: str, body: Any = None, timeout: float = REPOSITORY_TIMEOUT_SECONDS
+    ) -> Any:
+        try:
+            status, response = await self._client.send(method, path, body, timeout)
+        except Unreachable as error:
+            raise Failure(UNREACHABLE, str(error)) from None
+        if status >= 400:
+            raise failure_from_response(response)
+        return response
+
+
+def failure_from_response(response: Any) -> Failure:
+    """What went wrong, in one word and in Elasticsearch's own."""
+    error = response.get("error") if isinstance(response, Mapping) else response
+    errors = list(dict.fromkeys(_causes(error)))
+    text = "; ".join(errors)
+    reason = next((meaning for parts, meaning in _REASON_BY_ERROR_TEXT if parts in text), REQUEST_REJECTED)
+    # The last cause is the one that a person can do something about; the first says where it was met.
+    return Failure(
+        reason, " ".join(" … ".join(dict.fromkeys((errors[0], errors[-1]))).split())[:1000] if errors else "no reason"
+    )
+
+
+def _causes(error: Any) -> Iterator[str]:
+    if not isinstance(error, Mapping):
+        yield str(error)
+        return
+    yield f"{error.get('type', '')}: {error.get('reason', '')}"
+    if error.get("caused_by"):
+        yield from _causes(error["caused_by"])
+    for other in error.get("suppressed") or ():
+        yield from _causes(other)
+
+
+def _quote(name: str) -> str:
+    return quote(name, safe="*,-")

@@ -1,0 +1,1 @@
+"""Controllers for the ElasticsearchSnapshot and ElasticsearchRestore resources."""

@@ -1,0 +1,269 @@
+"""`python -m es_operator snapshot`: takes one snapshot and applies the retention policy."""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import logging
+import re
+import socket
+import time
+from collections.abc import Callable, Sequence
+from datetime import UTC, datetime
+from itertools import pairwise
+
+import msgspec
+from msgspec import Struct
+
+from common.snapshot.catalog import claim_prefix
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.manifest import Owner
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.retention import expired
+from common.snapshot.s3 import Bucket, BucketConfig
+from es_operator.api.versions import Version
+from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
+from es_operator.jobs.repository import (
+    CONNECT_TIMEOUT_SECONDS,
+    KEY_PROPAGATION_SECONDS,
+    SNAPSHOT_FAILED,
+    await_snapshot,
+    connect_when_ready,
+    ensure_repository,
+    retry_while_busy,
+)
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult, encode_snapshot_result
+
+log = logging.getLogger(__name__)
+SNAPSHOT_PARTIAL = "SnapshotPartial"
+OLDEST_WITH_METADATA = Version(7, 3, 0)
+PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_PARTIAL}
+
+
+class SnapshotRequest(Struct, frozen=True, kw_only=True):
+    """All that a run needs to know."""
+
+    host: str
+    place: BucketConfig
+    base_path: str
+    repository: str
+    client: str = ""
+    """Name of the S3 client in the nodes' keystore; empty where the nodes' own identity is used."""
+    owner: Owner
+    schedule: str = ""
+    label: str = ""
+    """What the snapshot's name ends with: the schedule, or the resource by hand."""
+    run: str = ""
+    """The Job: what it began and was cut off from, it goes on with."""
+    style: str = "plain"
+    indices: tuple[str, ...] = ()
+    only_repository: bool = False
+    """Take no snapshot: find out whether one could be taken."""
+    count: int | None = None
+    max_age: float | None = None
+    """Seconds."""
+
+    @property
+    def settings(self) -> dict[str, str]:
+        """Of the repository. Endpoint and path style stand here and not in elasticsearch.yml: no node restarts."""
+        given = {
+            "bucket": self.place.bucket,
+            "base_path": self.base_path,
+            "client": self.client,
+            "endpoint": self.place.endpoint,
+            "region": self.place.region,
+            "path_style_access": "true" if self.place.path_style else "",
+        }
+        return {name: value for name, value in given.items() if value}
+
+
+async def run_backup(
+    request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
+) -> tuple[SnapshotResult, list[SnapshotEntry]]:
+    """Take it, and let those go that retention does not keep. Raises Failure."""
+    async with connect_when_ready(request.host, timeout) as (snapshots, identity):
+        owner = msgspec.structs.replace(request.owner, cluster_id=identity)
+        if request.place.credentials:
+            await asyncio.to_thread(_claim_path, request, owner)
+        return await take_snapshot(snapshots, request, owner, clock)
+
+
+async def take_snapshot(
+    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, clock: Callable[[], float]
+) -> tuple[SnapshotResult, list[SnapshotEntry]]:
+    """The same, of a cluster that answers, into a place that is the owner's."""
+    await ensure_repository(snapshots, request.repository, request.settings, KEY_PROPAGATION_SECONDS)
+    base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
+    if request.only_repository:
+        return base, []
+    name = await _start_snapshot(snapshots, request, owner, clock())
+    done = await await_snapshot(snapshots, request.repository, name)
+    deleted, newest, warning = await _apply_retention(snapshots, request, owner, clock())
+    _require_success(done)
+    log.info("The snapshot is taken", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
+    return msgspec.structs.replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
+
+
+def _claim_path(request: SnapshotRequest, owner: Owner) -> None:
+    """One writer for each path, also between clusters that know nothing of each other. Says early what is wrong."""
+    claim_prefix(Bucket(request.place), request.base_path, owner)
+
+
+async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float) -> str:
+    """Begin one, or go on with what this very Job had begun before its pod was taken away."""
+    for left in await snapshots.list_(request.repository, "_current"):
+        if request.run and (left.metadata or {}).get("run") == request.run:
+            return left.snapshot
+    name = snapshot_name(request, now)
+    body: dict[str, object] = {
+        "indices": ",".join(request.indices) or "*",
+        "ignore_unavailable": True,
+        # A cluster that misses a shard still has all others to save; what is missing makes the run fail, by name.
+        "partial": True,
+        "include_global_state": True,
+    }
+    if snapshots.version.api >= OLDEST_WITH_METADATA:
+        body["metadata"] = {
+            "owner": owner.uid,
+            "cluster": owner.cluster_id,
+            "schedule": request.schedule,
+            "run": request.run,
+        }
+    await retry_while_busy(lambda: snapshots.start(request.repository, name, body))
+    return name
+
+
+def snapshot_name(request: SnapshotRequest, now: float) -> str:
+    """Names sort by time. Elasticsearch takes no capitals."""
+    moment = datetime.fromtimestamp(now, UTC)
+    if request.style == "2017":
+        return f"snapshot_{moment:%Y-%m-%d-%H-%M-%S}"
+    return f"{moment:%Y%m%dt%H%M%Sz}-{request.label}"
+
+
+def _require_success(done: SnapshotInfo) -> None:
+    """PARTIAL is no success: what is missing cannot be restored."""
+    if done.state == "SUCCESS":
+        return
+    lost = "; ".join(f"{f.index}[{f.shard_id}]: {f.reason}" for f in done.failures[:5])
+    if done.state == "PARTIAL":
+        shards = done.shards
+        raise Failure(SNAPSHOT_PARTIAL, f"{done.snapshot} lacks {shards.failed} of {shards.total} shards: {lost}")
+    raise Failure(SNAPSHOT_FAILED, f"{done.snapshot} is {done.state}: {done.reason or lost}")
+
+
+def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
+    """A snapshot in short."""
+    time_ = datetime.fromtimestamp(one.taken, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+    return SnapshotEntry(one.snapshot, time_, len(one.indices), one.size, one.version)
+
+
+async def _apply_retention(
+    snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float
+) -> tuple[int, list[SnapshotEntry], str]:
+    """Retention, one deletion at a time, and the list of what there is. What fails here is told, and no more."""
+    try:
+        owned = [s for s in await snapshots.list_(request.repository) if belongs_to_schedule(s, request, owner)]
+        good = [s for s in owned if s.state == "SUCCESS"]
+        gone = snapshots_to_delete(owned, request.count, request.max_age, now)
+        for one in gone:
+            await retry_while_busy(lambda name=one.snapshot: snapshots.delete(request.repository, name))  # type: ignore[misc]
+        kept = [snapshot_entry(s) for s in reversed(good) if s not in gone]
+        return len(gone), kept[:MAX_LISTED_SNAPSHOTS], ""
+    except Failure as failed:
+        return 0, [], f"{failed.reason}: {failed.message}"
+
+
+def belongs_to_schedule(one: SnapshotInfo, request: SnapshotRequest, owner: Owner) -> bool:
+    """Of the same schedule of the same cluster. Nobody else's snapshot is ever deleted, whoever took it."""
+    if one.metadata is not None:
+        theirs = Owner(uid=str(one.metadata.get("owner")), cluster_id=str(one.metadata.get("cluster")))
+        return owner.is_same(theirs) and one.metadata.get("schedule") == request.schedule != ""
+    if request.style == "2017":
+        return re.fullmatch(r"snapshot_\d{4}(-\d\d){5}", one.snapshot) is not None
+    return re.fullmatch(r"\d{8}t\d{6}z-" + re.escape(request.label), one.snapshot) is not None and bool(
+        request.schedule
+    )
+
+
+def snapshots_to_delete(
+    owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
+) -> list[SnapshotInfo]:
+    """Of one schedule's snapshots, oldest first, those beyond `count` or `max_age` seconds, and those nobody restores.
+
+    While an index is red each one is PARTIAL, maybe for months. No good one goes then, for only they have that index;
+    the partial ones are counted among themselves, or the bucket would fill up.
+    """
+    good = [s for s in owned if s.state == "SUCCESS"]
+    newest = max((s.taken for s in good), default=0.0)
+    incomplete = [s for s in owned if s.state in ("FAILED", "PARTIAL")]
+    since = [s for s in incomplete if s.taken >= newest]
+    if not since:
+        return expired(good, count, max_age, now) + incomplete
+    partial = [s for s in since if s.state == "PARTIAL"]
+    last_of_a_shard = {one.snapshot for one, after in pairwise(partial) if _failed_shards(after) - _failed_shards(one)}
+    return [s for s in expired(partial, count, max_age, now) if s.snapshot not in last_of_a_shard]
+
+
+def _failed_shards(one: SnapshotInfo) -> set[tuple[str, int]]:
+    return {(failure.index, failure.shard_id) for failure in one.failures}
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
+    options = parser().parse_args(arguments)
+
+    def work() -> bytes:
+        result, newest = asyncio.run(run_backup(request_from_options(options), timeout=options.patience))
+        return encode_snapshot_result(result, newest)
+
+    def failed(reason: str, message: str) -> bytes:
+        return encode_snapshot_result(SnapshotResult(reason=reason, message=message))
+
+    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+
+
+def parser() -> argparse.ArgumentParser:
+    """The options; objects/ writes them."""
+    known = argparse.ArgumentParser(prog="es-operator snapshot", description="Take one snapshot into S3.")
+    known.add_argument("--host", required=True, help="a Service or address of the cluster")
+    add_bucket_options(known)
+    known.add_argument("--repository", required=True, metavar="NAME")
+    known.add_argument("--base-path", default="", metavar="PATH")
+    known.add_argument("--client", default="", metavar="NAME", help="of the S3 client in the nodes' keystore")
+    known.add_argument("--style", default="plain", choices=("plain", "2017"))
+    known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
+    known.add_argument("--only-repository", action="store_true", help="register and try it, and take no snapshot")
+    known.add_argument("--owner-uid", required=True)
+    known.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
+    known.add_argument("--schedule", default="", help="name of the schedule that this run belongs to")
+    known.add_argument("--label", default="", help="what the snapshot's name ends with")
+    # A Job's pods are named after it.
+    known.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
+    known.add_argument("--keep", type=int, metavar="COUNT")
+    known.add_argument("--max-age", type=float, metavar="SECONDS")
+    known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
+    add_termination_log_option(known)
+    return known
+
+
+def request_from_options(options: argparse.Namespace) -> SnapshotRequest:
+    """The options as a wish."""
+    namespace, _, name = options.owner.partition("/")
+    return SnapshotRequest(
+        host=options.host,
+        place=bucket_config_from(options),
+        base_path=options.base_path,
+        repository=options.repository,
+        client=options.client,
+        owner=Owner(uid=options.owner_uid, namespace=namespace, name=name),
+        schedule=options.schedule,
+        label=options.label or options.schedule,
+        run=options.run,
+        style=options.style,
+        indices=tuple(options.indices),
+        only_repository=options.only_repository,
+        count=options.keep,
+        max_age=options.max_age,
+    )

@@ -1,0 +1,99 @@
+"""Follows the shard recoveries of a restore until all of them have finished or failed."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Sequence
+
+import msgspec
+from msgspec import Struct
+
+from common.snapshot.failure import Failure
+from es_operator.client.snapshots import SnapshotClient
+from es_operator.jobs.repository import retry_while_unreachable
+
+POLL_SECONDS = 2.0
+RESTORE_INCOMPLETE = "RestoreIncomplete"
+
+
+class _Source(Struct, frozen=True):
+    repository: str = ""
+
+
+class _Shard(Struct, frozen=True):
+    stage: str = ""
+    source: _Source = _Source()
+
+
+class _Recoveries(Struct, frozen=True):
+    shards: tuple[_Shard, ...] = ()
+
+
+async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> list[str]:
+    """Indices that have shards from this repository."""
+    fields = "*.shards.stage,*.shards.source.repository"
+    response = await snapshots.request("GET", f"/_recovery?filter_path={fields}")
+    found = msgspec.convert(response, dict[str, _Recoveries])
+    return sorted(n for n, index in found.items() if any(s.source.repository == repository for s in index.shards))
+
+
+class _ShardRouting(Struct, frozen=True):
+    state: str = ""
+    recovery_source: _Source = _Source()
+
+
+class _IndexRouting(Struct, frozen=True):
+    shards: dict[str, list[_ShardRouting]] = {}
+
+
+async def _failed_indices(snapshots: SnapshotClient, repository: str) -> list[str]:
+    """Indices with shards from this repository that found no place, such as those whose files are damaged.
+
+    Their recovery is not listed any more, so whoever looks there alone takes nothing for a success.
+    """
+    fields = ",".join(f"routing_table.indices.*.shards.*.{name}" for name in ("state", "recovery_source.repository"))
+    response = await snapshots.request("GET", f"/_cluster/state/routing_table?filter_path={fields}")
+    found = msgspec.convert(response.get("routing_table", {}).get("indices", {}), dict[str, _IndexRouting])
+    return sorted(
+        name
+        for name, index in found.items()
+        for copies in index.shards.values()
+        if any(copy.state == "UNASSIGNED" and copy.recovery_source.repository == repository for copy in copies)
+    )
+
+
+async def _is_in_progress(snapshots: SnapshotClient, repository: str) -> bool:
+    """Elasticsearch keeps an entry of each restore until its last shard has started or failed."""
+    response = await snapshots.request("GET", "/_cluster/state/customs?filter_path=restore.snapshots.repository")
+    entries = response.get("restore", {}).get("snapshots", [])
+    return any(e.get("repository") == repository for e in entries)
+
+
+async def restore_has_started(snapshots: SnapshotClient, repository: str) -> bool:
+    """A Job whose pod was taken away goes on with what it had begun."""
+    if await _is_in_progress(snapshots, repository):
+        return True
+    return bool(await _recovered_indices(snapshots, repository) or await _failed_indices(snapshots, repository))
+
+
+async def await_restore(snapshots: SnapshotClient, repository: str, safety_snapshot: str = "") -> list[str]:
+    """Wait for the restore and return the restored indices. Raises Failure if any of them is incomplete."""
+    # another process's work: nothing tells of its end
+    while await retry_while_unreachable(lambda: _is_in_progress(snapshots, repository)):  # noqa: ASYNC110
+        await asyncio.sleep(POLL_SECONDS)
+    names = await _recovered_indices(snapshots, repository)
+    lost = sorted({*await _failed_indices(snapshots, repository), *await _red_indices(snapshots, names)})
+    if lost:
+        undo = f". The previous data is in the snapshot {safety_snapshot}" if safety_snapshot else ""
+        raise Failure(
+            RESTORE_INCOMPLETE, f"{', '.join(lost[:10])} did not come back whole; see _cluster/allocation/explain{undo}"
+        )
+    return names
+
+
+async def _red_indices(snapshots: SnapshotClient, names: Sequence[str]) -> list[str]:
+    if not names:
+        return []
+    response = await snapshots.request("GET", "/_cluster/health?level=indices&filter_path=indices.*.status")
+    states = response.get("indices", {})
+    return [name for name in names if states.get(name, {}).get("status") == "red"]

@@ -1,0 +1,284 @@
+"""`python -m es_operator restore`: selects a snapshot and restores indices from it."""
+
+from __future__ import annotations
+
+import argparse
+import asyncio
+import contextlib
+import logging
+from collections.abc import Sequence
+from datetime import datetime
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+
+from common.snapshot.catalog import OWNER_MARKER
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.failure import PERMANENT_REASONS, Failure
+from common.snapshot.manifest import Owner
+from common.snapshot.s3 import Bucket, BucketConfig
+from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
+from es_operator.jobs import safety
+from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, restore_has_started
+from es_operator.jobs.repository import CONNECT_TIMEOUT_SECONDS, connect_when_ready, ensure_repository
+from es_operator.observation.restore import RestoreResult
+
+log = logging.getLogger(__name__)
+SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
+FEATURE_STATES_UNSUPPORTED = "FeatureStatesUnsupported"
+INDEX_LATEST_BLOB, SNAPSHOT_BLOB_PREFIX = "index.latest", "snap-"
+"""Every repository has this object at its top, and one that begins so for each snapshot."""
+NODE_FILTER_SETTINGS = [
+    f"index.routing.allocation.{kind}.{by}"
+    for kind in ("require", "include", "exclude")
+    for by in ("_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip")
+]
+"""Index settings that name nodes of the cluster that was snapshotted: its shards would never find a place here."""
+ALLOCATION_SETTINGS = ("enable", "awareness.*", "exclude.*", "include.*", "require.*")
+"""Persistent settings that global state brings back, from a moment when the former cluster may have drained a node."""
+PERMANENT_FAILURES = PERMANENT_REASONS | {
+    PLUGIN_MISSING,
+    SNAPSHOT_MISSING,
+    INDEX_EXISTS,
+    RESTORE_INCOMPLETE,
+    FEATURE_STATES_UNSUPPORTED,
+}
+
+
+class RestoreRequest(Struct, frozen=True, kw_only=True):
+    """All that a run needs to know."""
+
+    host: str
+    place: BucketConfig
+    base_path: str = ""
+    below: str = ""
+    """Where the repository is not known exactly: the newest one below this path."""
+    repository: str
+    """A name of its own for each restore. By it a Job finds again what it had begun."""
+    client: str = ""
+    key: str = ""
+    before: str = ""
+    indices: tuple[str, ...] = ()
+    rename_pattern: str = ""
+    rename_replacement: str = ""
+    global_state: bool = False
+    feature_states: tuple[str, ...] = ()
+    safety_repository: str = ""
+    """Where the safety snapshot goes; empty to take none."""
+    earlier_paths: bool = False
+    """If `base_path` has no such snapshot, try the paths that the cluster had under earlier UIDs."""
+
+
+async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_SECONDS) -> RestoreResult:
+    """Restore, and return when every shard is back. Raises Failure."""
+    async with connect_when_ready(request.host, timeout) as (snapshots, cluster_uuid):
+        base = (
+            await asyncio.to_thread(lambda: newest_repository_path(Bucket(request.place), request))
+            if request.below
+            else request.base_path
+        )
+        try:
+            return await restore_from_path(snapshots, request, base)
+        except Failure as failed:
+            if failed.reason != SNAPSHOT_MISSING or not request.earlier_paths:
+                raise
+            for path in await asyncio.to_thread(lambda: find_earlier_paths(Bucket(request.place), base, cluster_uuid)):
+                try:
+                    return await restore_from_path(snapshots, request, path)
+                except Failure as earlier:
+                    if earlier.reason != SNAPSHOT_MISSING:
+                        raise
+            raise
+
+
+async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> RestoreResult:
+    """The same, into a cluster that answers, from a repository that is known."""
+    if request.feature_states and not snapshots.version.has_feature_states:
+        raise Failure(
+            FEATURE_STATES_UNSUPPORTED,
+            "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead.",
+        )
+    settings = {
+        "bucket": request.place.bucket,
+        "base_path": base,
+        "client": request.client,
+        "endpoint": request.place.endpoint,
+        "region": request.place.region,
+        "path_style_access": "true" if request.place.path_style else "",
+        "readonly": "true",  # one cluster alone may write there
+    }
+    await ensure_repository(snapshots, request.repository, {name: value for name, value in settings.items() if value})
+    try:
+        chosen = select_snapshot(await snapshots.list_(request.repository, request.key or "*"), request, base)
+        log.info("The snapshot is chosen", extra={"snapshot": chosen.snapshot, "state": chosen.state})
+        overwrites = bool(request.global_state or request.feature_states)
+        if not await restore_has_started(snapshots, request.repository):
+            closed = await safety.closed_indices(snapshots)
+            # The new names follow from a Java regular expression, so any closed index may be a target.
+            targets = closed if request.rename_pattern else closed.intersection(chosen.indices)
+            overwrites = overwrites or bool(targets)
+            if overwrites and await safety.is_registered(snapshots, request.safety_repository):
+                await safety.take_safety_snapshot(
+                    snapshots, request.safety_repository, safety.snapshot_name(request.repository), targets
+                )
+            await _start_restore(snapshots, request, chosen)
+        saved = safety.snapshot_name(request.repository)
+        saved = saved if await safety.exists(snapshots, request.safety_repository, saved) else ""
+        if request.global_state:  # also where another pod began: it may have ended before it came to this
+            await _reset_allocation_settings(snapshots)
+        names = await await_restore(snapshots, request.repository, saved)
+    finally:
+        with contextlib.suppress(Failure):
+            await snapshots.unregister(request.repository)
+    return RestoreResult(
+        key=chosen.snapshot, indices=len(names), safety_snapshot=saved, unprotected=overwrites and not saved
+    )
+
+
+def newest_repository_path(bucket: Bucket, request: RestoreRequest) -> str:
+    """The repository that was written to last: that of a cluster whose resource, and so its UID, is gone.
+
+    Not one that has nothing from before the time that is asked for, such as that of the new cluster of the name.
+    """
+    before = _parse_cutoff(request.before)
+    folders = [
+        folder
+        for folder in bucket.folders(f"{request.below}/")
+        if not request.before or any(o.modified < before for o in bucket.list_(f"{folder}{SNAPSHOT_BLOB_PREFIX}"))
+    ]
+    found = [o for folder in folders for o in bucket.list_(f"{folder}{INDEX_LATEST_BLOB}")]
+    if not found:
+        raise Failure(SNAPSHOT_MISSING, f"{bucket.name} has no snapshots below {request.below}/")
+    return max(found, key=lambda o: o.modified).key.removesuffix(f"/{INDEX_LATEST_BLOB}")
+
+
+def _parse_cutoff(before: str) -> float:
+    return datetime.fromisoformat(before).timestamp() if before else float("inf")
+
+
+def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> SnapshotInfo:
+    """The one that is named, else the newest good one. A partial one only where it is named."""
+    before = _parse_cutoff(request.before)
+    usable = (
+        found
+        if request.key
+        else [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
+    )
+    fit = [s for s in usable if s.taken < before]
+    if not fit:
+        what = request.key or "no good snapshot"
+        raise Failure(
+            SNAPSHOT_MISSING,
+            f"{what} is in {request.place.bucket}/{base}" if not request.key else f"{what} is not there",
+        )
+    return fit[-1]
+
+
+async def _start_restore(snapshots: SnapshotClient, request: RestoreRequest, chosen: SnapshotInfo) -> None:
+    body: dict[str, Any] = {
+        "indices": ",".join(request.indices) or "*",
+        "ignore_unavailable": True,
+        "partial": chosen.state == "PARTIAL",
+        "include_global_state": request.global_state,
+        "ignore_index_settings": NODE_FILTER_SETTINGS,
+    }
+    if snapshots.version.has_feature_states and (request.global_state or request.feature_states):
+        # Otherwise global state replaces the live system indices, whatever `indices` and the renaming say.
+        body["feature_states"] = list(request.feature_states) or ["none"]
+    if request.rename_pattern:
+        # An alias on both the old and the renamed index would double what searches find.
+        body |= {
+            "rename_pattern": request.rename_pattern,
+            "rename_replacement": request.rename_replacement,
+            "include_aliases": False,
+        }
+    try:
+        await snapshots.restore(request.repository, chosen.snapshot, body)
+    except Failure as refused:
+        if "open index with same name" in refused.message:
+            raise Failure(INDEX_EXISTS, f"{refused.message}; delete it, or give spec.rename") from None
+        raise
+
+
+async def _reset_allocation_settings(snapshots: SnapshotClient) -> None:
+    settings = {f"cluster.routing.allocation.{name}": None for name in ALLOCATION_SETTINGS}
+    await snapshots.request("PUT", "/_cluster/settings", {"persistent": settings})
+
+
+def find_earlier_paths(bucket: Bucket, current: str, cluster_uuid: str) -> list[str]:
+    """The sibling paths that belong to this Elasticsearch cluster UUID, most recently claimed first."""
+    folders = (folder for folder in bucket.folders(f"{current.rpartition('/')[0]}/") if folder != f"{current}/")
+    markers = sorted(
+        (found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)), key=lambda o: -o.modified
+    )
+    return [
+        marker.key.removesuffix(f"/{OWNER_MARKER}")
+        for marker in markers
+        if _owner_cluster_uuid(bucket, marker.key) == cluster_uuid
+    ]
+
+
+def _owner_cluster_uuid(bucket: Bucket, key: str) -> str:
+    try:
+        return msgspec.json.decode(bucket.read(key), type=Owner).cluster_id
+    except msgspec.MsgspecError:
+        return ""
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Restore, and say in the termination message what became of it. Returns the exit code."""
+    options = parser().parse_args(arguments)
+
+    def work() -> bytes:
+        return msgspec.json.encode(asyncio.run(run_restore(request_from_options(options), options.patience)))
+
+    def failed(reason: str, message: str) -> bytes:
+        return msgspec.json.encode(RestoreResult(reason=reason, message=message))
+
+    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+
+
+def parser() -> argparse.ArgumentParser:
+    """The options; objects/ writes them."""
+    known = argparse.ArgumentParser(prog="es-operator restore", description="Put indices back from a snapshot in S3.")
+    known.add_argument("--host", required=True, help="a Service or address of the cluster")
+    add_bucket_options(known)
+    place = known.add_mutually_exclusive_group()
+    place.add_argument("--base-path", default="", metavar="PATH", help="of the repository")
+    place.add_argument("--below", default="", metavar="PATH", help="the newest repository below this path")
+    known.add_argument("--repository", required=True, metavar="NAME", help="that it is registered as for the time")
+    known.add_argument("--client", default="", metavar="NAME", help="of the S3 client in the nodes' keystore")
+    known.add_argument("--key", default="", metavar="SNAPSHOT")
+    known.add_argument("--before", default="", metavar="TIME")
+    known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
+    known.add_argument("--rename-pattern", default="")
+    known.add_argument("--rename-replacement", default="")
+    known.add_argument("--global-state", action="store_true")
+    known.add_argument("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME")
+    known.add_argument("--safety-repository", default="", metavar="NAME", help="save what is overwritten there first")
+    known.add_argument("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
+    known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
+    add_termination_log_option(known)
+    return known
+
+
+def request_from_options(options: argparse.Namespace) -> RestoreRequest:
+    """The options as a wish."""
+    return RestoreRequest(
+        host=options.host,
+        place=bucket_config_from(options),
+        base_path=options.base_path,
+        below=options.below,
+        repository=options.repository,
+        client=options.client,
+        key=options.key,
+        before=options.before,
+        indices=tuple(options.indices),
+        rename_pattern=options.rename_pattern,
+        rename_replacement=options.rename_replacement,
+        global_state=options.global_state,
+        feature_states=tuple(options.feature_states),
+        safety_repository=options.safety_repository,
+        earlier_paths=options.earlier_paths,
+    )

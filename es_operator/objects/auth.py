@@ -1,0 +1,89 @@
+"""The desired users and roles of a cluster, and the file realm files that hold them."""
+
+from __future__ import annotations
+
+from collections import defaultdict
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+
+from common.resources.fields import PasswordSource
+from es_operator.api.security import Auth, ElasticsearchRole
+from es_operator.observation.auth import ELASTIC_USER, KIBANA_USER, OPERATOR_USER
+from es_operator.observation.layout import Layout
+
+OPERATOR_ROLE: Mapping[str, Any] = {
+    "cluster": ["all"],
+    # Not `all`: it looks after indices, and has no business in reading them.
+    "indices": [{"names": ["*"], "privileges": ["manage"], "allow_restricted_indices": True}],
+}
+USERS_FILE, USERS_ROLES_FILE, ROLES_FILE = "users", "users_roles", "roles.yml"
+
+
+class RealmUser(Struct, frozen=True, kw_only=True):
+    """A user as he is wanted."""
+
+    roles: tuple[str, ...]
+    password: PasswordSource
+    made: bool = False
+    """The operator makes the password where there is none."""
+
+
+class FileRealm(Struct, frozen=True, kw_only=True):
+    """Users and roles as they are wanted, the operator's own among them."""
+
+    users: Mapping[str, RealmUser]
+    roles: Mapping[str, Mapping[str, Any]]
+
+
+def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
+    """What the resource asks for, and what is always there."""
+    auth, secrets = auth or Auth(), layout.secrets
+    users = {user.name: RealmUser(roles=tuple(user.roles), password=user.password_secret) for user in auth.users}
+    users[OPERATOR_USER] = RealmUser(
+        roles=(OPERATOR_USER,), password=PasswordSource(name=secrets.operator_user), made=True
+    )
+    mine = auth.elastic_password_secret
+    users[ELASTIC_USER] = RealmUser(
+        roles=("superuser",), password=mine or PasswordSource(name=secrets.elastic_user), made=mine is None
+    )
+    if layout.kibana:
+        users[KIBANA_USER] = RealmUser(
+            roles=("kibana_system",), password=PasswordSource(name=secrets.kibana_user), made=True
+        )
+    roles = {role.name: _role_definition(role) for role in auth.roles}
+    return FileRealm(users=users, roles={**roles, OPERATOR_USER: OPERATOR_ROLE})
+
+
+def _role_definition(role: ElasticsearchRole) -> dict[str, Any]:
+    """As roles.yml has it."""
+    indices = [
+        {"names": i.names, "privileges": i.privileges, "allow_restricted_indices": i.allow_restricted_indices}
+        for i in role.indices
+    ]
+    applications = msgspec.to_builtins(role.applications)
+    found = {"cluster": role.cluster, "indices": indices, "applications": applications, "run_as": role.run_as}
+    return {name: value for name, value in found.items() if value}
+
+
+def realm_files(realm: FileRealm, hashes: Mapping[str, str]) -> dict[str, bytes]:
+    """All three. A user without a hash is left out."""
+    members: dict[str, list[str]] = defaultdict(list)
+    for name, user in sorted(realm.users.items()):
+        for role in user.roles:
+            if name in hashes:
+                members[role].append(name)
+    roles = "".join(f"{name}: {msgspec.json.encode(role).decode()}\n" for name, role in sorted(realm.roles.items()))
+    return {
+        USERS_FILE: "".join(f"{name}:{text}\n" for name, text in sorted(hashes.items())).encode(),
+        USERS_ROLES_FILE: "".join(f"{role}:{','.join(names)}\n" for role, names in sorted(members.items())).encode(),
+        ROLES_FILE: roles.encode(),  # JSON is YAML, so nothing that a user writes can break out of its line
+    }
+
+
+def parse_users_file(users: bytes) -> dict[str, str]:
+    """What a file of users holds."""
+    pairs = (line.partition(":") for line in users.decode().splitlines())
+    return {name: text for name, _, text in pairs if text}

@@ -1,0 +1,118 @@
+"""What stands beside a cluster: Kibana, Cerebro, and who may connect. All of it goes again when it is not asked for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from common.control.plan import Delete, Step
+from common.workload.manifests import container_security, owner_reference, pod_security
+from common.workload.names import INSTANCE, MANAGED_BY, selector
+from es_operator.api.versions import Version, image_tag, parse_version
+from es_operator.objects.metadata import TEMPLATES
+from es_operator.objects.names import APPLICATION, AUXILIARY_LABEL, OPERATOR, cluster_labels
+from es_operator.observation.cluster import Observation
+from es_operator.observation.layout import Companion
+from es_operator.observation.tls import HTTP
+
+PORTS = {"kibana": 5601, "cerebro": 9000}
+PULL_POLICIES = ("Always", "IfNotPresent", "Never")
+RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # of the images of both
+_KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # of Kibana; before, it knew one URL only
+
+
+def companion_objects(observed: Observation) -> Iterator[dict[str, Any]]:
+    """Deployment and Service of each, and what it is set up by."""
+    for companion in observed.layout.companions:
+        yield from TEMPLATES.render_all(
+            companion.kind, **_template_values(observed, companion), **_application_values(observed, companion)
+        )
+
+
+def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
+    """Who may connect, where the resource says so."""
+    spec = observed.hub.network_policy
+    if spec is None:
+        return
+    anybody_near: list[dict[str, Any]] = [{"podSelector": {}}]
+    yield TEMPLATES.render(
+        "network_policy",
+        metadata=_auxiliary_metadata(observed, observed.layout.budget, "network-policy"),
+        selector=selector(APPLICATION, observed.key.kind, observed.key.name),
+        ours={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
+        operator=OPERATOR,
+        http=anybody_near if spec.http is None else spec.http,
+        transport=spec.transport,
+    )
+
+
+def delete_unused_objects(observed: Observation) -> Iterator[Step]:
+    """What stands there and is not asked for any more."""
+    desired = {(o["kind"], o["metadata"]["name"]) for o in (*companion_objects(observed), *network_policies(observed))}
+    for found in observed.beside:
+        if (found.kind, found.name) not in desired:
+            delete = Delete(found.api_version, found.kind, observed.key.namespace, found.name, found.uid)
+            yield Step(delete, f"{found.name} is not asked for any more")
+
+
+def _template_values(observed: Observation, companion: Companion) -> dict[str, Any]:
+    pull_secrets = [{"name": name} for name in observed.hub.image_pull_secrets]
+    return {
+        "metadata": _auxiliary_metadata(observed, companion.name, companion.kind),
+        "labels": _pod_labels(observed, companion),
+        "pod_security": pod_security(RUN_AS_USER, RUN_AS_GROUP),
+        "container_security": container_security(read_only_root=False),
+        "image": companion.image,
+        "pull_policy": companion.pull_policy if companion.pull_policy in PULL_POLICIES else "",
+        "pull_secrets": pull_secrets,
+        "service_account": companion.service_account,
+        "port": PORTS[companion.kind],
+        "url": f"{'https' if observed.tls.config.secured else 'http'}://{observed.layout.http_service}:9200",
+        "certificates": observed.layout.secrets.http if observed.tls.config.secured else "",
+        "certificates_read": _certificate_revision(observed, companion),
+    }
+
+
+def _certificate_revision(observed: Observation, companion: Companion) -> str:
+    """Kibana shows one itself, which is renewed every two months. Both go by an authority that may change."""
+    leaf = observed.tls.leaves.get(HTTP)
+    if leaf is None:
+        return ""
+    return f"{leaf.fingerprint[:16]} {leaf.trust}" if companion.kind == "kibana" else leaf.trust
+
+
+def _application_values(observed: Observation, companion: Companion) -> Mapping[str, Any]:
+    if companion.kind == "cerebro":
+        name = f"{observed.key.name}-cerebro"
+        return {
+            "config_metadata": _auxiliary_metadata(observed, name, companion.kind),
+            "configuration": name,
+            "users_configuration": companion.configuration,
+            "cluster": observed.key.name,
+        }
+    version = parse_version(image_tag(companion.image))
+    return {
+        "hosts_variable": "ELASTICSEARCH_URL" if version and version < _KIBANA_HOSTS_SINCE else "ELASTICSEARCH_HOSTS",
+        "user_secret": observed.layout.secrets.kibana_user if observed.tls.config.secured else "",
+        "password_read": observed.auth.kibana,
+    }
+
+
+def _auxiliary_metadata(observed: Observation, name: str, beside: str) -> dict[str, Any]:
+    return {
+        "name": name,
+        "namespace": observed.key.namespace,
+        "labels": {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: beside},
+        "ownerReferences": [owner_reference(observed.resource, observed.meta)],
+    }
+
+
+def _pod_labels(observed: Observation, companion: Companion) -> dict[str, str]:
+    """Those of 2017, and the name of the application: none by which a pod would be taken for a node."""
+    return {
+        "app.kubernetes.io/name": companion.kind,
+        "app.kubernetes.io/instance": observed.key.name,
+        "component": observed.layout.user_labels.get("component", observed.key.name),
+        "role": companion.kind,
+        "name": companion.name,
+    }

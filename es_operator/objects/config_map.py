@@ -1,0 +1,68 @@
+"""Builds the ConfigMap that holds each node group's elasticsearch.yml and the cluster record."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from es_operator.objects.metadata import metadata
+from es_operator.objects.names import settings_file
+from es_operator.objects.settings import bootstrap_settings, node_settings, render_settings, settings_hash
+from es_operator.objects.workloads import group_release, image_for_version, old_template_hash
+from es_operator.observation.cluster import Observation
+from es_operator.observation.state import (
+    ABANDONED_MASTERS_KEY,
+    IMAGE_KEY,
+    INITIAL_MASTERS_KEY,
+    TLS_KEY,
+    UUID_KEY,
+    VERSION_KEY,
+    encode_tls_config,
+)
+from es_operator.observation.upgrade import Release
+
+
+def config_map(
+    observed: Observation, release: Release, initial_masters: Sequence[str], abandoned_masters: Sequence[str]
+) -> dict[str, Any]:
+    """elasticsearch.yml of each group, and what has to be remembered."""
+    data = _files_in_use(observed)
+    for group in observed.layout.groups:
+        effective = group_release(observed, group, release)
+        static = node_settings(
+            observed, group, effective.version, old_defaults=bool(old_template_hash(observed, group, effective))
+        )
+        bootstrap = bootstrap_settings(observed, group, effective.version, initial_masters)
+        data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **bootstrap})
+    if initial_masters:
+        data[INITIAL_MASTERS_KEY] = ",".join(initial_masters)
+    if abandoned_masters:
+        data[ABANDONED_MASTERS_KEY] = ",".join(abandoned_masters)
+    data[UUID_KEY] = observed.cluster_uuid
+    data |= encode_tls_config(observed.tls.config, TLS_KEY)
+    newest = observed.newest_started_version
+    if newest is not None:
+        data |= {VERSION_KEY: str(newest), IMAGE_KEY: image_for_version(observed, newest)}
+    return {
+        "apiVersion": "v1",
+        "kind": "ConfigMap",
+        "metadata": metadata(observed, observed.layout.config_map),
+        "data": data,
+    }
+
+
+def _files_in_use(observed: Observation) -> dict[str, str]:
+    """Those that a pod or a template still names; all of a group that is being removed, since they cannot be rebuilt.
+
+    During an import, or with a late cache, only its PVCs or Elasticsearch may show that such a group exists.
+    """
+    named = {settings_file(p.group, p.config) for p in observed.pods}
+    named |= {settings_file(w.name, w.config) for w in observed.workloads}
+    groups = {w.name for w in observed.workloads} | {c.group for c in observed.claims if not c.drained}
+    files = observed.record.files if observed.record is not None else {}
+    if observed.cluster is not None and observed.cluster.formed:
+        groups |= {node.name.rpartition("-")[0] for node in observed.cluster.nodes}
+    elif observed.cluster_uuid:
+        groups |= {key.rpartition("-")[0] for key in files}
+    going = tuple(f"{name}-" for name in groups if observed.layout.group(name) is None)
+    return {key: text for key, text in files.items() if key in named or key.startswith(going)}

@@ -1,0 +1,30 @@
+"""The templates, object metadata and pod selector that all builders share."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from common.workload import names
+from common.workload.manifests import owner_reference
+from common.workload.templates import Templates
+from es_operator.objects.names import APPLICATION, cluster_labels
+from es_operator.observation.cluster import Observation
+
+TEMPLATES = Templates("es_operator.objects")
+
+
+def metadata(observed: Observation, name: str, annotations: Mapping[str, str] | None = None) -> dict[str, Any]:
+    """The metadata of an owned object."""
+    return {
+        "name": name,
+        "namespace": observed.key.namespace,
+        "labels": cluster_labels(observed.key, observed.layout),
+        **({"annotations": dict(annotations)} if annotations else {}),
+        "ownerReferences": [owner_reference(observed.resource, observed.meta)],
+    }
+
+
+def selector(observed: Observation, **more: str) -> dict[str, str]:
+    """Labels that select pods of this cluster."""
+    return {**names.selector(APPLICATION, observed.key.kind, observed.key.name), **more}

@@ -1,0 +1,168 @@
+"""Labels, annotations and object names, and the layout of a cluster for each resource type."""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Iterator
+
+from common.control.key import Key
+from common.resources.kind import CustomResource
+from common.workload import names
+from es_operator.api import enterprises_v1
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.api.enterprises_v1 import CLIENT
+from es_operator.api.enterprises_v1_types import ClusterSpec
+from es_operator.api.v1 import ElasticsearchClusterSpec, NodeSet
+from es_operator.observation.layout import Companion, Layout, NodeGroup, SecretNames
+
+OPERATOR = "es-operator"
+APPLICATION = "elasticsearch"
+GROUP_LABEL = "triad.dev/group"
+MASTER_LABEL = "triad.dev/master-eligible"
+SERVING_LABEL = "triad.dev/serves-clients"
+AUXILIARY_LABEL = "triad.dev/beside"
+"""Label of what is no part of the cluster itself, and goes when it is not asked for any more."""
+FILES_ANNOTATION = "triad.dev/files"
+"""Annotation of pods: which certificates and users their kubelet was told to fetch (see common/workload/told.py)."""
+DRAINED_ANNOTATION = "triad.dev/drained"
+"""Annotation of a PVC whose node held no shard when it was removed. The value is the PVC's own UID."""
+CLUSTER_RECORD_ANNOTATION = "triad.dev/cluster-record"
+"""Annotation of PVCs: the cluster UUID, the newest version that has run and its image, separated by spaces."""
+_INVALID_NAME_CHARACTERS = re.compile(r"[^a-z0-9]+")
+
+
+def layout_of(key: Key, resource: CustomResource, hub: ElasticsearchClusterSpec) -> Layout:
+    """The layout of a resource, by its type."""
+    if resource.kind.key == enterprises_v1.KIND.key:
+        return _legacy_layout(key.name, resource.spec, hub)
+    return _v1_layout(key.name, hub)
+
+
+def cluster_labels(key: Key, layout: Layout) -> dict[str, str]:
+    """The labels of every object of a cluster."""
+    return {**names.labels(OPERATOR, APPLICATION, key.kind, key.name), **layout.user_labels}
+
+
+def settings_file(group: str, config: str) -> str:
+    """The key of a group's elasticsearch.yml in the ConfigMap, by the hash of its settings.
+
+    Each edit makes a new file: a node that dies before its turn comes back with the settings that it knows. Otherwise a
+    mistake in spec.config, or a setting of the next version, would take down whatever happens to restart.
+    """
+    return f"{group}-{config}.yml"
+
+
+def distribute(count: int, parts: int) -> list[int]:
+    """`count` dealt out round robin: 4 over 3 is 2, 1, 1."""
+    return [count // parts + (i < count % parts) for i in range(parts)]
+
+
+def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
+    groups: list[NodeGroup] = []
+    for node_set in hub.node_sets:
+        base = f"{name}-es-{node_set.name}"
+        groups += _groups_by_zone(base, node_set, list(node_set.zones), node_set.storage.storage_class_name)
+    return Layout(
+        groups=tuple(groups),
+        http_service=f"{name}-es",
+        discovery_service=f"{name}-es-discovery",
+        config_map=f"{name}-es-config",
+        keystore=f"{name}-es-keystore",
+        budget=f"{name}-es",
+        secrets=SecretNames(
+            ca=f"{name}-es-ca",
+            transport=f"{name}-es-transport-tls",
+            http=f"{name}-es-http-tls",
+            users=f"{name}-es-users",
+            operator_user=f"{name}-es-operator-user",
+            elastic_user=f"{name}-es-elastic-user",
+        ),
+        keep_secrets=any(node_set.storage.when_deleted == "Retain" for node_set in hub.node_sets),
+        claim="data",
+        data_path=f"{DISTRIBUTIONS[hub.distribution].home}/data",
+        user_labels={},
+    )
+
+
+def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec) -> Layout:
+    """Names as of 2017: es-data-<cluster>-<zone>, with the class or `default` where no zones are given."""
+    groups: list[NodeGroup] = []
+    own_class = legacy.storage.storage_class or None
+    zone_classes = bool(legacy.storage.storage_class_provisioner and legacy.zones and own_class is None)
+    for node_set in hub.node_sets:
+        base = f"es-{node_set.name}-{name}"
+        if node_set.name == CLIENT:
+            groups.append(NodeGroup(base, node_set, None, node_set.count, "Deployment"))
+        elif node_set.zones:
+            groups += _groups_by_zone(base, node_set, list(node_set.zones), own_class, zone_classes=zone_classes)
+        else:
+            suffix = _sanitize(own_class or "default")
+            groups.append(NodeGroup(f"{base}-{suffix}", node_set, None, node_set.count, storage_class=own_class))
+    return Layout(
+        groups=tuple(groups),
+        http_service=f"elasticsearch-{name}",
+        discovery_service=f"elasticsearch-discovery-{name}",
+        data_service=f"es-data-svc-{name}",
+        config_map=f"es-config-{name}",
+        keystore=f"es-keystore-{name}",
+        budget=f"elasticsearch-{name}",
+        secrets=SecretNames(
+            ca=f"es-ca-{name}",
+            transport=f"es-transport-certs-{name}",
+            http=f"es-http-certs-{name}",
+            users=f"es-users-{name}",
+            operator_user=f"es-operator-user-{name}",
+            elastic_user=f"es-elastic-user-{name}",
+            kibana_user=f"es-kibana-user-{name}",
+            legacy_certificates=f"es-certs-{name}",
+        ),
+        companions=tuple(_companions(name, legacy)),
+        auxiliary_services=(f"kibana-{name}", f"cerebro-{name}"),
+        keep_secrets=legacy.keep_secrets_on_delete,
+        claim="es-data",
+        data_path="/data",
+        legacy_data_path="/data/data",
+        user_labels={"component": f"elasticsearch-{name}", "cluster": name},
+        role_label=True,
+        zone_classes=zone_classes,
+    )
+
+
+def _companions(name: str, legacy: ClusterSpec) -> Iterator[Companion]:
+    kibana, cerebro = legacy.kibana, legacy.cerebro
+    if kibana is not None and kibana.image:
+        yield Companion(
+            kind="kibana", name=f"kibana-{name}", image=kibana.image, pull_policy=kibana.image_pull_policy,
+            service_account=kibana.service_account_name,
+        )  # fmt: skip
+    if cerebro is not None and cerebro.image:
+        yield Companion(
+            kind="cerebro", name=f"cerebro-{name}", image=cerebro.image, pull_policy=cerebro.image_pull_policy,
+            service_account=cerebro.service_account_name, configuration=cerebro.configuration,
+        )  # fmt: skip
+
+
+def _groups_by_zone(
+    base: str, node_set: NodeSet, zones: list[str], storage_class: str | None, *, zone_classes: bool = False
+) -> list[NodeGroup]:
+    if not zones:
+        return [NodeGroup(base, node_set, None, node_set.count, storage_class=storage_class)]
+    return [
+        NodeGroup(
+            f"{base}-{_sanitize(zone)}", node_set, zone, count,
+            storage_class=_sanitize(zone) if zone_classes else storage_class,
+        )
+        for zone, count in zip(zones, distribute(node_set.count, len(zones)), strict=True)
+    ]  # fmt: skip
+
+
+def _sanitize(text: str) -> str:
+    """Text as part of an object's name: zones are label values and may hold capitals, dots and underscores."""
+    return _INVALID_NAME_CHARACTERS.sub("-", text.lower()).strip("-")
+
+
+def duplicate_group_name(layout: Layout) -> str | None:
+    """A name that two groups would share, such as those of the zones `a.b` and `a-b`."""
+    name, times = Counter(g.name for g in layout.groups).most_common(1)[0] if layout.groups else ("", 0)
+    return name if times > 1 else None

@@ -1,0 +1,57 @@
+"""Builds generated Secrets and decides their owner. Only act/ calls the builder, so no plan holds a key."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.key import Key
+from common.control.pvc_protection import PRUNE_PROTECTION
+from common.kube.objects import ObjectMeta
+from common.resources.kind import CustomResource
+from common.workload.manifests import owner_reference
+from es_operator.objects.metadata import TEMPLATES
+from es_operator.objects.names import cluster_labels
+from es_operator.observation.layout import Layout
+
+LEGACY_CERTIFICATE_KEYS = {"ca.pem": "ca.crt", "node.pem": "tls.crt", "node-key.pem": "tls.key"}
+"""Under which keys its users mounted the certificates that the operator of that year made."""
+TLS_SECRET_TYPE, OPAQUE_SECRET_TYPE = "kubernetes.io/tls", "Opaque"
+
+
+def secret_manifest(
+    key: Key, resource: CustomResource, layout: Layout, kind: str, name: str, annotations: Mapping[str, str],
+    data: Mapping[str, str],
+) -> dict[str, Any]:  # fmt: skip
+    """A whole Secret; `data` is in base64. Where Secrets shall outlive the cluster, nobody owns them."""
+    owner = owner_reference(resource.kind.resource, resource.metadata)
+    if name == layout.secrets.legacy_certificates:
+        data = {**data, **{old: data[new] for old, new in LEGACY_CERTIFICATE_KEYS.items()}}
+    if layout.keep_secrets:
+        annotations = {**PRUNE_PROTECTION, **annotations}
+    return TEMPLATES.render(
+        "secret",
+        type=kind,
+        name=name,
+        namespace=key.namespace,
+        labels=cluster_labels(key, layout),
+        annotations=annotations,
+        owners=[] if layout.keep_secrets else [owner],
+        data=data,
+    )
+
+
+def outlives_cluster(name: str, layout: Layout) -> bool:
+    """Whether the Secret is kept when the cluster's resource is deleted."""
+    return layout.keep_secrets and name in msgspec.structs.astuple(layout.secrets)
+
+
+def has_wrong_owner(secret: ObjectMeta, resource: CustomResource, layout: Layout) -> bool:
+    """Whether the Secret's owner reference has to be added or removed."""
+    if outlives_cluster(secret.name, layout):
+        return secret.controller is not None and secret.controller.uid == resource.metadata.uid
+    # A user's own Secret may carry the cluster's labels.
+    generated = secret.name in (layout.keystore, *msgspec.structs.astuple(layout.secrets))
+    return generated and secret.controller is None

@@ -1,0 +1,62 @@
+"""Builds the Services and the PodDisruptionBudget."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from common.workload.manifests import disruption_budget
+from es_operator.objects.metadata import TEMPLATES, metadata, selector
+from es_operator.objects.names import MASTER_LABEL, SERVING_LABEL
+from es_operator.observation.cluster import Observation
+
+
+def services(observed: Observation) -> list[dict[str, Any]]:
+    """For clients, for finding masters, and, with the names of 2017, for data nodes."""
+    layout, service = observed.layout, observed.hub.service
+    return TEMPLATES.render_all(
+        "services",
+        http_metadata=metadata(observed, layout.http_service, service.annotations),
+        http_selector=_http_selector(observed),
+        type=service.type,
+        node_port=service.node_port,
+        discovery_metadata=metadata(observed, layout.discovery_service),
+        discovery_selector=selector(observed, **{MASTER_LABEL: "true"}),
+        data_metadata=metadata(observed, layout.data_service) if layout.data_service else None,
+        data_selector={**layout.user_labels, "role": "data"},
+    )
+
+
+def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
+    """One pod at a time, and only while every shard has all its copies and every kind of node has more than one.
+
+    One budget for all nodes: two that each allow one data node would together allow both copies of a shard.
+    A cluster of one node may always be stopped: no waiting makes it better, and else no machine that it runs on could
+    ever be drained. A pod is ready before its node has joined, and a missing master leaves the cluster green, so every
+    node must have joined. Source: ECK #3167, #7841.
+    """
+    alone = observed.layout.size == 1 and not observed.leaving
+    green = (
+        observed.cluster is not None
+        and observed.cluster.health is not None
+        and observed.cluster.health.status == "green"
+    )
+    masters = sum(g.count for g in observed.layout.groups if g.node_set.master)
+    data_groups = sum(g.count for g in observed.layout.groups if g.node_set.data)
+    redundant = green and not observed.missing and masters > 1 and data_groups > 1
+    evictable = (alone or redundant) and not observed.terminating_claims  # an eviction would delete the volume
+    return disruption_budget(metadata(observed, observed.layout.budget), selector(observed), int(evictable))
+
+
+def _http_selector(observed: Observation) -> dict[str, str]:
+    """Whom clients talk to: coordinating-only nodes where there are any, else all but dedicated masters.
+
+    Data nodes serve as long as no coordinating-only node does: the first of those may be a minute away, or for ever.
+    """
+    layout = observed.layout
+    if layout.role_label:
+        ready = {p.group for p in observed.pods if p.ready}
+        coordinating = {g.name for g in layout.groups if g.count and not g.node_set.roles}
+        data = {g.name for g in layout.groups if g.node_set.data}
+        clients = bool(coordinating) and (not ready & data or bool(ready & coordinating))
+        return {"component": layout.user_labels["component"], "role": "client" if clients else "data"}
+    return selector(observed, **{SERVING_LABEL: "true"})

@@ -1,0 +1,141 @@
+"""The desired certificates of a cluster, and the settings and volumes through which nodes use them.
+
+Elasticsearch reloads changed files by itself. They are mounted below its config directory, the only one it may read.
+"""
+
+from __future__ import annotations
+
+from typing import Any
+
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS, SecretKeys, certificate_volume
+from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject
+from common.control.key import Key
+from common.resources.fields import duration_seconds
+from es_operator.api.security import TLS
+from es_operator.api.versions import Version
+from es_operator.observation.layout import Layout
+from es_operator.observation.state import TlsConfig
+from es_operator.observation.tls import HTTP, LEGACY, TRANSPORT
+
+CLUSTER_DOMAIN = "cluster.local"
+CONFIG_DIRECTORY = "/usr/share/elasticsearch/config"
+REALM_VOLUME = "file-realm"
+"""Volume below the folder of settings: the files of users, linked to where they are sought. A single file of a Secret
+that is mounted there would never change."""
+ACCEPTED_SECRET_KEYS = (
+    STANDARD_KEYS,
+    SecretKeys("node.pem", "node-key.pkcs8.pem", "ca.pem"),
+    SecretKeys("node.pem", "node-key.pem", "ca.pem"),
+)
+"""Kubernetes' own names, and those that the operator of 2017 gave."""
+
+
+def desired_certificates(key: Key, layout: Layout, tls: TLS, terms: TlsConfig) -> DesiredCertificates:
+    """What the operator certifies: all that no Secret of the user's is named for."""
+    secrets = {
+        HTTP: layout.secrets.http,
+        TRANSPORT: layout.secrets.transport,
+        LEGACY: layout.secrets.legacy_certificates,
+    }
+    # Only a server's: who shows this one is never admitted as a node.
+    shown = Subject(common_name="elasticsearch", names=http_names(key, layout, tls), server=True)
+    between = Subject(common_name="elasticsearch-node", names=transport_names(key, layout), server=True, client=True)
+    own = [part for part, given in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if not given]
+    if layout.secrets.legacy_certificates and terms.http != layout.secrets.legacy_certificates:
+        own.append(LEGACY)
+    return DesiredCertificates(
+        authority=layout.secrets.ca,
+        common_name=f"elasticsearch {key.name}"[:MAX_COMMON_NAME_LENGTH],
+        secrets={part: secrets[part] for part in own},
+        subjects={HTTP: shown, LEGACY: shown, TRANSPORT: between},
+        life=duration_seconds(tls.validity) or 0.0,
+    )
+
+
+def service_name(key: Key, layout: Layout) -> str:
+    """The name by which the operator knows a node, whichever it asks: that of the clients' Service."""
+    return f"{layout.http_service}.{key.namespace}.svc"
+
+
+def http_names(key: Key, layout: Layout, tls: TLS) -> tuple[str, ...]:
+    """What clients call the cluster or a node: all that Kubernetes' DNS answers to, and what the resource adds."""
+    names = ["localhost", "127.0.0.1", "::1"]
+    services = (layout.http_service, layout.discovery_service, f"*.{layout.discovery_service}")
+    for service in (*services, *layout.auxiliary_services):
+        names += _dns_names(service, key.namespace)
+    return tuple(dict.fromkeys((*names, *tls.names)))
+
+
+def transport_names(key: Key, layout: Layout) -> tuple[str, ...]:
+    """What nodes could call each other. They go by the authority alone, since addresses change with every restart."""
+    service = layout.discovery_service
+    return tuple(_dns_names(service, key.namespace) + _dns_names(f"*.{service}", key.namespace))
+
+
+def _dns_names(service: str, namespace: str) -> list[str]:
+    return [
+        service,
+        f"{service}.{namespace}",
+        f"{service}.{namespace}.svc",
+        f"{service}.{namespace}.svc.{CLUSTER_DOMAIN}",
+    ]
+
+
+def tls_settings(version: Version) -> dict[str, Any]:
+    """What turns on TLS and passwords.
+
+    Between nodes the authority alone decides, and it certifies nobody else: by name or address a node that has just
+    come back would be refused until DNS knows it. The built-in users stand in an index, `elastic` among them: turned
+    off, a file can have that name, and no node asks an index that may be missing before it lets somebody in.
+    """
+    lines: dict[str, Any] = {
+        "xpack.security.enabled": True,
+        "xpack.security.authc.reserved_realm.enabled": False,
+        **_realm_settings(version),
+        "xpack.security.transport.ssl.verification_mode": "certificate",
+        "xpack.security.transport.ssl.client_authentication": "required",
+        "xpack.security.http.ssl.client_authentication": "none",
+    }
+    for part in (TRANSPORT, HTTP):
+        lines |= {
+            f"xpack.security.{part}.ssl.enabled": True,
+            f"xpack.security.{part}.ssl.certificate": f"tls/{part}/{CERTIFICATE}",
+            f"xpack.security.{part}.ssl.key": f"tls/{part}/{KEY}",
+            f"xpack.security.{part}.ssl.certificate_authorities": [f"tls/{part}/{CA_BUNDLE}"],
+        }
+    return lines
+
+
+def _realm_settings(version: Version) -> dict[str, Any]:
+    """Named, since another realm in a user's settings would otherwise take their place; the file is asked first."""
+    if version.names_realms_by_type:
+        return {
+            "xpack.security.authc.realms.file.file1.order": -100,
+            "xpack.security.authc.realms.native.native1.order": -99,
+        }
+    return {
+        f"xpack.security.authc.realms.{kind}1.{name}": value
+        for kind, order in (("file", -100), ("native", -99))
+        for name, value in (("type", kind), ("order", order))
+    }
+
+
+def tls_volumes(layout: Layout) -> list[dict[str, Any]]:
+    """Volumes of a node's pod."""
+    secrets = layout.secrets
+    return [
+        certificate_volume("transport-tls", secrets.transport),
+        certificate_volume("http-tls", secrets.http),
+        {"name": REALM_VOLUME, "secret": {"secretName": secrets.users, "defaultMode": 0o440}},
+    ]
+
+
+def tls_mounts() -> list[dict[str, Any]]:
+    """Where its container finds them."""
+    folders = {"transport-tls": "tls/transport", "http-tls": "tls/http", REALM_VOLUME: REALM_VOLUME}
+    return [
+        *(
+            {"name": name, "mountPath": f"{CONFIG_DIRECTORY}/{folder}", "readOnly": True}
+            for name, folder in folders.items()
+        ),
+    ]

@@ -1,0 +1,195 @@
+"""Builds the StatefulSets and Deployments with their pod templates."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.pvc_protection import PRUNE_PROTECTION
+from common.workload.manifests import container_security, pod_security
+from common.workload.pod_template import merge_pod_template
+from es_operator.api.distribution import DISTRIBUTIONS
+from es_operator.api.versions import Version, parse_version
+from es_operator.objects.keystore import keystore_file_name, keystore_format, supports_generated_keystore
+from es_operator.objects.metadata import TEMPLATES, metadata, selector
+from es_operator.objects.names import GROUP_LABEL, MASTER_LABEL, SERVING_LABEL, cluster_labels, settings_file
+from es_operator.objects.settings import java_options, node_settings, settings_hash
+from es_operator.objects.storage import storage_class_for
+from es_operator.objects.tls import tls_mounts, tls_volumes
+from es_operator.observation.cluster import Observation
+from es_operator.observation.layout import NodeGroup
+from es_operator.observation.state import TLS_ANNOTATION, encode_tls_config
+from es_operator.observation.upgrade import Release
+from es_operator.observation.workloads import Workload
+
+RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # of the official images: elasticsearch, in the group root
+VERSION_ANNOTATION = "triad.dev/version"
+IMAGE_ANNOTATION = "triad.dev/original-image"
+"""The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
+WHEN_SCALED_DOWN_ANNOTATION = "triad.dev/when-scaled-down"
+"""Annotation of StatefulSets: what is to become of the volume of a node that was drained, also once nobody wants it."""
+DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
+"""Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
+TEMPLATE_HASH_ANNOTATION = "triad.dev/template-hash"
+"""Annotation of workloads that still have the pod defaults of 0.1.0."""
+
+
+def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> dict[str, Any]:
+    """The StatefulSet or Deployment of a node group."""
+    labels, effective = _pod_labels(observed, group), group_release(observed, group, release)
+    annotations = {VERSION_ANNOTATION: str(effective.version), **encode_tls_config(observed.tls.config, TLS_ANNOTATION)}
+    if observed.around.registry.image(effective.image) != effective.image:
+        annotations[IMAGE_ANNOTATION] = effective.image
+    if group.workload == "StatefulSet":
+        annotations[WHEN_SCALED_DOWN_ANNOTATION] = group.node_set.storage.when_scaled_down
+    if old_template := old_template_hash(observed, group, effective):
+        annotations[TEMPLATE_HASH_ANNOTATION] = old_template
+    common = {
+        "metadata": metadata(observed, group.name, annotations),
+        "replicas": replicas,
+        "selector": selector(observed, **{GROUP_LABEL: group.name}),
+        "template": pod_template(observed, group, effective, labels, old_defaults=bool(old_template)),
+    }
+    if group.workload == "Deployment":
+        return TEMPLATES.render("deployment", **common)
+    return TEMPLATES.render("stateful_set", **common, **_volume_values(observed, group))
+
+
+def group_release(observed: Observation, group: NodeGroup, release: Release) -> Release:
+    """The release for a node group. Deployments are upgraded after the data nodes."""
+    return (
+        _deployment_release(observed, observed.workload_for(group), release)
+        if group.workload == "Deployment"
+        else release
+    )
+
+
+def old_template_hash(observed: Observation, group: NodeGroup, release: Release) -> str:
+    """The hash of the group's template if it has to keep the pod defaults of 0.1.0; empty if it gets today's.
+
+    Upgrading the operator must restart no pod. So the first reconcile records the hash, and the defaults change only
+    together with an edit that changes the template anyway. A recreated workload follows the pods that it adopts.
+    """
+    existing = observed.workload_for(group)
+    pods = [pod.old_defaults for pod in observed.pods if pod.group == group.name]
+    if not (existing.old_defaults if existing is not None else pods and all(pods)):
+        return ""
+    template = pod_template(observed, group, release, _pod_labels(observed, group), old_defaults=True)
+    digest = hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:16]
+    return digest if existing is None or existing.template_hash in ("", digest) else ""
+
+
+def pod_template(
+    observed: Observation, group: NodeGroup, release: Release, labels: dict[str, str], *, old_defaults: bool = False
+) -> dict[str, Any]:
+    """The pods of a group, with the user's podTemplate merged over."""
+    hub, node_set, layout, version = observed.hub, group.node_set, observed.layout, release.version
+    config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
+    security = container_security(read_only_root=False)  # the keystore is made beside elasticsearch.yml
+    generated = TEMPLATES.render(
+        "pod",
+        labels=labels,
+        config_hash=config,
+        old_defaults=old_defaults,
+        secure_settings=observed.keystore.settings.digest if observed.keystore is not None else "",
+        plugins=plugin_installer(observed, group, release, security),
+        pod_security=pod_security(RUN_AS_USER, RUN_AS_GROUP),
+        container_security=security,
+        service_account=hub.service_account_name,
+        pull_secrets=[{"name": name} for name in hub.image_pull_secrets],
+        pull_policy=hub.image_pull_policy,
+        cluster_selector=selector(observed),
+        zone=group.zone,
+        zone_required=node_set.zone_placement == "Required",
+        image=release.image,
+        **DISTRIBUTIONS[hub.distribution].template_values,
+        java_options=java_options(version, node_set),
+        resources=node_set.resources,
+        config_map=layout.config_map,
+        config_key=settings_file(group.name, config),
+        keystore=layout.keystore,
+        keystore_file=keystore_file_name(keystore_format(version)),
+        reads_ours=supports_generated_keystore(version),
+        data_volume=layout.claim,
+        data_path=layout.data_path,
+        legacy_data_path="" if group.workload == "Deployment" else layout.legacy_data_path,
+        ephemeral=group.workload == "Deployment",
+        secured=observed.tls.config.secured,
+    )
+    if observed.tls.config.secured:
+        (container,) = generated["spec"]["containers"]
+        folder, *others = container["volumeMounts"]
+        container["volumeMounts"] = [folder, *tls_mounts(), *others]
+        generated["spec"]["volumes"] += tls_volumes(layout)
+    return merge_pod_template(generated, node_set.pod_template)
+
+
+def plugin_installer(
+    observed: Observation, group: NodeGroup, release: Release, security: Mapping[str, Any]
+) -> dict[str, Any] | None:
+    """The init container for `spec.plugins`; None where there are none."""
+    if not observed.hub.plugins:
+        return None
+    return TEMPLATES.render(
+        "plugins",
+        plugins=observed.hub.plugins,
+        image=release.image,
+        pull_policy=observed.hub.image_pull_policy,
+        security=security,
+        resources=group.node_set.resources,
+        **DISTRIBUTIONS[observed.hub.distribution].template_values,
+    )
+
+
+def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, Any]:
+    """What cannot be changed once the StatefulSet exists stays as it is there."""
+    existing, storage = observed.workload_for(group), group.node_set.storage
+    serves_data = observed.layout.data_service and group.node_set.data
+    return {
+        "service": observed.layout.data_service if serves_data else observed.layout.discovery_service,
+        "claim": observed.layout.claim,
+        "claim_labels": {**cluster_labels(observed.key, observed.layout), GROUP_LABEL: group.name},
+        "claim_annotations": existing.claim_annotations if existing else PRUNE_PROTECTION,
+        "storage_size": existing.storage_size if existing and existing.storage_size else storage.size,
+        "storage_class": existing.storage_class if existing else storage_class_for(observed, group),
+        "when_deleted": storage.when_deleted,
+    }
+
+
+def _pod_labels(observed: Observation, group: NodeGroup) -> dict[str, str]:
+    roles = group.node_set.roles
+    labels = {**cluster_labels(observed.key, observed.layout), GROUP_LABEL: group.name}
+    if group.node_set.master:
+        labels[MASTER_LABEL] = "true"
+    if set(roles) - {"master", "voting_only"} or not roles:
+        labels[SERVING_LABEL] = "true"
+    if observed.layout.role_label:
+        labels["role"] = group.node_set.name
+    return labels
+
+
+def _deployment_release(observed: Observation, existing: Workload | None, release: Release) -> Release:
+    """Nodes without data or a vote, which a Deployment restarts by itself, wait until all data nodes are done.
+
+    Also while nobody says how far those are. A cluster that never formed has nothing to wait for.
+    """
+    if existing is None or existing.version is None or not observed.cluster_uuid:
+        return release
+    data_groups = [parse_version(n.version) for n in observed.cluster.nodes if n.data] if observed.cluster else []
+    behind = not data_groups or any(v is not None and v < release.version for v in data_groups)
+    return (
+        Release(version=existing.version, image=existing.image)
+        if behind and existing.version < release.version
+        else release
+    )
+
+
+def image_for_version(observed: Observation, version: Version) -> str:
+    """The image by which nodes run a version, from their templates or from what was written down."""
+    existing = next((w.image for w in observed.workloads if w.version == version and w.image), "")
+    record = observed.surviving_record
+    noted = record.image if record is not None and record.version == version else ""
+    return existing or noted or f"{DISTRIBUTIONS[observed.hub.distribution].repository}:{version}"

@@ -1,0 +1,213 @@
+"""The observed state of one cluster at one moment, and the facts that rules derive from it."""
+
+from __future__ import annotations
+
+from functools import cached_property
+
+from msgspec import Struct, field
+
+from common.control.key import Key
+from common.kube.objects import ObjectMeta
+from common.kube.resource import Resource
+from common.snapshot.observation import ObservedDrills
+from es_operator.api.v1 import ElasticsearchClusterSpec
+from es_operator.api.versions import (
+    OLDEST_OPENSEARCH,
+    Version,
+    parse_version,
+    parse_versions,
+    version_from_downgrade_error,
+)
+from es_operator.observation.auth import NO_AUTH, AuthObservation
+from es_operator.observation.backup import BackupObservation
+from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState
+from es_operator.observation.environment import AuxiliaryObject, Environment, LegacyOptions
+from es_operator.observation.layout import Layout, NodeGroup
+from es_operator.observation.state import ClusterRecord, KeystoreState
+from es_operator.observation.tls import NO_TLS, TlsObservation
+from es_operator.observation.workloads import Pod, Pvc, Workload
+
+
+class Observation(Struct, frozen=True, kw_only=True, dict=True):
+    """One cluster at one moment."""
+
+    key: Key
+    resource: Resource
+    meta: ObjectMeta
+    hub: ElasticsearchClusterSpec
+    layout: Layout
+    version: Version | None
+    reported_uuid: str = ""
+    """The UUID that the resource's status holds."""
+    reported_nodes: int = 0
+    reported_degraded: bool = False
+    """This and the previous field are what the last reconcile wrote into the status."""
+    record: ClusterRecord | None = None
+    workloads: tuple[Workload, ...] = ()
+    pods: tuple[Pod, ...] = ()
+    claims: tuple[Pvc, ...] = ()
+    beside: tuple[AuxiliaryObject, ...] = ()
+    cluster: ClusterState | None = None
+    """None when no node answered."""
+    rejected: bool = False
+    """Nodes do not know the operator's password yet."""
+    tls: TlsObservation = NO_TLS
+    auth: AuthObservation = NO_AUTH
+    around: Environment = Environment()
+    notes: LegacyOptions = LegacyOptions()
+    keystore: KeystoreState | None = None
+    """None where its Secret is not there."""
+    s3_secrets: dict[str, str] = field(default_factory=dict)
+    """Secrets with the keys of schedules' destinations, each with its resourceVersion; those that are there."""
+    keys_to_move: str | None = None
+    """The Secret that lacks the S3 keys which a resource of 2017 holds; None where none does."""
+    wrongly_owned: tuple[str, ...] = ()
+    """Secrets whose owner reference has to be added or removed."""
+    snapshots: BackupObservation = BackupObservation()
+    drills: ObservedDrills = ObservedDrills()
+    now: float = 0.0
+    """Seconds since the epoch."""
+
+    def workload(self, name: str) -> Workload | None:
+        """The existing workload of this name."""
+        return next((w for w in self.workloads if w.name == name), None)
+
+    def pod(self, name: str) -> Pod | None:
+        """The pod of this name."""
+        return next((p for p in self.pods if p.name == name), None)
+
+    def workload_for(self, group: NodeGroup) -> Workload | None:
+        """The workload that runs a group now."""
+        return self.workload(group.name)
+
+    @cached_property
+    def surviving_record(self) -> ClusterRecord | None:
+        """The ConfigMap's record. If that was deleted, as with the CRD, the newest copy on a PVC."""
+        if self.record is not None:
+            return self.record
+        fields = (claim.record.split(" ") for claim in self.claims)
+        copies = [
+            ClusterRecord(cluster_uuid=f[0], version=parse_version(f[1]), image=f[2]) for f in fields if len(f) == 3
+        ]
+        return max(copies, key=lambda copy: copy.version or OLDEST_OPENSEARCH, default=None)
+
+    @property
+    def cluster_uuid(self) -> str:
+        """The cluster's identity, from whoever knows it; empty while it has never formed, as far as anybody knows."""
+        existing = self.cluster.uuid if self.cluster and self.cluster.uuid != NO_CLUSTER_UUID else ""
+        record = self.surviving_record
+        return (record.cluster_uuid if record else "") or self.reported_uuid or existing
+
+    @cached_property
+    def leaving(self) -> tuple[str, ...]:
+        """Nodes that run and are no longer wanted, in the order in which they can go: highest ordinal first."""
+        names: list[str] = []
+        for workload in self.workloads:
+            if workload.kind == "StatefulSet":
+                group = self.layout.group(workload.name)
+                desired = group.count if group else 0
+                names += [workload.node(i) for i in reversed(range(desired, workload.replicas))]
+        return tuple(names)
+
+    @cached_property
+    def losing_data_role(self) -> tuple[str, ...]:
+        """Nodes with a role for data that are to restart without one; with a shard on its volume none would start."""
+        desired = {group.name: group.node_set.data for group in self.layout.groups}
+        nodes = {n.name: n for n in self.cluster.nodes} if self.cluster else {}
+        held = (p for p in self.outdated if p.name in nodes and nodes[p.name].data)
+        return tuple(sorted(p.name for p in held if not desired.get(p.group, True)))
+
+    @cached_property
+    def draining(self) -> tuple[str, ...]:
+        """The nodes whose shards have to go elsewhere."""
+        return (*self.leaving, *self.losing_data_role)
+
+    @cached_property
+    def joined(self) -> frozenset[str]:
+        """The names of the nodes that have joined, each as the pod that it is now.
+
+        For some seconds the elected master still lists the one that was there before: by another address.
+        """
+        addresses = {p.name: p.ip for p in self.pods}
+        nodes = self.cluster.nodes if self.cluster else ()
+        return frozenset(n.name for n in nodes if not n.ip or addresses.get(n.name) == n.ip)
+
+    @cached_property
+    def missing(self) -> tuple[str, ...]:
+        """Nodes that shall run, by their StatefulSets as they are, and have not joined."""
+        expected = [w.node(i) for w in self.workloads if w.kind == "StatefulSet" for i in range(w.replicas)]
+        return tuple(name for name in expected if name not in self.joined)
+
+    @cached_property
+    def terminating_claims(self) -> tuple[Pvc, ...]:
+        """PVCs that someone else deleted, and that exist only as long as their pods do."""
+        deleted = (claim for claim in self.claims if claim.terminating and not self._is_removed(claim))
+        return tuple(claim for claim in deleted if self.pod(claim.node) is not None)
+
+    def _is_removed(self, claim: Pvc) -> bool:
+        return claim.drained and claim.node not in self.layout.nodes
+
+    def has_terminating_pvc(self, pod: Pod) -> bool:
+        """Whether deleting this pod would delete its volume."""
+        return any(claim.node == pod.name for claim in self.terminating_claims)
+
+    @cached_property
+    def stale_pods(self) -> tuple[Pod, ...]:
+        """Pods made from an older template than their StatefulSet's newest."""
+        newest = {w.name: w.update_revision for w in self.workloads if w.kind == "StatefulSet"}
+        return tuple(p for p in self.pods if newest.get(p.group) and p.revision and p.revision != newest[p.group])
+
+    @cached_property
+    def outdated(self) -> tuple[Pod, ...]:
+        """Those of them that stay."""
+        leaving = set(self.leaving)
+        return tuple(p for p in self.stale_pods if p.name not in leaving)
+
+    @cached_property
+    def running_versions(self) -> tuple[Version, ...]:
+        """The versions of the nodes that have joined, oldest first."""
+        return tuple(sorted(set(parse_versions(n.version for n in self.cluster.nodes)))) if self.cluster else ()
+
+    @property
+    def has_voting_configuration(self) -> bool:
+        """From 7.0 on masters keep one; before, and until the last of 6 is gone, a number says how many must agree."""
+        masters = parse_versions(n.version for n in self.cluster.nodes if n.master) if self.cluster else []
+        oldest = min(masters, default=self.newest_started_version or self.version)
+        return oldest is not None and oldest.has_voting_configuration
+
+    @cached_property
+    def newest_started_version(self) -> Version | None:
+        """The newest version that a node with a volume ever started on; None where none ever did.
+
+        A node writes its version onto its volume as it starts, before it joins or fails, and no older one starts there:
+        that one's last words tell where nobody looked in between.
+        """
+        templates = [self.template_version(p) for p in self.pods if p.started]
+        marked = [version_from_downgrade_error(p.said) for p in self.pods if p.said]
+        known = [
+            *self.running_versions,
+            *templates,
+            *marked,
+            self.surviving_record.version if self.surviving_record else None,
+        ]
+        if self.cluster_uuid and not any(known) and not self.hub.image:
+            known = [p.version for p in self.pods if p.started]  # the record was lost; upstream's tags are true
+        return max((v for v in known if v is not None), default=None)
+
+    def template_version(self, pod: Pod) -> Version | None:
+        """The version in a pod's template, where that is still the newest of its StatefulSet."""
+        workload = self.workload(pod.group)
+        newest = (
+            workload is not None and workload.kind == "StatefulSet" and "" != pod.revision == workload.update_revision
+        )
+        return workload.version if workload is not None and newest else None
+
+    @property
+    def masters_joined(self) -> tuple[str, ...]:
+        """Master-eligible nodes that have joined."""
+        return tuple(n.name for n in self.cluster.nodes if n.master) if self.cluster else ()
+
+    @property
+    def ready(self) -> int:
+        """The number of ready pods."""
+        return sum(p.ready for p in self.pods)

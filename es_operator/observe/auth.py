@@ -1,0 +1,95 @@
+"""Observes the password Secrets and the file realm, and reads the operator's own credentials."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Secret
+from common.kube.resource import SECRET
+from common.kube.secrets import secret_version
+from es_operator.api.security import Auth
+from es_operator.client.credentials import Credentials, parse_credentials
+from es_operator.objects.auth import FileRealm, RealmUser, desired_realm
+from es_operator.objects.tls import service_name
+from es_operator.observation.auth import KIBANA_USER, AuthObservation
+from es_operator.observation.layout import Layout
+
+USERS_ANNOTATION = "triad.dev/users"
+"""Annotation of the Secret with the files: a digest of what they were made of."""
+
+
+async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World) -> AuthObservation:
+    """The users of a cluster that asks for passwords."""
+    realm, store = desired_realm(layout, auth), world.store(SECRET)
+    files = store.get(key.namespace, layout.secrets.users)
+    current_digest = "" if files is None else files.metadata.annotations.get(USERS_ANNOTATION, "")
+    states: dict[str, str] = {}
+    missing_passwords, problems = [], []
+    for name, user in sorted(realm.users.items()):
+        found = store.get(key.namespace, user.password.name)
+        if found is not None:
+            states[name] = secret_version(found.metadata)
+        elif user.made:
+            missing_passwords.append(name)
+        elif not world.offline:
+            problems.append(f"{name}: the Secret {user.password.name} is not there")
+    current = realm_digest(realm, states)
+    for name in states:
+        if current != current_digest or not realm.users[name].made:
+            problems += await _password_problems(key, name, realm.users[name], world)
+    return AuthObservation(
+        missing_passwords=tuple(missing_passwords),
+        problems=tuple(problems),
+        desired_digest=current,
+        current_digest=current_digest,
+        kibana=states.get(KIBANA_USER, ""),
+    )
+
+
+async def _password_problems(key: Key, name: str, user: RealmUser, world: World) -> list[str]:
+    found = world.store(SECRET).get(key.namespace, user.password.name)
+    secret = await world.secrets.read(found.metadata) if found is not None and world.secrets is not None else None
+    return (
+        [] if secret is None or read_password(secret, user) else [f"{name}: {_describe_password_problem(secret, user)}"]
+    )
+
+
+def read_password(secret: Secret, user: RealmUser) -> bytes:
+    """A user's password as it is, quotes and line ends included; empty where there is none that could be typed."""
+    value = secret.data.get(user.password.key, b"")
+    try:
+        value.decode()
+    except UnicodeDecodeError:
+        return b""
+    return value
+
+
+def _describe_password_problem(secret: Secret, user: RealmUser) -> str:
+    which = f"the Secret {secret.metadata.name}"
+    if not secret.data.get(user.password.key):
+        return f"{which} has no {user.password.key}"
+    return f"{user.password.key} in {which} is no text in UTF-8"
+
+
+def realm_digest(realm: FileRealm, states: Mapping[str, str]) -> str:
+    """Stands for all that is wanted, without saying any of it."""
+    return hashlib.sha256(msgspec.json.encode((realm, dict(states)), order="sorted")).hexdigest()[:16]
+
+
+async def read_credentials(key: Key, layout: Layout, world: World) -> Credentials | None:
+    """None where they are not made yet, or where there is no cluster."""
+    http_secret = await _read_cached_secret(key, layout.secrets.http, world)
+    user_secret = await _read_cached_secret(key, layout.secrets.operator_user, world)
+    if http_secret is None or user_secret is None:
+        return None
+    return parse_credentials(http_secret.data, user_secret.data, service_name(key, layout))
+
+
+async def _read_cached_secret(key: Key, name: str, world: World) -> Secret | None:
+    found = world.store(SECRET).get(key.namespace, name)
+    return None if found is None or world.secrets is None else await world.secrets.read(found.metadata)

@@ -1,0 +1,200 @@
+"""Assembles the observation of one cluster from the caches, its Secrets and Elasticsearch."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.ownership import find_unmanaged
+from common.control.plan import Reason
+from common.kube.quantity import QuantityError
+from common.kube.resource import SECRET, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.workload.names import MANAGED_BY
+from common.workload.pvc_expansion import allows_expansion
+from es_operator.api.security import TLS
+from es_operator.client.cluster import Client, RequestFailed, Unauthorized, Unreachable, connect
+from es_operator.client.credentials import Credentials
+from es_operator.objects.names import OPERATOR, layout_of
+from es_operator.objects.storage import volume_bytes
+from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState
+from es_operator.observation.state import KeystoreState, TlsConfig, decode_keystore_state
+from es_operator.observe.auth import observe_auth as users_of
+from es_operator.observe.auth import read_credentials
+from es_operator.observe.cache import observe_cached
+from es_operator.observe.elasticsearch import observe_elasticsearch
+from es_operator.observe.metrics import HEALTH_METRICS
+from es_operator.observe.tls import observe_ca_rotation
+from es_operator.observe.tls import observe_tls as certificates_of
+from es_operator.rules.bootstrap import masters_to_query_for_uuid
+from es_operator.rules.keystore import S3_PLUGIN, s3_keys_blocker, s3_plugin_is_bundled
+from es_operator.rules.storage import nearly_full_pvcs
+from es_operator.rules.tls_mode import effective_tls_config
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
+    """One cluster at this moment."""
+    return await _with_volume_expansion(
+        await _with_cluster_state(await observe_security(key, resource, world), world), world
+    )
+
+
+async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: World) -> Reason | None:
+    """Why a snapshot or a restore may not add S3 keys to a cluster's keystore; None if it may."""
+    observed = observe_cached(key, resource, world)
+    if s3_plugin_is_bundled(observed):
+        return None
+    return s3_keys_blocker(
+        await _with_cluster_state(await with_security(observed, resource, world), world, needs_s3=True)
+    )
+
+
+async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: bool = False) -> Observation:
+    """With what its nodes answer."""
+    key = observed.key
+    if legacy_workload := await _legacy_operator_workload(observed, world):
+        around = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
+        return msgspec.structs.replace(observed, around=around)
+    addresses = [p.ip for p in observed.pods if p.ready]
+    if world.offline or not addresses:
+        HEALTH_METRICS.record(key, world, None)
+        return observed
+    known = await read_credentials(key, observed.layout, world) if observed.tls.config.secured else None
+    try:
+        if observed.tls.config.secured and known is None:
+            raise Unauthorized("the operator's own password is being made")
+        async with connect(addresses, known) as client:
+            cluster = await observe_elasticsearch(client, observed)
+            if cluster is not None and cluster.formed and (needs_s3 or _uses_s3_keys(observed)):
+                cluster = await _with_s3_plugin(client, cluster, observed)
+        if cluster is not None and not cluster.uuid:
+            cluster = ClusterState(uuid=await _last_known_uuid(observed, known))
+    except Unauthorized:
+        return msgspec.structs.replace(
+            observed, rejected=True
+        )  # for a moment: what is known of its health still stands
+    HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
+    return msgspec.structs.replace(observed, cluster=cluster)
+
+
+def _uses_s3_keys(observed: Observation) -> bool:
+    return bool(observed.s3_secrets or (observed.keystore is not None and observed.keystore.origins))
+
+
+async def _with_s3_plugin(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
+    if not s3_plugin_is_bundled(msgspec.structs.replace(observed, cluster=cluster)):
+        with suppress(Unreachable, RequestFailed):
+            return msgspec.structs.replace(cluster, s3_plugin=await client.has_plugin(S3_PLUGIN))
+    return cluster
+
+
+async def _last_known_uuid(observed: Observation, known: Credentials | None) -> str:
+    for pod in masters_to_query_for_uuid(observed):
+        with suppress(Unreachable, RequestFailed):
+            async with connect([pod.ip], known) as client:
+                if uuid := await client.last_known_uuid():
+                    return uuid
+    return ""
+
+
+async def _legacy_operator_workload(observed: Observation, world: World) -> str:
+    """What upmc-enterprises/elasticsearch-operator made has other selectors, which can never be changed.
+
+    Asked only while nothing of ours is there.
+    """
+    if not observed.layout.role_label or observed.workloads:
+        return ""
+    name = observed.layout.groups[0].name
+    found = await find_unmanaged(STATEFUL_SET, observed.key.namespace, name, world, world.lookup)
+    return name if found is not None else ""
+
+
+async def observe_security(key: Key, resource: CustomResource, world: World) -> Observation:
+    """One cluster with its certificates and users; Elasticsearch itself is not asked."""
+    return await with_security(observe_cached(key, resource, world), resource, world)
+
+
+async def with_security(observed: Observation, resource: CustomResource, world: World) -> Observation:
+    """With certificates and users, where the cluster has them."""
+    key, layout, hub = observed.key, observed.layout, observed.hub
+    current = current_tls_config(observed, world)
+    if not current.secured:
+        return observed
+    tls = await certificates_of(key, resource, layout, hub.tls, current, world)
+    addresses = {p.name: p.ip for p in observed.pods if not p.leaving}
+    tls = await observe_ca_rotation(tls, layout, key.namespace, addresses, world)
+    return msgspec.structs.replace(observed, tls=tls, auth=await users_of(key, layout, hub.auth, world))
+
+
+async def _with_volume_expansion(observed: Observation, world: World) -> Observation:
+    """Whether volumes that are too small can grow, by their classes."""
+    try:
+        sizes = {node: volume_bytes(group) for group in observed.layout.groups for node in group.nodes}
+        sizes |= {claim.node: size for claim, size in nearly_full_pvcs(observed)}
+    except QuantityError:
+        return observed  # refused by a rule
+    small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
+    rigid = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
+    around = msgspec.structs.replace(observed.around, unexpandable_classes=rigid)
+    return msgspec.structs.replace(observed, around=around) if rigid else observed
+
+
+def current_tls_config(observed: Observation, world: World) -> TlsConfig:
+    """On what terms the nodes speak, by what was written down before the first of them started."""
+    existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
+    tls, known = (
+        observed.hub.tls,
+        world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates),
+    )
+    if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
+        tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # a user of 2017 brings his own by this name
+    return effective_tls_config(tls, observed.version, observed.hub.image, existing)
+
+
+def is_tls_enabled(key: Key, resource: CustomResource, world: World) -> bool:
+    """Whether a cluster encrypts, and asks for passwords."""
+    return current_tls_config(observe_cached(key, resource, world), world).secured
+
+
+async def current_credentials(key: Key, resource: CustomResource, world: World) -> Credentials | None:
+    """With what a cluster is asked at this moment; None for one that speaks plain text. Raises NotAnswering."""
+    observed = observe_cached(key, resource, world)
+    if not current_tls_config(observed, world).secured:
+        return None
+    found = await read_credentials(key, observed.layout, world)
+    if found is None:
+        raise Unreachable("the operator has no password yet")
+    return found
+
+
+def observe_keystore(world: World, namespace: str, name: str) -> KeystoreState | None:
+    """What the keystore's Secret says of itself; None where it is not there.
+
+    But for keys of Secrets that changed since: a cluster looks after those of its own schedules alone.
+    """
+    store = world.store(SECRET)
+    found = store.get(namespace, name)
+    if found is None:
+        return None
+    known = decode_keystore_state(found.metadata.annotations)
+    current = {
+        secret: observed.metadata.resource_version
+        for secret in known.origins
+        if (observed := store.get(namespace, secret))
+    }
+    origins = {
+        secret: origin for secret, origin in known.origins.items() if current.get(secret) in (None, origin.version)
+    }
+    return msgspec.structs.replace(known, origins=origins)
+
+
+async def keystore_blocker(key: Key, cluster: CustomResource, secret: str | None, world: World) -> Reason | None:
+    """Why the keys of a Secret cannot be added to a cluster's keystore; None if they can, or are there already."""
+    keystore = observe_keystore(world, key.namespace, layout_of(key, cluster, cluster.hub).keystore)
+    if keystore is None or keystore.client(secret) is not None:
+        return None
+    return await observe_s3_keys_blocker(key, cluster, world)

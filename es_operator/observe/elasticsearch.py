@@ -1,0 +1,95 @@
+"""Queries Elasticsearch for the cluster state that the rules currently need."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from contextlib import suppress
+
+import msgspec
+
+from es_operator.api.versions import parse_versions
+from es_operator.client.cluster import Client, RequestFailed, Unreachable
+from es_operator.observation.cluster import Observation
+from es_operator.observation.elasticsearch import ClusterState, ShardCopy
+from es_operator.observe.upgrade import observe_upgrade
+from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pending
+
+
+async def observe_elasticsearch(client: Client, observed: Observation) -> ClusterState | None:
+    """What Elasticsearch answers; None when no node does.
+
+    Shards are asked for only when a node is to go, or copies are missing.
+    """
+    try:
+        health = await client.health()
+        state = await client.state()
+        if health is None or not state.uuid:
+            return ClusterState(uuid="")
+        cluster = ClusterState(
+            uuid=state.uuid,
+            health=health,
+            nodes=await client.nodes(),
+            settings=await client.settings(),
+            votes=state.votes,
+            full=state.full,
+        )
+        if state.full and not all(
+            v.releases_read_only_blocks for v in parse_versions(n.version for n in cluster.nodes)
+        ):
+            cluster = msgspec.structs.replace(cluster, has_room_again=await _below_high_watermark(client))
+        if observed.leaving or observed.outdated or health.status == "red":
+            cluster = await _with_shards(client, cluster, msgspec.structs.replace(observed, cluster=cluster).draining)
+        elif health.status == "yellow" and health.settled:
+            with suppress(
+                Unreachable, RequestFailed
+            ):  # all nodes are asked, and one that hangs does not make it unavailable
+                cluster = msgspec.structs.replace(cluster, copies=await client.copies(with_reasons=True))
+        return await _with_rollout_state(client, await _with_disks(client, cluster, observed), observed)
+    except (Unreachable, RequestFailed):
+        return None
+
+
+async def _with_disks(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
+    """How full they are, where volumes may grow by themselves. A node that hangs does not make all unavailable."""
+    if not cluster.disks and any(s.storage.max_size is not None for s in observed.hub.node_sets):
+        with suppress(Unreachable, RequestFailed):
+            return msgspec.structs.replace(cluster, disks=await client.disks(), watermark=await client.watermark())
+    return cluster
+
+
+async def _with_rollout_state(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
+    """What matters only where nodes are to restart, or to get another version."""
+    current = msgspec.structs.replace(observed, cluster=cluster)
+    snapshots = await client.running_snapshots() if observed.outdated or upgrade_pending(current) else ()
+    unassigned = any(copy.state == "UNASSIGNED" for copy in cluster.copies or ())
+    tiers = await client.tiers() if observed.outdated and unassigned else {}
+    majors = pending_major_upgrade(current)
+    found = await observe_upgrade(client, *majors) if majors is not None else None
+    return msgspec.structs.replace(cluster, snapshots=snapshots, tiers=tiers, survey=found)
+
+
+async def _with_shards(client: Client, cluster: ClusterState, leaving: tuple[str, ...]) -> ClusterState:
+    copies = await client.copies(with_reasons=cluster.health is not None and cluster.health.status != "green")
+    copies += await client.unallocated_closed_indices({copy.index for copy in copies}) if leaving else ()
+    disks = await client.disks() if leaving else ()
+    watermark = await client.watermark() if leaving else cluster.watermark
+    versions = parse_versions(n.version for n in cluster.nodes)
+    least = await client.least_copies() if leaving and all(v.auto_expand_respects_filters for v in versions) else {}
+    stuck = _stuck_copy(cluster, copies, leaving)
+    explanation = await client.explain_allocation(stuck) if stuck is not None else ""
+    return msgspec.structs.replace(
+        cluster, copies=copies, disks=disks, watermark=watermark, least_copies=least, explanation=explanation
+    )
+
+
+async def _below_high_watermark(client: Client) -> bool:
+    """Whether no disk is above the high watermark."""
+    high = await client.watermark("high")
+    return all(high.free_bytes(disk.used, disk.total) for disk in await client.disks())
+
+
+def _stuck_copy(cluster: ClusterState, copies: Iterable[ShardCopy], leaving: tuple[str, ...]) -> ShardCopy | None:
+    """A copy on a node that is excluded already, while nothing moves anywhere: worth asking why."""
+    if cluster.health is None or cluster.health.busy:
+        return None
+    return next((c for c in copies if c.node in leaving and c.node in cluster.excluded and c.state == "STARTED"), None)

@@ -1,0 +1,120 @@
+"""Locates the snapshot that a restore refers to, and reads the progress of the restore."""
+
+from __future__ import annotations
+
+import msgspec
+from msgspec import Struct
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.resource import POD
+from common.resources.kind import CustomResource
+from common.snapshot.api import Destination
+from common.workload import names
+from es_operator.api import v1_snapshot
+from es_operator.api.v1_restore import ElasticsearchRestoreSpec
+from es_operator.client.cluster import RequestFailed, Unreachable, connect
+from es_operator.objects.backup import default_destination, repository_for
+from es_operator.objects.names import APPLICATION
+from es_operator.observation.restore import SnapshotLocation
+from es_operator.observe.cache import find_cluster
+from es_operator.observe.cluster import current_credentials
+
+_RECOVERY_FIELDS = ("source.repository", "index.size.total_in_bytes", "index.size.recovered_in_bytes")
+
+
+def locate_snapshot(spec: ElasticsearchRestoreSpec, namespace: str, world: World) -> SnapshotLocation | str:
+    """Where to look, or what has to be said for that to be known.
+
+    Without a prefix they are those of a cluster by its name, under its UID. Where that cluster is gone, its UID
+    is too: then the newest repository under its name is taken.
+    """
+    source = spec.source
+    if source.snapshot_name is not None:
+        return _locate_on_demand_snapshot(source.snapshot_name, namespace, world)
+    name = source.cluster_name or spec.cluster_name
+    found = find_cluster(world, namespace, name)
+    destination = source.destination
+    if destination is None and found is not None and found[1].spec is not None:
+        destination = default_destination(found[1].hub.snapshots)
+        if destination is not None:
+            return _cluster_location(*found, destination, source.key or "")
+    if destination is None:
+        return f"say where the snapshots are: in spec.source.destination, or in the schedules of {name}"
+    return _destination_location(destination, f"{namespace}/{name}", source.key or "")
+
+
+def _locate_on_demand_snapshot(name: str, namespace: str, world: World) -> SnapshotLocation | str:
+    snapshot = world.custom[v1_snapshot.KIND.key].get(namespace, name)
+    status = snapshot.status if snapshot is not None else {}
+    if snapshot is None or snapshot.spec is None or status.get("phase") != "Succeeded" or not status.get("key"):
+        return f"there is no ElasticsearchSnapshot {name} that has succeeded"
+    found = find_cluster(world, namespace, snapshot.spec.cluster_name)
+    schedules = found[1].hub.snapshots if found is not None and found[1].spec is not None else ()
+    destination = snapshot.spec.destination or default_destination(schedules)
+    if destination is None:
+        return (
+            f"ElasticsearchSnapshot {name} does not say where it went, and its cluster is gone: say it in spec.source"
+        )
+    if found is None:
+        return _destination_location(destination, f"{namespace}/{snapshot.spec.cluster_name}", str(status["key"]))
+    return _cluster_location(*found, destination, str(status["key"]))
+
+
+def _cluster_location(key: Key, cluster: CustomResource, destination: Destination, snapshot: str) -> SnapshotLocation:
+    """Only a Job that has the keys can read which cluster a path belongs to."""
+    uid = cluster.metadata.uid
+    path = repository_for(key, uid, destination).base_path
+    earlier = path.endswith(f"/{uid}") and destination.secret_name is not None
+    return SnapshotLocation(destination=destination, base_path=path, key=snapshot, earlier_paths=earlier)
+
+
+def _destination_location(destination: Destination, below: str, key: str) -> SnapshotLocation:
+    if destination.prefix:
+        return SnapshotLocation(destination=destination, base_path=destination.prefix.strip("/"), key=key)
+    return SnapshotLocation(destination=destination, below=below, key=key)
+
+
+class _Size(Struct, frozen=True):
+    total_in_bytes: int = 0
+    recovered_in_bytes: int = 0
+
+
+class _Index(Struct, frozen=True):
+    size: _Size = _Size()
+
+
+class _Source(Struct, frozen=True):
+    repository: str = ""
+
+
+class _Shard(Struct, frozen=True):
+    source: _Source = _Source()
+    index: _Index = _Index()
+
+
+class _Recoveries(Struct, frozen=True):
+    shards: tuple[_Shard, ...] = ()
+
+
+async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: str, world: World) -> str:
+    """Of the shards that have begun; empty before the first has, and while nobody answers."""
+    pods = [p for p in world.owned(cluster, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
+    addresses = [p.status.pod_ip for p in pods if p.ready]
+    if world.offline or not addresses:
+        return ""
+    fields = ",".join(f"*.shards.{field}" for field in _RECOVERY_FIELDS)
+    try:
+        async with connect(addresses, await current_credentials(cluster, resource, world)) as client:
+            status, response = await client.send("GET", f"/_recovery?filter_path={fields}")
+    except (Unreachable, RequestFailed):
+        return ""
+    return recovered_percent(response, f"restore-{restore_uid}") if status < 400 else ""
+
+
+def recovered_percent(response: object, repository: str) -> str:
+    """From the answer of `_recovery`."""
+    found = msgspec.convert(response, dict[str, _Recoveries])
+    sizes = [s.index.size for i in found.values() for s in i.shards if s.source.repository == repository]
+    total = sum(s.total_in_bytes for s in sizes)
+    return f"{100 * sum(s.recovered_in_bytes for s in sizes) // total}%" if total else ""

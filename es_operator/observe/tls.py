@@ -1,0 +1,132 @@
+"""Seeing a cluster's certificates: by the annotations of their Secrets, and by what nodes really show and trust."""
+
+from __future__ import annotations
+
+import asyncio
+from collections.abc import Mapping, Sequence
+
+import msgspec
+
+from common.certificates.generate import issue_certificate
+from common.certificates.handshake import served_fingerprint
+from common.certificates.observe import observe_managed, observe_provided
+from common.certificates.parse import InvalidCertificate
+from common.certificates.secret_keys import CERTIFICATE, KEY, find_keys, missing_keys
+from common.certificates.spec import BACKDATE_SECONDS, KeyPair, Subject
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Secret
+from common.kube.resource import SECRET
+from common.kube.secrets import secret_version
+from common.resources.kind import CustomResource
+from es_operator.api.security import TLS
+from es_operator.objects.names import cluster_labels
+from es_operator.objects.tls import ACCEPTED_SECRET_KEYS, desired_certificates
+from es_operator.observation.layout import Layout
+from es_operator.observation.state import TlsConfig
+from es_operator.observation.tls import HTTP, TRANSPORT, TlsObservation
+
+PORTS: Mapping[str, int] = {HTTP: 9200, TRANSPORT: 9300}
+PROPAGATION_SECONDS = 15.0
+"""Seconds in which files reach nodes that were told of them. Asked before, a node would complain in its log of a
+stranger whom it does not trust yet."""
+PROBE_VALIDITY_SECONDS = 3600.0  # seconds
+
+
+async def observe_tls(
+    key: Key, resource: CustomResource, layout: Layout, tls: TLS, terms: TlsConfig, world: World
+) -> TlsObservation:
+    """See the certificates of a cluster that is on these terms."""
+    if not terms.secured:
+        return TlsObservation()
+    sources = {part: source for part, source in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if source}
+    if world.secrets is None:  # from files alone: as if all of the user's were there
+        return TlsObservation(config=terms, user_secrets=dict.fromkeys(sources, ""))
+    needed = desired_certificates(key, layout, tls, terms)
+    mounted = {HTTP: layout.secrets.http, TRANSPORT: layout.secrets.transport}
+    every = msgspec.structs.replace(needed, secrets={**needed.secrets, **mounted})
+    found = observe_managed(key, resource, every, cluster_labels(key, layout), world)
+    states, problems = {}, []
+    for part, source in sources.items():
+        copied = found.leaves[part].subject if part in found.leaves else ""
+        try:
+            states[part] = await _user_secret_state(key, source, copied, world)
+        except InvalidCertificate as error:
+            problems.append(f"the Secret {source}, which shall hold the certificate for {part}, {error}")
+    return TlsObservation(
+        config=terms,
+        authority=found.authority,
+        leaves=found.leaves,
+        taken=found.taken,
+        user_secrets=states,
+        problems=tuple(problems),
+    )
+
+
+async def _user_secret_state(key: Key, name: str, copied: str, world: World) -> str:
+    """The state of a user's Secret. Its values are read only where it is another one than was copied."""
+    observed = world.store(SECRET).get(key.namespace, name)
+    if observed is not None and secret_version(observed.metadata) == copied:
+        return copied
+    secret = await world.secrets.read(observed.metadata) if observed is not None and world.secrets is not None else None
+    if secret is None:
+        raise InvalidCertificate("is not there: create it")
+    validate_certificate(secret, world.now)
+    return secret_version(secret.metadata)
+
+
+def validate_certificate(secret: Secret, now: float) -> None:
+    """Raises Unreadable for what nodes could not use, or no client would accept."""
+    keys = find_keys(ACCEPTED_SECRET_KEYS, secret.data)
+    if keys is None:
+        raise InvalidCertificate(f"lacks {missing_keys(ACCEPTED_SECRET_KEYS, secret.data)}: add it")
+    try:
+        leaf = observe_provided(secret, keys)
+    except InvalidCertificate as error:
+        raise InvalidCertificate(f"cannot be used: {error}") from None
+    if leaf.not_after <= now:
+        raise InvalidCertificate("holds one that has expired: renew it")
+
+
+async def observe_ca_rotation(
+    observed: TlsObservation, layout: Layout, namespace: str, addresses: Mapping[str, str], world: World
+) -> TlsObservation:
+    """While one authority takes over: which pods have yet to trust it, and which to show their new certificates."""
+    authority = observed.authority
+    if authority is None or not observed.rotating:
+        return observed
+    secret = world.store(SECRET).get(namespace, layout.secrets.ca)
+    ca_secret = await world.secrets.read(secret.metadata) if secret is not None and world.secrets is not None else None
+    pod_names = tuple(sorted(addresses))
+    own_parts = [
+        part for part, source in ((HTTP, observed.config.http), (TRANSPORT, observed.config.transport)) if not source
+    ]
+    if ca_secret is None or world.now < authority.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
+        return msgspec.structs.replace(
+            observed, untrusting_pods=pod_names if TRANSPORT in own_parts else (), stale=pod_names
+        )
+    pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
+    probe = await asyncio.to_thread(
+        issue_certificate, pair, Subject(common_name="probe", client=True), world.now, PROBE_VALIDITY_SECONDS
+    )
+    shown = dict(
+        zip(
+            pod_names,
+            await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names)),
+            strict=True,
+        )
+    )
+    desired = {part: observed.leaves[part].fingerprint for part in own_parts if part in observed.leaves}
+    return msgspec.structs.replace(
+        observed,
+        untrusting_pods=tuple(pod for pod in pod_names if shown[pod].get(TRANSPORT, "") is None),
+        stale=tuple(pod for pod in pod_names if shown[pod] != desired),
+    )
+
+
+async def _served_fingerprints(address: str, parts: Sequence[str], probe: KeyPair) -> dict[str, str | None]:
+    """What a node shows at each port; None between nodes where it does not admit who shows the probe."""
+    if not address:
+        return dict.fromkeys(parts)
+    requested = (served_fingerprint(address, PORTS[part], probe if part == TRANSPORT else None) for part in parts)
+    return dict(zip(parts, await asyncio.gather(*requested), strict=True))

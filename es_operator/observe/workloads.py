@@ -1,0 +1,196 @@
+"""Converts pods, StatefulSets and Deployments into their observed form, including why a node exited."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import msgspec
+
+from common.control.condition import epoch
+from common.control.pvc_protection import template_annotations
+from common.kube import objects as kube
+from common.workload import volume_refresh
+from es_operator.api.versions import image_tag, parse_version
+from es_operator.objects.names import FILES_ANNOTATION, GROUP_LABEL
+from es_operator.objects.workloads import (
+    DEFAULTS_ANNOTATION,
+    IMAGE_ANNOTATION,
+    TEMPLATE_HASH_ANNOTATION,
+    VERSION_ANNOTATION,
+    WHEN_SCALED_DOWN_ANNOTATION,
+)
+from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
+from es_operator.observation.workloads import Pod, Workload
+
+FAILURE_REASONS = frozenset({
+    "CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName",
+    "CreateContainerConfigError", "CreateContainerError", "RunContainerError",
+})  # fmt: skip
+"""Reasons of a waiting container that do not pass by themselves."""
+START_FAILURE_REASONS = ("StartError", "ContainerCannotRun")
+CONTAINER, CONFIG_ANNOTATION = "elasticsearch", "triad.dev/config-hash"
+# The kubelet keeps the last 2048 bytes. They hold a stack trace with the reason in its midst, as lines, or from 8 on in
+# a line of JSON whose beginning is cut off.
+_BOOTSTRAP_CHECK = re.compile(r"bootstrap check failure \[\d+\] of \[\d+\]: (.+?)(?=\\n|\n|\"|$)")
+_EXCEPTION = re.compile(r'[\w.$]+(?:Exception|Error): (?!java\.|org\.)(.+?)(?=\\n|\\"|"[,}]|\n|$)')
+_JSON_MESSAGE = re.compile(r'"error\.message":"((?:[^"\\]|\\.)+)"')
+MAX_ERROR_LENGTH = 300  # characters; a sentence for a condition, no log
+
+
+class _Requests(msgspec.Struct):
+    requests: dict[str, str] = msgspec.field(default_factory=dict)
+
+
+class _ClaimSpec(msgspec.Struct, rename="camel"):
+    storage_class_name: str | None = None
+    resources: _Requests = msgspec.field(default_factory=_Requests)
+
+
+class _ClaimTemplate(msgspec.Struct):
+    spec: _ClaimSpec
+
+
+class _TemplateMeta(msgspec.Struct):
+    annotations: dict[str, str] = msgspec.field(default_factory=dict)
+
+
+class _PodTemplate(msgspec.Struct):
+    metadata: _TemplateMeta = msgspec.field(default_factory=_TemplateMeta)
+    spec: kube.PodSpec = msgspec.field(default_factory=kube.PodSpec)
+
+
+class _RetentionPolicy(msgspec.Struct, rename="camel"):
+    when_scaled: str = "Retain"
+
+
+class _StatefulSetSpec(msgspec.Struct, rename="camel"):
+    replicas: int = 1
+    persistent_volume_claim_retention_policy: _RetentionPolicy = msgspec.field(default_factory=_RetentionPolicy)
+    volume_claim_templates: list[_ClaimTemplate] = msgspec.field(default_factory=list)
+    template: _PodTemplate = msgspec.field(default_factory=_PodTemplate)
+
+
+_SPEC_DECODER = msgspec.json.Decoder(_StatefulSetSpec)
+
+
+def parse_stateful_set(found: kube.StatefulSet) -> Workload:
+    """What matters of a StatefulSet."""
+    spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
+    current = found.status.observed_generation >= found.metadata.generation
+    claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else _ClaimSpec()
+    policy = spec.persistent_volume_claim_retention_policy.when_scaled
+    return Workload(
+        name=found.metadata.name,
+        uid=found.metadata.uid,
+        resource_version=found.metadata.resource_version,
+        replicas=spec.replicas,
+        update_revision=found.status.update_revision if current else "",
+        storage_size=claim.resources.requests.get("storage", ""),
+        storage_class=claim.storage_class_name,
+        leaving=found.metadata.deletion_timestamp is not None,
+        volumes_go=found.metadata.annotations.get(WHEN_SCALED_DOWN_ANNOTATION, policy) == "Delete",
+        claim_annotations=template_annotations(found),
+        parting=policy == "Delete",
+        **_template_fields(found.metadata, spec.template),
+    )
+
+
+def parse_deployment(found: kube.Deployment) -> Workload:
+    """What matters of a Deployment."""
+    spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
+    meta = found.metadata
+    made_of = _template_fields(meta, spec.template)
+    return Workload(meta.name, meta.uid, meta.resource_version, spec.replicas, kind="Deployment", **made_of)
+
+
+def _template_fields(meta: kube.ObjectMeta, template: _PodTemplate) -> dict[str, Any]:
+    """What a template says: version, image, settings and terms. Older operators left the version to the image's tag."""
+    image = meta.annotations.get(IMAGE_ANNOTATION) or _image(template.spec)
+    return {
+        "version": parse_version(meta.annotations.get(VERSION_ANNOTATION, "")) or parse_version(image_tag(image)),
+        "image": image,
+        "config": template.metadata.annotations.get(CONFIG_ANNOTATION, ""),
+        "terms": decode_tls_config(meta.annotations, TLS_ANNOTATION),
+        "old_defaults": DEFAULTS_ANNOTATION not in template.metadata.annotations,
+        "template_hash": meta.annotations.get(TEMPLATE_HASH_ANNOTATION, ""),
+    }
+
+
+def _image(spec: kube.PodSpec) -> str:
+    return next((c.image for c in spec.containers if c.name == CONTAINER), "")
+
+
+def parse_pod(found: kube.Pod) -> Pod:
+    """What matters of a pod."""
+    meta = found.metadata
+    return Pod(
+        name=meta.name,
+        uid=meta.uid,
+        group=meta.labels.get(GROUP_LABEL, ""),
+        revision=found.revision,
+        ready=found.ready,
+        ip=found.status.pod_ip,
+        started=_has_run(found),
+        config=meta.annotations.get(CONFIG_ANNOTATION, ""),
+        version=parse_version(image_tag(_image(found.spec))),
+        leaving=meta.deletion_timestamp is not None,
+        ends=epoch(meta.deletion_timestamp or ""),
+        machine=found.spec.node_name,
+        trouble=_failure_reason(found),
+        said="" if found.ready else _exit_error(found),
+        created=epoch(meta.creation_timestamp),
+        ready_since=epoch(next((c.last_transition_time for c in found.status.conditions if c.type == "Ready"), "")),
+        told=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
+        old_defaults=DEFAULTS_ANNOTATION not in meta.annotations,
+    )
+
+
+def _container_status(found: kube.Pod) -> kube.ContainerStatus | None:
+    return next((s for s in found.status.container_statuses if s.name == CONTAINER), None)
+
+
+def _exit_error(found: kube.Pod) -> str:
+    installer = next((s for s in found.status.init_container_statuses if s.name == "plugins"), None)
+    return " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH] or parse_exit_error(
+        _termination_message(_container_status(found))
+    )
+
+
+def _termination_message(status: kube.ContainerStatus | None) -> str:
+    ended = (status.state.terminated or status.last_state.terminated) if status is not None else None
+    return ended.message if ended is not None and ended.exit_code else ""
+
+
+def _has_run(found: kube.Pod) -> bool:
+    """Whether Elasticsearch ever started in it; a container that could not be made has an end, too.
+
+    After a machine's restart nothing but the count may tell of it.
+    """
+    status = _container_status(found)
+    if status is None:
+        return False
+    ended = status.state.terminated or status.last_state.terminated
+    if ended is None:
+        return status.state.running is not None or status.restart_count > 0
+    return status.state.running is not None or ended.reason not in START_FAILURE_REASONS
+
+
+def _failure_reason(found: kube.Pod) -> str:
+    """Why a pod does not run, in one line."""
+    for condition in found.status.conditions:
+        if condition.type == "PodScheduled" and condition.status == "False":
+            return f"{condition.reason}: {condition.message}"[:300]
+    for status in (*found.status.init_container_statuses, *found.status.container_statuses):
+        waiting = status.state.waiting
+        if waiting is not None and waiting.reason in FAILURE_REASONS:
+            ended = status.last_state.terminated
+            exit_code = f" (exit code {ended.exit_code})" if ended is not None and ended.exit_code else ""
+            return f"{waiting.reason}{exit_code}: {waiting.message}"[:300]
+    return f"the pod failed: {found.status.phase}" if found.status.phase == "Failed" else ""
+
+
+def parse_exit_error(log: str) -> str:
+    """The reason in one line; empty where there is none to be found. The innermost exception has it."""
+    found = _BOOTSTRAP_CHECK.findall(log) or _JSON_MESSAGE.findall(log) or _EXCEPTION.findall(log)
+    return " ".join(found[-1].replace('\\"', '"').split())[:MAX_ERROR_LENGTH] if found else ""

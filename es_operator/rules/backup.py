@@ -1,0 +1,124 @@
+"""Snapshots: which schedules run, and whether they could."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from common.control.plan import Apply, Condition, Delete, Step
+from common.snapshot.jobs import job_name
+from common.snapshot.observation import SNAPSHOTS_CONDITION
+from common.snapshot.rules import (
+    SNAPSHOT_RETRY_SECONDS,
+    PendingSnapshot,
+    delete_obsolete_cron_jobs,
+    require_snapshot,
+    snapshot_condition,
+)
+from common.snapshot.schedule import schedule_error
+from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
+from es_operator.api.versions import Version
+from es_operator.objects.backup import (
+    default_destination,
+    snapshot_cron_job,
+    snapshot_cron_job_name,
+    snapshot_job,
+    verification_job,
+)
+from es_operator.observation.cluster import Observation
+from es_operator.rules.keystore import PLUGIN_MISSING, s3_keys_blocker
+
+
+def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
+    """A CronJob for each schedule whose keys are in the keystore, and none for those that are gone from the resource.
+
+    One with a mistake in it does not hold the cluster up, and the CronJob from before the mistake goes on.
+    """
+    kept = {snapshot_cron_job_name(observed.key, s.name) for s in observed.hub.snapshots}
+    return (
+        *(
+            Step(Apply(snapshot_cron_job(observed, schedule, client)), f"snapshots on the schedule {schedule.name}")
+            for schedule, client in usable_schedules(observed)
+        ),
+        *_verification_steps(observed),
+        *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, kept),
+    )
+
+
+def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str]]:
+    """With the name of the S3 client that has the keys; under `plan` nobody knows more of it than the Secret's."""
+    for schedule in observed.hub.snapshots:
+        secret = schedule.destination.secret_name
+        known = observed.keystore.client(secret) if observed.keystore is not None else None
+        client = secret or "" if observed.around.offline or secret is None else known
+        if client is not None and not schedule_error(schedule.schedule):
+            yield schedule, client
+
+
+def _verification_steps(observed: Observation) -> Iterator[Step]:
+    """Find out now what would fail tonight: each place is tried from every node as soon as the cluster answers.
+
+    One that failed is tried again after a while, since a bucket or a policy may be mended where no watch tells of it.
+    """
+    if observed.cluster is None or not observed.cluster.formed:
+        return
+    for schedule, client in usable_schedules(observed):
+        if schedule.suspend:
+            continue
+        manifest = verification_job(observed, schedule, client)
+        name = manifest["metadata"]["name"]
+        run = observed.snapshots.run(name)
+        if run is None:
+            yield Step(Apply(manifest), f"{schedule.name}: the repository is tried from every node")
+        elif (
+            run.ended
+            and not run.succeeded
+            and observed.now - run.ended > SNAPSHOT_RETRY_SECONDS
+            and not _succeeded_since(observed, run.ended)
+        ):
+            yield Step(
+                Delete("batch/v1", "Job", observed.key.namespace, name, run.uid), "the repository is tried again"
+            )
+
+
+def _succeeded_since(observed: Observation, moment: float) -> bool:
+    return any(run.succeeded and run.ended > moment for run in observed.snapshots.runs)
+
+
+def schedules_condition(observed: Observation) -> Condition | None:
+    """How the schedules fare; first whether there are keys at all."""
+    if observed.s3_secrets and (withheld := s3_keys_blocker(observed)) is not None:
+        return Condition(
+            SNAPSHOTS_CONDITION,
+            "False" if withheld.code == PLUGIN_MISSING else "Unknown",
+            withheld.code,
+            withheld.message,
+        )
+    origins = observed.keystore.origins if observed.keystore is not None else {}
+    for schedule in observed.hub.snapshots:
+        origin = origins.get(schedule.destination.secret_name or "")
+        if origin is not None and origin.complaint and not schedule.suspend:
+            return Condition(SNAPSHOTS_CONDITION, "False", "SecretIncomplete", f"{schedule.name}: {origin.complaint}")
+    return snapshot_condition(observed.snapshots, observed.hub.snapshots, observed.now)
+
+
+def describe_snapshot(taken: SnapshotSummary) -> str:
+    """For an event."""
+    return f"{taken.indices} indices, {taken.size} bytes, Elasticsearch {taken.version}"
+
+
+def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnapshot | None:
+    """Hold another version back until a snapshot was taken since it was asked for; None where one was, or none can.
+
+    A node that has started on a newer version never goes back. The Job is named for the version and for the edit that
+    asked for it (metadata.generation); `job` of what is missing is to be applied.
+    Source: Elasticsearch, "Upgrade Elasticsearch": take a snapshot first.
+    """
+    if default_destination(observed.hub.snapshots) is None:
+        return None
+    before = f"{observed.key.name}-before-{desired.major}-{desired.minor}-{desired.patch}"
+    return require_snapshot(
+        observed.snapshots,
+        observed.now,
+        lambda attempt: job_name(before, f"{observed.meta.generation}-{attempt}"),
+        lambda name: snapshot_job(observed, name),
+    )

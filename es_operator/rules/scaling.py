@@ -1,0 +1,106 @@
+"""Decides the replica count of each workload, and deletes workloads that are no longer needed."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+from common.control.plan import Delete, Manifest, Plan
+from es_operator.objects.settings import quorum
+from es_operator.objects.workloads import workload_manifest
+from es_operator.observation.cluster import Observation
+from es_operator.observation.layout import NodeGroup
+from es_operator.observation.settings import MINIMUM_MASTERS_SETTING
+from es_operator.observation.upgrade import Release
+from es_operator.rules.bootstrap import initial_masters
+from es_operator.rules.outcome import step
+
+
+def desired_workloads(observed: Observation, release: Release) -> Iterator[dict[str, Any]]:
+    """The StatefulSets and Deployments of all wanted groups.
+
+    None in the place of one that is being deleted: it would be made anew as it was.
+    """
+    for group in observed.layout.groups:
+        existing = observed.workload_for(group)
+        if existing is None or not existing.leaving:
+            yield workload_manifest(observed, group, release, next_replicas(observed, group))
+
+
+def next_replicas(observed: Observation, group: NodeGroup) -> int:
+    """The wanted number, or for now the present one: a node goes only after it was drained, by a step of its own.
+
+    Masters are not added either while the first election is on (the list of those who may vote in it is frozen), nor,
+    before 7.0, while too few masters would have to agree.
+    """
+    existing = observed.workload_for(group)
+    if existing is None:
+        return max(group.count, _orphaned_replicas(observed, group))
+    if group.count <= existing.replicas:
+        return existing.replicas if group.workload == "StatefulSet" else group.count
+    if group.node_set.master and initial_masters(observed):
+        return existing.replicas
+    if group.node_set.master and not minimum_masters_covers(observed, len(observed.layout.masters)):
+        return existing.replicas + _can_add_master(observed, group)
+    return group.count
+
+
+def observed_replicas(observed: Observation, workload: Manifest) -> int | None:
+    """What `next_replicas` rests on, to be confirmed live. None where no node can hold anything yet, or ever."""
+    if workload["kind"] != "StatefulSet" or not observed.cluster_uuid:
+        return None
+    existing = observed.workload(workload["metadata"]["name"])
+    return 0 if existing is None else existing.replicas
+
+
+def _orphaned_replicas(observed: Observation, group: NodeGroup) -> int:
+    """Nodes whose StatefulSet was taken away without them: none of them may go because fewer are wanted meanwhile.
+
+    A volume tells of one whose pod has ended since. It may also be that of a node which was taken away in due form,
+    where such volumes are kept: then it counts only if no pod is left to tell.
+    """
+    if group.workload != "StatefulSet":
+        return 0
+    pods = [pod.name for pod in observed.pods if pod.group == group.name]
+    volumes = [c.node for c in observed.claims if c.group == group.name and not c.waits and not c.terminating]
+    kept = group.node_set.storage.when_scaled_down == "Retain"
+    present = (pods or volumes) if kept else [*pods, *volumes]
+    return max((int(name.rpartition("-")[2]) + 1 for name in present), default=0)
+
+
+def minimum_masters_covers(observed: Observation, masters: int) -> bool:
+    """Before 7.0: whether `minimum_master_nodes` already is a majority of so many masters."""
+    settings = observed.cluster.settings if observed.cluster else {}
+    return observed.has_voting_configuration or int(settings.get(MINIMUM_MASTERS_SETTING, 0)) >= quorum(masters)
+
+
+def _can_add_master(observed: Observation, group: NodeGroup) -> bool:
+    """Before 7.0: whether the next master may be one of this group. A single one decides alone until there are two.
+
+    None is there where a person scaled them all away.
+    """
+    lives = [
+        (g, existing.replicas)
+        for g in observed.layout.groups
+        if g.node_set.master and (existing := observed.workload_for(g)) is not None
+    ]
+    growing = next(g for g, replicas in lives if replicas < g.count)
+    present = len({*observed.masters_joined, *(g.node(i) for g, replicas in lives for i in range(replicas))})
+    return group == growing and (present <= 1 or minimum_masters_covers(observed, present + 1))
+
+
+def delete_empty_workloads(observed: Observation) -> Plan | None:
+    """A StatefulSet of a node set or zone that is no longer wanted goes when its last pod has gone.
+
+    Its PVCs may go with it (`whenDeleted`). If a user scaled it to zero, they may hold the shards that are missing.
+    """
+    health = observed.cluster.health if observed.cluster else None
+    complete = health is not None and health.status != "red"
+    for workload in observed.workloads:
+        unwanted = observed.layout.group(workload.name) is None
+        if unwanted and workload.replicas == 0 and not any(p.group == workload.name for p in observed.pods):
+            if not complete and any(c.group == workload.name for c in observed.claims):
+                continue
+            delete = Delete("apps/v1", workload.kind, observed.key.namespace, workload.name, workload.uid)
+            return step(delete, why=f"{workload.name} has no node left and is not wanted")
+    return None

@@ -1,0 +1,230 @@
+"""Computes the status and conditions of a cluster, and polls the health of an idle one."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import Any
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.control.plan import Call, Condition, Plan, Reason
+from common.control.pvc_protection import terminating_pvcs_condition
+from common.snapshot.rules import drill_condition, drill_status, snapshot_status
+from es_operator.api import enterprises_v1
+from es_operator.observation.cluster import Observation
+from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.observation.workloads import Pod
+from es_operator.rules.backup import schedules_condition
+from es_operator.rules.conditions import advisory_conditions
+from es_operator.rules.drain import await_termination, terminating_drained_nodes
+from es_operator.rules.outcome import format_names
+from es_operator.rules.remediation import (
+    await_missing_nodes,
+    describe_unassigned_primaries,
+    missing_nodes_reason,
+    red_health_advice,
+)
+from es_operator.rules.rollout_predicates import restart_blockers, restart_order
+
+UNKNOWN = "unknown"
+MAX_PENDING_NODES = 50  # nodes in status; a restart of a thousand would write them all anew at each step
+_EXPECTED_REASONS = frozenset({
+    "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
+    "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
+})  # fmt: skip
+"""Reasons to wait that are part of what was asked for."""
+HEALTH_POLL_SECONDS = 60.0  # with its four requests a look costs a healthy cluster four a minute
+RECOVERY_POLL_SECONDS = 5.0  # until shards are where they shall be
+
+
+def cluster_phase(observed: Observation) -> str:
+    """One word for what goes on."""
+    if observed.hub.paused:
+        return "Paused"
+    if not observed.cluster_uuid:
+        return "Creating"
+    if observed.leaving:
+        return "Draining"
+    if observed.outdated:
+        return "Rolling"
+    if len(observed.joined) < observed.layout.size:
+        return "WaitingForNodes"
+    return "Running"
+
+
+def cluster_health(observed: Observation) -> str:
+    """green, yellow or red; unknown when nobody answers."""
+    health = observed.cluster.health if observed.cluster else None
+    return health.status if health else UNKNOWN
+
+
+def cluster_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+    """The status without conditions."""
+    if observed.resource == enterprises_v1.KIND.resource:
+        first = plan.reasons[0].message if plan.reasons else ""
+        message = first or f"{observed.ready} of {observed.layout.size} nodes are ready"
+        return {"state": cluster_phase(observed), "message": message, **_common_status(observed)}
+    return {
+        "phase": cluster_phase(observed),
+        **_common_status(observed),
+        **_node_set_status(observed, {group.name: group.count for group in observed.layout.groups}),
+        "pendingNodes": pending_nodes(observed, plan)[:MAX_PENDING_NODES],
+        **drill_status(observed.drills),
+    }
+
+
+def with_health(observed: Observation, refused: Plan) -> Plan:
+    """Add the current state of the running cluster to a refusal, which may stand for months.
+
+    The spec may lack what the other conditions need, so the wanted nodes are those of the existing workloads.
+    """
+    if not observed.workloads:
+        return refused
+    sizes = {workload.name: workload.replicas for workload in observed.workloads}
+    status = {**_common_status(observed), "ready": f"{observed.ready}/{sum(sizes.values())}"}
+    reason = refused.reasons[0]
+    if observed.resource == enterprises_v1.KIND.resource:
+        status |= {"state": "Refused", "message": reason.message}
+    else:
+        status |= {"phase": "Refused", **_node_set_status(observed, sizes)}
+    conditions = (
+        _available(observed),
+        Condition("Progressing", "False", reason.code, reason.message),
+        _degraded(observed, Plan()),
+        _at_risk(observed) or Condition("AtRisk", "False", "NoPVCTerminating"),
+    )
+    return msgspec.structs.replace(refused, status=status, conditions=(*refused.conditions, *conditions))
+
+
+def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, Any]:
+    return {
+        **({"version": str(observed.running_versions[0])} if observed.running_versions else {}),
+        "nodeSets": [
+            {"name": name, "nodes": count, "ready": sum(p.ready for p in observed.pods if p.group == name)}
+            for name, count in sizes.items()
+        ],
+    }
+
+
+def _at_risk(observed: Observation) -> Condition | None:
+    return terminating_pvcs_condition(claim.name for claim in observed.terminating_claims)
+
+
+def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:
+    """The nodes that are to go or to restart, and the rule that each of them waits for."""
+    code = plan.reasons[0].code if plan.reasons else ""
+    going = [{"name": name, "change": "Removal", "heldBy": code} for name in observed.leaving]
+    blockers, queue = restart_blockers(observed), restart_order(observed)
+    turn = next((pod for pod in queue if pod.name not in blockers), None)
+    rules = {p.name: blockers[p.name].code if p.name in blockers else "" if p is turn else "OneAtATime" for p in queue}
+    return going + [{"name": p.name, "change": _pending_change(observed, p), "heldBy": rules[p.name]} for p in queue]
+
+
+def _pending_change(observed: Observation, pod: Pod) -> str:
+    node, workload = observed.cluster.node(pod.name) if observed.cluster else None, observed.workload(pod.group)
+    same = node is None or workload is None or node.version == str(workload.version)
+    return "Restart" if same else "Upgrade"
+
+
+def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]:
+    """How it is, then what a person should know."""
+    yield _available(observed)
+    yield _progressing(observed, plan)
+    yield _degraded(observed, plan)
+    if (at_risk := _at_risk(observed)) is not None:
+        yield at_risk
+    if observed.hub.paused:
+        yield _paused(observed)
+    schedules = schedules_condition(observed)
+    if schedules is not None:
+        yield schedules
+    drill = drill_condition(observed.drills, observed.hub.snapshots)
+    if drill is not None:
+        yield drill
+    yield from advisory_conditions(observed)
+
+
+def _paused(observed: Observation) -> Condition:
+    """A restart may have been under way, and what was begun around it stays."""
+    message = "spec.paused is set: nothing is applied, healed or resized"
+    if observed.cluster is not None and observed.cluster.allocation == "primaries":
+        message += (
+            f"; no replica is built while {ALLOCATION_SETTING} is primaries: set it to null, unless you work on a node"
+        )
+    return Condition("Paused", "True", "SpecPaused", message)
+
+
+def _available(observed: Observation) -> Condition:
+    health = cluster_health(observed)
+    if observed.rejected:
+        return Condition("Available", "Unknown", "NotLetIn", "nodes answer, and do not know the operator's password")
+    if health in ("green", "yellow"):
+        return Condition("Available", "True", "Answering", "every index has a started copy of each shard")
+    if health == "red":
+        return Condition("Available", "False", "Red", "some shards have no started copy; other indices answer")
+    return Condition("Available", "False", "NotAnswering", "no elected master answers")
+
+
+def _progressing(observed: Observation, plan: Plan) -> Condition:
+    called = next((s.why for s in plan.steps if isinstance(s.action, Call)), "")
+    phase = cluster_phase(observed)
+    moving = bool(called or plan.reasons) and not observed.hub.paused
+    first = plan.reasons[0] if plan.reasons else Reason(phase, called)
+    return Condition("Progressing", "True" if moving else "False", first.code if moving else phase, first.message)
+
+
+def _degraded(observed: Observation, plan: Plan) -> Condition:
+    """Something that nobody asked for."""
+    first = next((r for r in plan.reasons if r.code not in _EXPECTED_REASONS), None)
+    if first is not None and observed.cluster_uuid:
+        return Condition("Degraded", "True", first.code, first.message)
+    available = _available(observed)
+    if available.status == "False" and observed.cluster_uuid:
+        return Condition("Degraded", "True", available.reason, available.message)
+    if (down := _nodes_down(observed)) is not None:
+        return Condition("Degraded", "True", down.code, down.message)
+    if cluster_health(observed) == "yellow":
+        return Condition("Degraded", "True", "Yellow", "some replicas are not allocated")
+    return Condition("Degraded", "False", "AsExpected")
+
+
+def _nodes_down(observed: Observation) -> Reason | None:
+    """Nodes that are missing, unless they are being added or the operator is restarting them."""
+    missing = missing_nodes_reason(observed)
+    if missing is None or observed.cluster is None or not observed.cluster.formed:
+        return None
+    if missing.code not in _EXPECTED_REASONS:
+        return missing
+    restarting = observed.cluster.allocation == "primaries" and len(observed.missing) <= observed.hub.max_unavailable
+    if restarting or not (len(observed.joined) < observed.reported_nodes or observed.reported_degraded):
+        return None
+    return Reason("NodesDown", f"{format_names(observed.missing)} is not in the cluster. Waiting for it to join.")
+
+
+def _common_status(observed: Observation) -> dict[str, Any]:
+    """What both types say."""
+    return {
+        "health": cluster_health(observed),
+        "nodes": len(observed.joined),
+        "ready": f"{observed.ready}/{observed.layout.size}",
+        **({"clusterUUID": observed.cluster_uuid} if observed.cluster_uuid else {}),
+        **({"certificatesExpire": timestamp(observed.tls.expires)} if observed.tls.expires else {}),
+        **snapshot_status(observed.snapshots),
+    }
+
+
+def monitor_health(observed: Observation) -> Plan:
+    """Look at the health from time to time; sooner while it can get better."""
+    absent = await_missing_nodes(observed)
+    if absent is not None:
+        return absent
+    health = observed.cluster.health if observed.cluster else None
+    if health is None:
+        return Plan(requeue_after=RECOVERY_POLL_SECONDS)
+    if health.status == "red":
+        message = f"{describe_unassigned_primaries(observed)}: {red_health_advice(observed)}"
+        return Plan(reasons=(Reason("Red", message),), requeue_after=RECOVERY_POLL_SECONDS * 3)
+    if going := terminating_drained_nodes(observed):
+        return await_termination(observed, going)
+    return Plan(requeue_after=RECOVERY_POLL_SECONDS if health.busy else HEALTH_POLL_SECONDS)

@@ -1,0 +1,173 @@
+"""Carries out what is decided about users and roles: reads everything anew, writes down whom it makes, calls etcd.
+
+Whom it is about to make is written down first: cut off in between, a user is at worst noted that was not made. Which
+state of a Secret a password is of is written down after: at worst the same password is set twice.
+"""
+
+from __future__ import annotations
+
+import base64
+import secrets
+from collections.abc import Mapping, Sequence
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.kube.objects import RawObject, Secret
+from common.kube.resource import CONFIG_MAP, SECRET
+from common.kube.secrets import read_secret, secret_version
+from common.resources.kind import CustomResource
+from common.workload.manifests import owner_reference
+from etcd_operator.api.hub import hub_of
+from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
+from etcd_operator.client.cluster import session
+from etcd_operator.objects.cluster import auth_config_map
+from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.secrets import password_secret, secret_owner
+from etcd_operator.observation.auth import (
+    DesiredAuth,
+    LiveAuth,
+    ManagedAuth,
+    auth_config_map_name,
+    desired_auth,
+    encode_managed_auth,
+)
+from etcd_operator.observation.calls import (
+    AddRole,
+    AddUser,
+    AuthCall,
+    AuthChange,
+    ChangeAuth,
+    DeleteRole,
+    DeleteUser,
+    Disable,
+    Enable,
+    MakeRootPassword,
+    SetPassword,
+)
+from etcd_operator.observation.tls import Credentials
+from etcd_operator.observe.auth import auth_digest, read_auth_config_map
+from etcd_operator.rules.auth import diff_auth
+
+PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret
+PASSWORD_BYTES = 24
+
+
+class AuthExecutor:
+    """Does one call for one cluster."""
+
+    def __init__(self, key: Key, resource: CustomResource, world: World, client: Client) -> None:
+        self._key = key
+        self._resource = resource
+        self._world = world
+        self._client = client
+        self._owner = owner_reference(resource.kind.resource, resource.metadata)
+
+    async def execute(self, call: AuthCall, leader: str, credentials: Credentials | None) -> None:
+        """Carry it out. Raises Conflict or client.Unanswered where it cannot be done now."""
+        match call:
+            case MakeRootPassword(secret=name):
+                await self._make_root_password(name)
+            case ChangeAuth():
+                await self._change(leader, credentials)
+            case _:
+                raise TypeError(f"there is no call {type(call).__name__} about users")
+
+    async def _make_root_password(self, name: str) -> None:
+        if await read_secret(self._client, self._key.namespace, name) is not None:
+            return
+        value = base64.b64encode(secrets.token_urlsafe(PASSWORD_BYTES).encode()).decode()
+        owner = secret_owner(self._resource, name)
+        answer = await self._client.create(password_secret(self._key, owner, name, {PASSWORD_KEY: value}))
+        store = self._world.store(SECRET)
+        if store.decode is not None:
+            store.put(store.decode(answer))
+
+    async def _change(self, leader: str, credentials: Credentials | None) -> None:
+        auth = hub_of(self._resource).spec.auth
+        found = await self._client.get_as(
+            CONFIG_MAP, self._key.namespace, auth_config_map_name(self._key.name), RawObject
+        )
+        managed, _ = read_auth_config_map(found)
+        async with session(leader, credentials=credentials) as member:
+            live = await read_auth_state(member)
+            managed = refresh_managed_users(managed, live)
+            if auth is None:
+                changes: tuple[AuthChange, ...] = (Disable(),) if managed.enabled and live.enabled else ()
+                desired, passwords, states, enabled = DesiredAuth(users={}, roles={}), {}, {}, False
+            else:
+                desired, enabled = desired_auth(self._key.name, auth), auth.enabled
+                passwords = await self._passwords(desired)
+                states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
+                changes = diff_auth(desired, live, managed, states, enabled=enabled)
+            managed = _managed_before_changes(managed, changes)
+            await self._write(managed, "")
+            for change in changes:
+                await apply_auth_change(member, change, lambda user: _password_text(passwords.get(user)))
+            managed = managed_after_changes(managed, changes, states)
+            revision = (await read_auth_status(member)).revision
+            await self._write(managed, f"{auth_digest(desired, states, enabled)} {revision}")
+
+    async def _passwords(self, desired: DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
+        found = {}
+        for name, user in desired.users.items():
+            if user.password is None:
+                continue
+            secret = await read_secret(self._client, self._key.namespace, user.password.name)
+            value = secret.data.get(user.password.key) if secret is not None else None
+            if secret is None or not value:
+                raise Conflict(409, "Unmet", f"the Secret {user.password.name} has no {user.password.key}")
+            found[name] = (secret, value)
+        return found
+
+    async def _write(self, managed: ManagedAuth, settled: str) -> None:
+        manifest = auth_config_map(
+            self._key, self._owner, auth_config_map_name(self._key.name), encode_managed_auth(managed, settled)
+        )
+        answer = await self._client.apply(manifest, OPERATOR)
+        store = self._world.store(CONFIG_MAP)
+        if store.decode is not None:
+            store.put(store.decode(answer))
+
+
+def _password_text(password: tuple[Secret, bytes] | None) -> str | None:
+    return None if password is None else password[1].decode(errors="replace")
+
+
+def refresh_managed_users(managed: ManagedAuth, live: LiveAuth) -> ManagedAuth:
+    """Who has the name of a former user now was made by somebody else."""
+    existing = live.users.keys()
+    return msgspec.structs.replace(
+        managed, users=managed.users & existing, former=(managed.former | managed.users) - existing
+    )
+
+
+def _managed_before_changes(managed: ManagedAuth, changes: Sequence[AuthChange]) -> ManagedAuth:
+    users = {change.user for change in changes if isinstance(change, AddUser)}
+    roles = {change.role for change in changes if isinstance(change, AddRole)}
+    enabled = managed.enabled or any(isinstance(change, Enable) for change in changes)
+    return msgspec.structs.replace(managed, users=managed.users | users, roles=managed.roles | roles, enabled=enabled)
+
+
+def managed_after_changes(
+    managed: ManagedAuth, changes: Sequence[AuthChange], states: Mapping[str, str]
+) -> ManagedAuth:
+    """What is written down once all of it was done."""
+    gone = {change.user for change in changes if isinstance(change, DeleteUser)}
+    back = {change.user for change in changes if isinstance(change, AddUser)}
+    set_ = {change.user for change in changes if isinstance(change, AddUser | SetPassword)}
+    roles = {change.role for change in changes if isinstance(change, DeleteRole)}
+    passwords = {user: state for user, state in managed.passwords.items() if user not in gone}
+    passwords |= {user: states[user] for user in set_ if user in states}
+    disabled = any(isinstance(change, Disable) for change in changes)
+    return ManagedAuth(
+        users=managed.users - (gone - back),
+        roles=managed.roles - roles,
+        passwords=passwords,
+        enabled=managed.enabled and not disabled,
+        former=(managed.former | gone) - back,
+        was_enabled=managed.was_enabled or disabled,
+    )

@@ -1,0 +1,60 @@
+"""Carrying out the calls of care."""
+
+from __future__ import annotations
+
+import logging
+import time
+
+from common.kube.client import Client
+from common.kube.objects import PersistentVolumeClaim
+from common.kube.store import Store
+from common.workload.pvc_expansion import expand_pvc
+from etcd_operator.client.cluster import EtcdError, session
+from etcd_operator.observation.calls import (
+    CareCall,
+    Compact,
+    ConfirmClaimsStay,
+    ConfirmNothingLeft,
+    ConfirmNoVolume,
+    Defragment,
+    Disarm,
+    GrowClaim,
+)
+from etcd_operator.observation.cluster import Observation
+
+log = logging.getLogger(__name__)
+
+
+async def act_maintenance(
+    call: CareCall, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
+) -> None:
+    """Make one call, at the member that it concerns. Raises Unanswered where it has no pod to ask."""
+    credentials = observed.credentials
+    match call:
+        case Compact(revision=revision):
+            async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
+                await leader.compact(revision)
+        case Disarm(alarm=alarm):
+            async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
+                await leader.disarm(alarm)
+        case ConfirmNoVolume() | ConfirmClaimsStay() | ConfirmNothingLeft():
+            return
+        case GrowClaim(claim=name, uid=uid, size=size):
+            await expand_pvc(client, pvcs, observed.key.namespace, name, uid, size)
+        case Defragment(pod=pod):
+            began = time.monotonic()
+            async with session(_pod_address(observed, pod), credentials=credentials) as member:
+                await member.defragment()
+            seconds = round(time.monotonic() - began, 2)
+            log.info("A member was defragmented", extra={"pod": pod, "seconds_without_service": seconds})
+
+
+def _leader_pod(observed: Observation) -> str:
+    return observed.leader.pod if observed.leader is not None else ""
+
+
+def _pod_address(observed: Observation, pod: str) -> str:
+    found = observed.pod(pod)
+    if found is None or not found.address:
+        raise EtcdError(f"{pod or 'the leader'} has no pod")
+    return found.address

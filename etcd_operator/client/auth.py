@@ -1,0 +1,79 @@
+"""etcd's API of users and roles."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from typing import Any
+
+from etcd_operator.client.cluster import Session
+from etcd_operator.observation.auth import Access, Grant, LiveAuth
+from etcd_operator.observation.calls import (
+    AddRole,
+    AddUser,
+    Allow,
+    AuthChange,
+    DeleteRole,
+    DeleteUser,
+    Disable,
+    Enable,
+    Forbid,
+    GiveRole,
+    SetPassword,
+    TakeRole,
+)
+
+_ACCESS: tuple[Access, ...] = ("READ", "WRITE", "READWRITE")
+"""In the order of etcd's enum."""
+
+
+async def read_auth_status(member: Session) -> LiveAuth:
+    """Whether it asks who is there, and which state of users and roles it has; nothing of them."""
+    response = await member.auth("AuthStatus")
+    return LiveAuth(enabled=response.enabled, revision=response.authRevision)
+
+
+async def read_auth_state(member: Session) -> LiveAuth:
+    """All users and roles."""
+    current = await read_auth_status(member)
+    users, roles = {}, {}
+    for name in (await member.auth("UserList")).users:
+        users[name] = frozenset((await member.auth("UserGet", name=name)).roles)
+    for name in (await member.auth("RoleList")).roles:
+        response = await member.auth("RoleGet", role=name)
+        roles[name] = frozenset(Grant(p.key, p.range_end, _ACCESS[p.permType]) for p in response.perm)
+    return LiveAuth(enabled=current.enabled, revision=current.revision, users=users, roles=roles)
+
+
+async def apply_auth_change(member: Session, change: AuthChange, password_of: Callable[[str], str | None]) -> None:
+    """Make one call. A user without a password is one who comes by certificate only."""
+    match change:
+        case AddRole(role=role):
+            await member.auth("RoleAdd", name=role)
+        case Allow(role=role, grant=grant):
+            await member.auth("RoleGrantPermission", name=role, perm=_permission(grant))
+        case Forbid(role=role, grant=grant):
+            await member.auth("RoleRevokePermission", role=role, key=grant.key, range_end=grant.end)
+        case AddUser(user=user):
+            password = password_of(user)
+            options = {"no_password": True} if password is None else {}
+            await member.auth("UserAdd", name=user, password=password or "", options=options)
+        case SetPassword(user=user):
+            await member.auth("UserChangePassword", name=user, password=password_of(user) or "")
+        case GiveRole(user=user, role=role):
+            await member.auth("UserGrantRole", user=user, role=role)
+        case TakeRole(user=user, role=role):
+            await member.auth("UserRevokeRole", name=user, role=role)
+        case DeleteUser(user=user):
+            await member.auth("UserDelete", name=user)
+        case DeleteRole(role=role):
+            await member.auth("RoleDelete", role=role)
+        case Enable():
+            await member.auth("AuthEnable")
+        case Disable():
+            await member.auth("AuthDisable")
+        case _:
+            raise TypeError(f"there is no change {type(change).__name__}")
+
+
+def _permission(grant: Grant) -> dict[str, Any]:
+    return {"permType": _ACCESS.index(grant.access), "key": grant.key, "range_end": grant.end}

@@ -1,0 +1,1 @@
+"""Controllers for the snapshot, backup and restore resources."""

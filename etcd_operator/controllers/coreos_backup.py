@@ -1,0 +1,177 @@
+"""EtcdBackup: one Job or a CronJob for a cluster that is known by its endpoints, and what became of it."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Apply, Condition, Delete, Event, Plan, Reason, Refused, Step
+from common.kube.objects import ObjectMeta
+from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
+from common.snapshot.api import Destination, Retention
+from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
+from common.snapshot.observe import observe_snapshot_jobs
+from common.workload.manifests import owner_reference
+from etcd_operator.api.coreos_v1beta2_backup import KIND, PERIODIC, BackupPolicy, BackupSpec, rejection_condition
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS, SnapshotOptions, SnapshotSource, snapshot_task
+from etcd_operator.objects.names import OPERATOR
+from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+
+SCHEDULE_NAME = "backup"
+JOB_PREFIX = "etcdbackup"
+MIN_TIMEOUT_SECONDS = 30.0
+"""A pod takes some of it to start: less than this, whatever the timeout says, is no time for a backup."""
+
+
+class EtcdBackupObservation(Struct, frozen=True, kw_only=True):
+    """An EtcdBackup and its Jobs."""
+
+    key: Key
+    meta: ObjectMeta
+    spec: BackupSpec
+    status: dict[str, Any]
+    snapshots: BackupObservation
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBackupObservation:
+    """See its Jobs."""
+    spec: BackupSpec = resource.spec
+    secrets = (spec.s3.aws_secret if spec.s3 is not None else None, spec.client_tls_secret)
+    return EtcdBackupObservation(
+        key=key,
+        meta=resource.metadata,
+        spec=spec,
+        status=_without_rejection(resource.status),
+        snapshots=observe_snapshot_jobs(key, resource, world, [s for s in secrets if s], SNAPSHOT_FORMAT),
+    )
+
+
+def _without_rejection(status: dict[str, Any]) -> dict[str, Any]:
+    """Without the reason of a refusal: nothing was begun then, and it may begin when that is mended."""
+    return status if rejection_condition(status) is None else {k: v for k, v in status.items() if k != "Reason"}
+
+
+def analyze(observed: EtcdBackupObservation) -> Plan:
+    """Make the Job or the CronJob, and report. Raises Refused for what cannot be served."""
+    policy = observed.spec.backup_policy or BackupPolicy()
+    source, options = _source(observed), _options(observed, policy)
+    if observed.snapshots.missing_secrets:
+        raise Refused("SecretMissing", f"the Secret {observed.snapshots.missing_secrets[0]} is not there; create it")
+    stale = tuple(
+        Step(Delete("batch/v1", "CronJob", observed.key.namespace, c.name, c.uid), "one backup is wanted, no series")
+        for c in observed.snapshots.schedules
+        if not policy.interval
+    )
+    if policy.interval:
+        name = cron_job_name(observed.key.name, SCHEDULE_NAME)
+        manifest = build_cron_job(name, snapshot_task(source, options), f"@every {policy.interval}s")
+        steps: tuple[Step, ...] = (Step(Apply(manifest), f"a backup every {policy.interval} s"),)
+    elif _one_time_job(observed) is None and not _is_finished(observed.status):
+        steps = (
+            Step(
+                Apply(build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))),
+                "a backup is taken",
+            ),
+        )
+    else:
+        steps = ()
+    return _with_status(observed, stale + steps, periodic=bool(policy.interval))
+
+
+def _is_finished(status: dict[str, Any]) -> bool:
+    """A single backup is taken once, as its users know it: also when its Job is long gone."""
+    return bool(status.get("succeeded") or status.get("Reason"))
+
+
+def _one_time_job(observed: EtcdBackupObservation) -> ObservedSnapshotJob | None:
+    return next((r for r in observed.snapshots.runs if r.name == on_demand_job_name(observed.meta, JOB_PREFIX)), None)
+
+
+def _source(observed: EtcdBackupObservation) -> SnapshotSource:
+    endpoints = tuple(observed.spec.etcd_endpoints)
+    if not endpoints and observed.spec.cluster_name:
+        scheme = "https" if observed.spec.client_tls_secret else "http"
+        endpoints = (f"{scheme}://{observed.spec.cluster_name}-client.{observed.key.namespace}.svc:{CLIENT_PORT}",)
+    if not endpoints:
+        raise Refused("NoEndpoints", "spec.etcdEndpoints: name at least one URL of the cluster")
+    if len(observed.key.name) > MAX_LABEL_LENGTH:
+        raise Refused("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    return SnapshotSource(
+        key=observed.key,
+        operator=OPERATOR,
+        owner=owner_reference(KIND.resource, observed.meta),
+        uid=observed.meta.uid,
+        endpoints=endpoints,
+        tls_secret=observed.spec.client_tls_secret or "",
+        image=observed.snapshots.image,
+    )
+
+
+def _options(observed: EtcdBackupObservation, policy: BackupPolicy) -> SnapshotOptions:
+    if observed.spec.storage_type != "S3":
+        raise Refused(
+            "StorageNotSupported",
+            f"spec.storageType: {observed.spec.storage_type!r} is not served; S3 is, with any server",
+        )
+    if observed.spec.s3 is None:
+        raise Refused("InvalidSpec", "spec.s3: Required for storageType S3, but missing")
+    bucket, _, path = observed.spec.s3.path.partition("/")
+    if not bucket or not path:
+        raise Refused("InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} is not <bucket>/<key>")
+    return SnapshotOptions(
+        destination=Destination(
+            bucket=bucket,
+            endpoint=observed.spec.s3.endpoint or None,
+            path_style=observed.spec.s3.force_path_style,
+            secret_name=observed.spec.s3.aws_secret,
+        ),
+        prefix=path,
+        style="backup" if policy.interval else "once",
+        schedule=SCHEDULE_NAME if policy.interval else "",
+        retention=Retention(count=policy.max_backups or None),
+        longest=max(MIN_TIMEOUT_SECONDS, float(policy.timeout)) if policy.timeout else DEFAULT_TIMEOUT_SECONDS,
+    )
+
+
+def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, periodic: bool) -> Plan:
+    run = observed.snapshots.last_finished_run(SCHEDULE_NAME) if periodic else _one_time_job(observed)
+    status = {k: v for k, v in observed.status.items() if k not in ("conditions", "observedGeneration", PERIODIC)}
+    if periodic:
+        status[PERIODIC] = True
+    if run is None or run.running:
+        if not periodic and _is_finished(observed.status):
+            return Plan(steps, status=status, conditions=(_condition(status),))
+        message = (run.complaint if run is not None else "") or "it has not been taken yet"
+        return Plan(
+            steps, status=status, conditions=(Condition("Succeeded", "Unknown", "NoneYet", message),),
+            reasons=(Reason("Waiting", message),),
+        )  # fmt: skip
+    if run.succeeded and run.taken is not None:
+        taken = run.taken
+        status |= {"succeeded": True, "reason": "", "version": taken.version, "revision": taken.revision}
+        status |= {"lastSnapshotTime": taken.time}
+        status.pop("Reason", None)
+    else:
+        status |= {"succeeded": run.succeeded, "reason": f"{run.reason}: {run.message}" if run.reason else ""}
+    return Plan(steps, status=status, conditions=(_condition(status),), events=_events(observed, run, status))
+
+
+def _condition(status: dict[str, Any]) -> Condition:
+    if status.get("succeeded"):
+        return Condition("Succeeded", "True", "Verified", "")
+    reason, _, message = str(status.get("reason") or status.get("Reason") or "").partition(": ")
+    return Condition("Succeeded", "False", reason or "Failed", message)
+
+
+def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, Any]) -> tuple[Event, ...]:
+    """Each success of a series is told; failures, and the first success after one, are by the condition."""
+    if run.taken is None or observed.status.get("lastSuccessDate") == status.get("lastSnapshotTime"):
+        return ()
+    return (
+        Event("Normal", "SnapshotTaken", f"{run.taken.key}: revision {run.taken.revision}, {run.taken.size} bytes"),
+    )

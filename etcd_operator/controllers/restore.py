@@ -1,0 +1,322 @@
+"""EtcdRestore: its snapshot is chosen here, and what came of it is told; the rest is up to the cluster's own looks."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+import msgspec
+from msgspec import Struct
+
+from common.control.condition import timestamp
+from common.control.key import Key
+from common.control.one_shot import block
+from common.control.operator import World
+from common.control.plan import Call, Condition, Plan, Reason, Step
+from common.kube.client import Client
+from common.kube.objects import ObjectMeta, RawObject, StatefulSet
+from common.kube.quantity import to_bytes
+from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
+from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
+from common.snapshot.act import create_restored_cluster
+from common.snapshot.observe import job_image
+from common.snapshot.on_demand import FINAL_PHASES, final_condition, in_progress_plan, status_with_start_time
+from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
+from common.workload import names
+from common.workload.manifests import has_previous_owner, owner_reference, to_unstructured
+from etcd_operator.api import coreos_v1beta2_restore, v1
+from etcd_operator.api.hub import spec_of
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTATION
+from etcd_operator.objects.restore import JobContext, ensure_job, selection_job
+from etcd_operator.observation.members import MAX_MEMBERS
+from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
+from etcd_operator.observation.restore import ObservedRestoreJob, RestoreRequest, restore_from_id
+from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
+from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
+from etcd_operator.observe.resources import find_cluster
+from etcd_operator.observe.restore import (
+    find_repeated_restore,
+    legacy_final_status,
+    observe_restore_jobs,
+    pending_requests,
+    read_record,
+    request_for,
+    restorable_snapshots,
+    target_cluster_name,
+)
+from etcd_operator.rules.backup import undo_advice
+from etcd_operator.rules.restore import describe_recovery
+from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space
+
+REQUEUE_SECONDS = 2.0
+PENDING_REQUEUE_SECONDS = 10.0  # seconds between looks at what no watch tells of
+
+
+class EtcdRestoreObservation(Struct, frozen=True, kw_only=True):
+    """An EtcdRestore and its cluster at one moment."""
+
+    key: Key
+    meta: ObjectMeta
+    status: dict[str, Any]
+    """What was said of it before: once it is over, that stands for ever."""
+    now: float
+    cluster: str
+    name_mismatch: bool = False
+    """An EtcdRestore of the older type has to have its cluster's name."""
+    template: dict[str, Any] | None = None
+    """Spec of the cluster to make where there is none."""
+    context: JobContext | None = None
+    """None where there is no cluster."""
+    cluster_invalid: bool = False
+    """The cluster's own resource has to be mended first."""
+    version: str = ""
+    request: RestoreRequest
+    created_by_restore: bool = False
+    started: bool = False
+    """The cluster has been looked at, and its members are written down."""
+    waits_for: str = ""
+    """Another EtcdRestore of the same cluster that was there first."""
+    blocker: str = ""
+    """Why the cluster would not take it up now, however good the snapshot is."""
+    recovery_state: RecoveryState = RecoveryState()
+    repeats: FinishedRecovery | None = None
+    """The finished restore that this resource seems to be a copy of."""
+    run: ObservedRestoreJob | None = None
+    missing_secret: str = ""
+    volumes: tuple[int, ...] = ()
+    """Bytes of each member's."""
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
+    """See the cluster, what is written down of it, and the Job where there is one."""
+    name = target_cluster_name(resource)
+    found = find_cluster(world, key.namespace, name)
+    taken = restorable_snapshots(world, key.namespace)
+    old = resource.kind is coreos_v1beta2_restore.KIND
+    template = None if old or resource.spec.template is None else resource.spec.template
+    request = request_for(resource, (), taken)
+    observed = EtcdRestoreObservation(
+        key=key, meta=resource.metadata, status=resource.status, now=world.now, cluster=name,
+        name_mismatch=old and name != key.name, request=request,
+        template=None
+        if template is None
+        else {**to_unstructured(template), "restoreFrom": to_unstructured(resource.spec.source)},
+    )  # fmt: skip
+    if found is None:
+        return observed
+    cluster_key, cluster = found
+    spec = spec_of(cluster)
+    if spec is None:
+        return msgspec.structs.replace(observed, cluster_invalid=True)
+    taken = restorable_snapshots(world, key.namespace, spec.snapshots)
+    ours = cluster.metadata.annotations.get(CREATED_BY_RESTORE) == resource.metadata.uid
+    request = request_for(resource, spec.snapshots, taken)
+    if ours and spec.restore_from is not None:
+        request = msgspec.structs.replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
+    first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
+    secret = request.source.destination.secret_name if request.source is not None else None
+    there = secret is None or world.offline or world.store(SECRET).get(key.namespace, secret) is not None
+    members: RawObject | None = world.store(CONFIG_MAP).get(key.namespace, f"{name}-members")
+    if members is not None and has_previous_owner(members.metadata, cluster.metadata):
+        members = None
+    record = read_record(members)
+    return msgspec.structs.replace(
+        observed,
+        request=request,
+        created_by_restore=ours,
+        context=JobContext(
+            cluster_key.kind,
+            key.namespace,
+            name,
+            job_image(),
+            owner_reference(resource.kind.resource, resource.metadata),
+            spec.pod_template,
+            world.registry,
+        ),
+        version=_etcd_version(world.store(STATEFUL_SET).get(key.namespace, name), spec),
+        waits_for=first.resource_name if first is not None and first.resource_name != key.name else "",
+        blocker=_blocker(cluster_key, cluster, spec, record, world),
+        started=members is not None,
+        recovery_state=record.recovery,
+        repeats=find_repeated_restore(resource, request, world),
+        run=next(
+            (r for r in observe_restore_jobs(cluster_key, world) if (r.id, r.part) == (request.id, "choose")), None
+        ),
+        missing_secret="" if there else str(secret),
+        volumes=_pvc_sizes(world, key.namespace, name),
+    )
+
+
+def analyze(observed: EtcdRestoreObservation) -> Plan:
+    """Have the snapshot chosen, once, and report how far it is."""
+    before = legacy_final_status(observed.status)
+    if before is not None:
+        return Plan(status=before, conditions=(_final_condition(before),))
+    if observed.status.get("phase") in FINAL_PHASES:
+        return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
+    done = next((f for f in observed.recovery_state.finished if f.id == observed.request.id), None)
+    if done is not None:
+        return _succeeded(observed, done)
+    active = observed.recovery_state.restoring
+    if active is not None and active.id == observed.request.id:
+        message = f"all members start from {active.chosen.key}" if active.stage == "Restoring" else "all members stop"
+        return _in_progress(observed, active.stage, message + undo_advice(active.safety))
+    if observed.name_mismatch:
+        return _failed(
+            observed, "NameDiffers", f"spec.etcdCluster.name has to be {observed.key.name}, the name of this resource"
+        )
+    if observed.cluster_invalid:
+        return _in_progress(
+            observed, "Pending", f"the cluster {observed.cluster} cannot be read; see its own conditions"
+        )
+    if observed.context is None:
+        return _create_cluster(observed)
+    if observed.created_by_restore:
+        if observed.started and not (observed.recovery_state.in_progress or observed.recovery_state.finished):
+            return _failed(
+                observed,
+                "NotRestored",
+                f"{observed.cluster} was made, and went on with the volumes of an earlier cluster of its name; "
+                "make another EtcdRestore to put the snapshot into them",
+            )
+        if observed.run is not None and observed.run.ended and not observed.run.succeeded:
+            return _in_progress(observed, "Verifying", f"{observed.run.why}; {observed.cluster} waits")
+        return _in_progress(observed, "Verifying", f"{observed.cluster} chooses the snapshot that it starts from")
+    if observed.repeats is not None:
+        return block(
+            "AlreadyRestored",
+            f"{observed.cluster} was restored from {observed.repeats.source} at {observed.repeats.time}",
+        )
+    return _select_snapshot(observed, observed.context)
+
+
+def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
+    if observed.waits_for:
+        return _in_progress(observed, "Pending", f"EtcdRestore {observed.waits_for} comes first")
+    if len(observed.key.name) > MAX_LABEL_LENGTH:
+        return _failed(
+            observed, "NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most"
+        )
+    if observed.request.source is None and observed.key.kind == coreos_v1beta2_restore.KIND.key:
+        return _failed(observed, "NotServed", observed.request.complaint)
+    if observed.request.source is None:
+        return _in_progress(observed, "Pending", observed.request.complaint)
+    if observed.missing_secret:
+        return _in_progress(observed, "Pending", f"the Secret {observed.missing_secret} is not there; create it")
+    if observed.blocker:  # before its Job: what that has chosen is forgotten after a while, and all read through again
+        return _in_progress(observed, "Pending", observed.blocker)
+    run = observed.run
+    if run is not None and run.ended and not run.succeeded:
+        return _failed(observed, run.outcome.reason or "Failed", run.why)
+    if run is not None and run.outcome.chosen is not None:
+        if small := insufficient_space(run.outcome.chosen.size, observed.volumes):
+            return _failed(observed, VOLUME_TOO_SMALL, small)
+        return _in_progress(
+            observed,
+            "Verifying",
+            f"{run.outcome.chosen.key} was verified; the cluster takes a safety snapshot, then stops",
+        )
+    message = (run.complaint if run is not None else "") or "the snapshot is chosen and read through"
+    manifest = selection_job(context, observed.request, observed.request.source, observed.version)
+    return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "a snapshot is chosen"))
+
+
+def _create_cluster(observed: EtcdRestoreObservation) -> Plan:
+    if observed.template is None:
+        return _in_progress(
+            observed, "Pending", f"there is no etcd cluster {observed.cluster}; create it, or give a template"
+        )
+    call = create_cluster_call(
+        v1.KIND.resource, observed.key.namespace, observed.cluster, observed.meta.uid, observed.template
+    )
+    return _in_progress(
+        observed, "Verifying", f"{observed.cluster} is made", (Step(call, "there is no such cluster yet"),)
+    )
+
+
+async def act(call: Call, key: Key, world: World, client: Client) -> None:
+    """Make the cluster; one that is there by now is left as it is."""
+    if not isinstance(call, CreateCluster):
+        raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+    await create_restored_cluster(call, v1.KIND.resource, client)
+
+
+def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
+    """The status of the older type as its users read it."""
+    phase = status.get("phase", "")
+    reason = status.get("message", "") if phase == "Failed" else ""
+    return {**status, "succeeded": phase == "Succeeded", "reason": reason}
+
+
+def _in_progress(observed: EtcdRestoreObservation, phase: str, message: str, steps: tuple[Step, ...] = ()) -> Plan:
+    return in_progress_plan(
+        phase,
+        _status(observed, phase, message),
+        steps,
+        PENDING_REQUEUE_SECONDS if phase == "Pending" else REQUEUE_SECONDS,
+    )
+
+
+def _failed(observed: EtcdRestoreObservation, reason: str, message: str) -> Plan:
+    status = _status(observed, "Failed", f"{reason}: {message}") | {"completionTime": timestamp(observed.now)}
+    return Plan(status=status, conditions=(_final_condition(status),), reasons=(Reason(reason, message),))
+
+
+def _succeeded(observed: EtcdRestoreObservation, done: FinishedRecovery) -> Plan:
+    status = _status(observed, "Succeeded", describe_recovery(done)) | {
+        "key": done.source,
+        "revision": done.snapshot,
+        "revisionBefore": done.before,
+        "revisionAfter": done.after,
+        "completionTime": done.time,
+    }
+    if done.safety is not None and done.safety.key:
+        status["safetySnapshotKey"] = done.safety.key
+    return Plan(status=status, conditions=(_final_condition(status),))
+
+
+def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[str, Any]:
+    status = status_with_start_time(observed.status, observed.now, phase, message)
+    active = observed.recovery_state.restoring
+    selected = active.chosen if active is not None and active.id == observed.request.id else None
+    selected = selected or (observed.run.outcome.chosen if observed.run is not None else None)
+    if selected is not None:
+        status |= {"key": selected.key, "revision": selected.revision}
+    return status
+
+
+def _final_condition(status: Mapping[str, Any]) -> Condition:
+    """The condition of one that is over, from its status."""
+    return final_condition(status, "Restored", str(status.get("message", "")))
+
+
+def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: ClusterRecord, world: World) -> str:
+    if spec.paused:
+        return f"{key.name} is paused, and nothing is done to it: take spec.paused out"
+    conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
+    accepted = conditions.get("Accepted", {})
+    continues = cluster.submitted is not None and conditions.get("Progressing", {}).get("reason") != accepted.get(
+        "reason"
+    )
+    if accepted.get("status") == "False" and not continues:
+        return f"{key.name} must be fixed first: {accepted.get('message', '')}"
+    if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:
+        return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
+    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
+    stuck = {p.metadata.name: p for p in pods if is_stuck_terminating(p, world.now)}
+    if can_restore_without(stuck, record, spec.size):
+        return ""
+    hanging = next(iter(stuck.values()))
+    return f"all members have to stop for it, and {hanging.metadata.name} cannot: {pod_problem(hanging, world.now)}"
+
+
+def _pvc_sizes(world: World, namespace: str, name: str) -> tuple[int, ...]:
+    pvcs = (world.store(PVC).get(namespace, f"{DATA_VOLUME}-{name}-{i}") for i in range(MAX_MEMBERS))
+    return tuple(to_bytes(c.spec.resources.requests.get("storage", "0")) for c in pvcs if c is not None)
+
+
+def _etcd_version(manifest: StatefulSet | None, spec: EtcdClusterSpec) -> str:
+    noted = manifest.metadata.annotations.get(VERSION_ANNOTATION, "") if manifest is not None else ""
+    return noted or spec.version.removeprefix("v")

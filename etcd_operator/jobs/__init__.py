@@ -1,0 +1,1 @@
+"""Programs that run in Job pods and init containers, without access to Kubernetes."""

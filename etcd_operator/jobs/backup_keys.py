@@ -1,0 +1,53 @@
+"""What objects are called, in each of the ways that users know. Pure."""
+
+from __future__ import annotations
+
+import re
+from datetime import UTC, datetime
+
+from etcd_operator.observation.backup_result import KeyStyle
+
+
+def snapshot_key(style: KeyStyle, prefix: str, moment: float, revision: int, version: str, schedule: str = "") -> str:
+    """The key of a snapshot that begins now. Its revision is at least this one: writes go on until it has begun.
+
+    Several schedules of a cluster may be due in one second, and write under one prefix.
+    """
+    time = datetime.fromtimestamp(moment, UTC)
+    match style:
+        case "plain":
+            return f"{prefix}/{time:%Y%m%dT%H%M%SZ}-{revision}{'-' * bool(schedule)}{schedule}.db"
+        case "backup":
+            return f"{prefix}_v{revision}_{time:%Y-%m-%d-%H:%M:%S}"
+        case "once":
+            return prefix
+        case "2017":
+            return f"{prefix}/{version}_{revision:016x}_etcd.backup"
+
+
+def listing_prefix(style: KeyStyle, prefix: str) -> str:
+    """What the keys of a series begin with."""
+    match style:
+        case "plain" | "2017":
+            return f"{prefix}/"
+        case "backup":
+            return f"{prefix}_v"
+        case "once":
+            return prefix
+
+
+def is_scheduled_key(prefix: str, schedule: str, key: str) -> bool:
+    """Whether `key_of` made it for a schedule of ours, in the style `plain`."""
+    pattern = rf"{re.escape(prefix)}/\d{{8}}T\d{{6}}Z-\d+-{re.escape(schedule)}\.db"
+    return bool(schedule) and re.fullmatch(pattern, key) is not None
+
+
+_SERIES_SUFFIX = re.compile(r"\d+_[\d:-]+")
+
+
+def belongs_to_series(style: KeyStyle, prefix: str, key: str) -> bool:
+    """It is one of them: a listing also has those of others whose path only begins alike."""
+    rest = key.removeprefix(listing_prefix(style, prefix))
+    if style == "backup":
+        return _SERIES_SUFFIX.fullmatch(rest) is not None
+    return style != "once" or not rest

@@ -1,0 +1,149 @@
+"""Which member a snapshot is taken from. Choosing is pure; asking blocks, since a Job has nothing else to do."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
+from pathlib import Path
+from typing import Any
+
+import grpc  # type: ignore[import-untyped]
+from aetcd import rpc
+from msgspec import Struct
+
+from common.snapshot.failure import Failure
+from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
+from etcd_operator.observation.tls_keys import ACCEPTED_SECRET_KEYS, describe_missing_keys, find_secret_keys
+
+READ_TIMEOUT_SECONDS = 5.0
+MAX_LAG_ENTRIES = 1000
+"""Raft entries that a follower may lack and still be asked in the leader's place."""
+UNREACHABLE = "EtcdUnreachable"
+NO_QUORUM = "NoQuorum"
+ETCD_REFUSED = "EtcdRefused"
+TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason
+CA_FILE_NAMES = {keys.authorities for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
+"""Names under which a Secret may say whom to trust."""
+WINDOW_BYTES = 4 << 20
+"""What etcd may send ahead of the upload: at most this much comes in each round trip."""
+_CHANNEL_OPTIONS = (
+    *BASE_CHANNEL_OPTIONS,
+    # Left to itself gRPC widens the window to what the line could carry, and all of it fills up where S3 is slower.
+    ("grpc.http2.bdp_probe", 0),
+    ("grpc.http2.lookahead_bytes", WINDOW_BYTES),
+    ("grpc.max_receive_message_length", 64 << 20),
+    # A member whose machine is gone never ends the stream.
+    ("grpc.keepalive_time_ms", 20_000),
+    ("grpc.keepalive_timeout_ms", 20_000),
+)
+
+
+class Candidate(Struct, frozen=True, kw_only=True):
+    """A member as it answers."""
+
+    url: str
+    id: int
+    cluster_id: int
+    leader: int
+    raft_index: int
+    revision: int
+    version: str
+    learner: bool = False
+    corrupt: bool = False
+
+
+def select_member(members: Iterable[Candidate]) -> Candidate:
+    """The follower that has most, so that the leader has nothing to do with it; the leader where all others lag.
+
+    A member without a leader may lack what was acknowledged long ago, and a learner serves no snapshot.
+    Raises Failure.
+    """
+    answered = list(members)
+    if not answered:
+        raise Failure(UNREACHABLE, "no member of the cluster answers")
+    fit = [m for m in answered if m.leader and not m.learner and not m.corrupt]
+    if not fit:
+        raise Failure(NO_QUORUM, "no member that answers knows a leader: a snapshot might lack acknowledged writes")
+    most = max(m.raft_index for m in fit)
+    return max(fit, key=lambda m: (m.raft_index >= most - MAX_LAG_ENTRIES, m.id != m.leader, m.raft_index))
+
+
+class SnapshotClient:
+    """The members behind some endpoints."""
+
+    def __init__(self, endpoints: Sequence[str], tls_folder: str = "", server_name: str = "") -> None:
+        self._endpoints = [e if "://" in e else f"http://{e}" for e in endpoints]
+        self._tls = _tls_files(Path(tls_folder)) if tls_folder else (None, None, None)
+        named = (("grpc.ssl_target_name_override", server_name),) if server_name else ()
+        self._options = (*_CHANNEL_OPTIONS, *named)
+
+    def candidates(self) -> list[Candidate]:
+        """All that answer, each once: those that the endpoints lead to, and those that they list."""
+        found: dict[int, Candidate] = {}
+        listed: list[str] = []
+        for url in self._endpoints:
+            if (answer := self._status(url)) is not None:
+                found[answer.id] = answer
+                listed += self._client_urls(url)
+        for url in dict.fromkeys(listed):
+            if (answer := self._status(url)) is not None:
+                found[answer.id] = answer
+        return list(found.values())
+
+    @contextmanager
+    def maintenance(self, url: str) -> Iterator[Any]:
+        """A connection to one member."""
+        with self._channel(url) as channel:
+            yield rpc.MaintenanceStub(channel)
+
+    def _status(self, url: str) -> Candidate | None:
+        try:
+            with self._channel(url) as channel:
+                stub = rpc.MaintenanceStub(channel)
+                response = stub.Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
+                alarms = stub.Alarm(rpc.AlarmRequest(), timeout=READ_TIMEOUT_SECONDS).alarms if response.errors else ()
+        except grpc.RpcError as error:
+            denied = error.code() in (grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.UNAUTHENTICATED)
+            if denied or EMPTY_USER_ERROR in str(error.details()):
+                raise Failure(ETCD_REFUSED, f"{url}: {error.details()}") from None
+            return None
+        return Candidate(
+            url=url,
+            id=response.header.member_id,
+            cluster_id=response.header.cluster_id,
+            leader=response.leader,
+            raft_index=response.raftIndex,
+            revision=response.header.revision,
+            version=response.version,
+            learner=response.isLearner,
+            corrupt=any(a.memberID == response.header.member_id and a.alarm == rpc.CORRUPT for a in alarms),
+        )
+
+    def _client_urls(self, url: str) -> list[str]:
+        """One of each member; empty where no quorum can say."""
+        try:
+            with self._channel(url) as channel:
+                request = rpc.MemberListRequest(linearizable=True)
+                response = rpc.ClusterStub(channel).MemberList(request, timeout=READ_TIMEOUT_SECONDS)
+        except grpc.RpcError:
+            return []
+        return [m.clientURLs[0] for m in response.members if m.clientURLs]
+
+    def _channel(self, url: str) -> Any:
+        scheme, _, address = url.partition("://")
+        address = address.rstrip("/")
+        if scheme == "http":
+            return grpc.insecure_channel(address, options=_CHANNEL_OPTIONS)
+        return grpc.secure_channel(address, grpc.ssl_channel_credentials(*self._tls), options=self._options)
+
+
+def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:
+    """CA, key and certificate, under any of the names that users' Secrets have had; or the CA alone."""
+    present = {f.name for f in folder.iterdir() if not f.name.startswith("..")} if folder.is_dir() else set()
+    if len(present) == 1 and present <= CA_FILE_NAMES:
+        return (folder / present.pop()).read_bytes(), None, None
+    keys = find_secret_keys("client", present)
+    if keys is None:
+        raise Failure(TLS_SECRET_INVALID, f"the client's TLS Secret lacks {describe_missing_keys('client', present)}")
+    authority, key, certificate = (folder / name for name in (keys.authorities, keys.key, keys.certificate))
+    return authority.read_bytes(), key.read_bytes(), certificate.read_bytes()

@@ -1,0 +1,199 @@
+"""`python -m etcd_operator restore`: what Jobs and init containers run. It needs S3 or etcd, and no Kubernetes."""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Sequence
+from datetime import datetime
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
+from common.snapshot.s3 import Bucket
+from etcd_operator.observation.restore_result import (
+    DRILL_DIFFERS,
+    SNAPSHOT_MISSING,
+    SNAPSHOT_TOO_NEW,
+    SNAPSHOT_TOO_OLD,
+    RestoreResult,
+    encode_restore_result,
+)
+
+if TYPE_CHECKING:
+    from etcd_operator.jobs.restore_select import SnapshotQuery
+
+_PERMANENT_FAILURES = PERMANENT_REASONS | {
+    SNAPSHOT_MISSING, SNAPSHOT_TOO_NEW, SNAPSHOT_TOO_OLD, CHECKSUM_MISMATCH, DRILL_DIFFERS,
+    "ObjectMissing", "NotAnEtcdSnapshot",
+}  # fmt: skip
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Do one thing, and say in the termination message what became of it. Returns the exit code."""
+    options = parser().parse_args(arguments)
+
+    def work() -> bytes:
+        result: RestoreResult = options.do(options)
+        return encode_restore_result(result)
+
+    def failed(reason: str, message: str) -> bytes:
+        return encode_restore_result(RestoreResult(reason=reason, message=message))
+
+    return run_job(work, failed, _PERMANENT_FAILURES, options.termination_log)
+
+
+def parser() -> argparse.ArgumentParser:
+    """The commands; objects/restore_args.py writes them."""
+    top = argparse.ArgumentParser(prog="etcd-operator restore", description="Put a snapshot back.")
+    commands = top.add_subparsers(required=True)
+    _add_command(
+        commands, "choose", _choose, "choose a snapshot, and read it through", add_bucket_options, _query_options
+    )
+    _add_command(
+        commands,
+        "fetch",
+        _fetch,
+        "bring the chosen one to a volume",
+        add_bucket_options,
+        _object_options,
+        _volume_options,
+        _pod_options,
+    )
+    _add_command(commands, "swap", _swap, "put what was restored in place", _volume_options)
+    _add_command(commands, "keep", _keep, "copy the data before a cluster of one is made of it", _volume_options)
+    _add_command(commands, "tidy", _tidy, "take the old data away", _folder_options)
+    _add_command(
+        commands,
+        "drill",
+        _drill,
+        "bring the newest snapshot to a volume",
+        add_bucket_options,
+        _query_options,
+        _folder_options,
+    )
+    _add_command(commands, "compare", _compare, "compare the etcd beside with what was snapshotted", _folder_options)
+    _add_command(
+        commands, "check", _check, "wait until the etcd beside is a cluster of one", _member_options, _volume_options
+    )
+    return top
+
+
+def _add_command(commands: Any, name: str, do: Any, text: str, *options: Any) -> None:
+    command = commands.add_parser(name, help=text)
+    add_termination_log_option(command)
+    command.set_defaults(do=do)
+    for add in options:
+        add(command)
+
+
+def _query_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--prefix", default="")
+    command.add_argument("--key", default="", help="this very object")
+    command.add_argument("--before", default="", metavar="TIME", help="RFC 3339")
+    command.add_argument("--before-revision", type=int)
+    command.add_argument("--etcd-version", default="", help="the version that it is restored with")
+
+
+def _object_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--key", required=True)
+    command.add_argument("--size", required=True, type=int)
+    command.add_argument("--sha256", required=True)
+
+
+def _folder_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--folder", required=True, type=Path)
+
+
+def _volume_options(command: argparse.ArgumentParser) -> None:
+    _folder_options(command)
+    command.add_argument("--id", required=True, help="of the restore")
+
+
+def _pod_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--pod", required=True)
+    command.add_argument("--pending", required=True, help="the restore, and the pods that have yet to be restored")
+
+
+def _member_options(command: argparse.ArgumentParser) -> None:
+    command.add_argument("--member", required=True, type=lambda text: int(text, 16), metavar="ID")
+
+
+def _choose(options: argparse.Namespace) -> RestoreResult:
+    from common.snapshot.catalog import hold_snapshot
+    from etcd_operator.jobs.restore_select import select_snapshot
+
+    bucket = Bucket(bucket_config_from(options))
+    selected = select_snapshot(bucket, _query(options))
+    hold_snapshot(bucket, selected.key)
+    return RestoreResult(chosen=selected)
+
+
+def _query(options: argparse.Namespace) -> SnapshotQuery:
+    from etcd_operator.jobs.restore_select import SnapshotQuery
+
+    before = datetime.fromisoformat(options.before).timestamp() if options.before else None
+    return SnapshotQuery(
+        prefix=options.prefix,
+        key=options.key,
+        before=before,
+        before_revision=options.before_revision,
+        version=options.etcd_version,
+    )
+
+
+def _fetch(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_fetch import SnapshotObject, fetch_snapshot, needs_restore
+    from etcd_operator.jobs.restore_volume import MemberDataDir
+
+    volume = MemberDataDir(options.folder, options.id)
+    snapshot = SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256)
+    fetch_snapshot(volume, snapshot, needed=needs_restore(volume, options.id, options.pod, options.pending))
+    return RestoreResult()
+
+
+def _swap(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_volume import MemberDataDir
+
+    volume = MemberDataDir(options.folder, options.id)
+    volume.swap()
+    volume.end()
+    return RestoreResult()
+
+
+def _keep(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data
+
+    kept = back_up_data(MemberDataDir(options.folder, options.id))
+    return RestoreResult(message="" if kept else "there is no room for a copy of the data")
+
+
+def _tidy(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_volume import remove_old_data
+
+    return RestoreResult(message=", ".join(remove_old_data(options.folder)))
+
+
+def _drill(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_select import download_for_drill
+
+    return RestoreResult(
+        chosen=download_for_drill(Bucket(bucket_config_from(options)), _query(options), options.folder)
+    )
+
+
+def _compare(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_select import read_drill_selection
+    from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data
+
+    selected = read_drill_selection(options.folder)
+    return RestoreResult(chosen=selected, revision=verify_restored_data(LocalEtcd(), selected))
+
+
+def _check(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.restore_verify import LocalEtcd, verify_single_member
+    from etcd_operator.jobs.restore_volume import MemberDataDir, mark_rebuilt
+
+    revision = verify_single_member(LocalEtcd(), options.member)
+    mark_rebuilt(MemberDataDir(options.folder, options.id))
+    return RestoreResult(revision=revision)

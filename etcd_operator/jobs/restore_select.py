@@ -1,0 +1,187 @@
+"""Selects and verifies the snapshot for a restore or a drill."""
+
+from __future__ import annotations
+
+import os
+import re
+from collections.abc import Iterable
+from pathlib import Path
+
+import msgspec
+from msgspec import Struct
+
+from common.snapshot import failure
+from common.snapshot.catalog import Catalog
+from common.snapshot.failure import Failure
+from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
+from common.snapshot.s3 import Bucket
+from etcd_operator.api.versions import parse_version
+from etcd_operator.jobs.restore_volume import remove
+from etcd_operator.jobs.snapshot_file import VerifiedStream, read_revision
+from etcd_operator.observation.restore_result import (
+    SNAPSHOT_MISSING,
+    SNAPSHOT_TOO_NEW,
+    SNAPSHOT_TOO_OLD,
+    VOLUME_TOO_SMALL,
+    SelectedSnapshot,
+)
+
+_LEGACY_BACKUP_NAME = re.compile(r"(\d+\.\d+\.\d+)_([0-9a-f]{16})_etcd\.backup")
+DRILL_SNAPSHOT_FILE = "snapshot.db"
+DRILL_SELECTION_FILE = "chosen.json"
+
+
+class SnapshotQuery(Struct, frozen=True, kw_only=True):
+    """Which one."""
+
+    prefix: str = ""
+    key: str = ""
+    """This very object; the others say nothing then."""
+    before: float | None = None
+    """Seconds since the epoch."""
+    before_revision: int | None = None
+    version: str = ""
+    """Of the etcd that it is to be restored with."""
+
+
+def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
+    """The object, read through from end to end. Raises Failure; nothing was changed then."""
+    manifest = (
+        read_manifest(bucket, query.key)
+        if query.key
+        else newest_matching(catalogue_under(bucket, query.prefix).good(), query)
+    )
+    key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
+    if not key:
+        raise Failure(
+            SNAPSHOT_MISSING, f"no good snapshot under {bucket.name}/{query.prefix} fits{_describe_query(query)}"
+        )
+    if manifest is not None and (blocker := version_conflict(manifest.version, query.version)):
+        raise Failure(*blocker)
+    checked = VerifiedStream(bucket.stream(key))
+    for _ in checked:
+        pass
+    if manifest is not None and (checked.sha256, checked.size) != (manifest.sha256, manifest.size):
+        raise Failure(
+            failure.CHECKSUM_MISMATCH,
+            f"{bucket.name}/{key} is not what was written "
+            f"({checked.size} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}); "
+            "name another one by its key",
+        )
+    return SelectedSnapshot(
+        bucket=bucket.name,
+        key=key,
+        size=checked.size,
+        sha256=checked.sha256,
+        revision=read_revision(lambda first, length: bucket.read(key, first, length)),
+        version=manifest.version if manifest is not None else "",
+        time=manifest.time if manifest is not None else "",
+        hash_kv=manifest.hash_kv if manifest is not None else 0,
+        compact_revision=manifest.compact_revision if manifest is not None else 0,
+    )
+
+
+def catalogue_under(bucket: Bucket, prefix: str) -> Catalog:
+    """Those right below a prefix: what lies deeper is another cluster's, whose prefix begins with this one."""
+    return Catalog(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
+
+
+def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest | None:
+    """The last one that fits, by the time at which it was taken."""
+    fitting = [
+        m
+        for m in good
+        if (query.before is None or m.taken < query.before)
+        and (query.before_revision is None or m.revision <= query.before_revision)
+    ]
+    return max(fitting, key=lambda m: (m.taken, m.revision), default=None)
+
+
+def newest_legacy_backup(bucket: Bucket, query: SnapshotQuery) -> str:
+    """Of objects without manifests, as the first coreos/etcd-operator wrote them: the revision stands in the name."""
+    known = []
+    for stored in bucket.list_(f"{query.prefix}/"):
+        name = _LEGACY_BACKUP_NAME.fullmatch(stored.key.removeprefix(f"{query.prefix}/"))
+        late = query.before is not None and stored.modified >= query.before
+        if name is not None and not late and not version_conflict(name[1], query.version):
+            known.append((int(name[2], 16), stored.key))
+    most = query.before_revision
+    return max((k for k in known if most is None or k[0] <= most), default=(0, ""))[1]
+
+
+def version_conflict(taken_from: str, query: str) -> tuple[str, str] | None:
+    """Why a snapshot of one version cannot be restored with another; None where it can.
+
+    An older minor does not know the newer one's storage format: 3.6 ends at once over 3.7's ("version 3.7.0 is not
+    supported"), and 3.5 takes 3.6's without a word and without understanding all of it. Upwards the way is that of an
+    upgrade, one minor at a time.
+    """
+    before, now = parse_version(taken_from), parse_version(query)
+    if before is None or now is None or before.line == now.line:
+        return None
+    if before.line > now.line:
+        return SNAPSHOT_TOO_NEW, (
+            f"the snapshot was taken from {before}, and {now} does not understand what is newer than itself; "
+            f"restore it with {before.major}.{before.minor}"
+        )
+    if before.major != now.major or now.minor - before.minor > 1:
+        return SNAPSHOT_TOO_OLD, (
+            f"the snapshot was taken from {before}, and {now} is more than one minor later; "
+            f"restore it with {before.major}.{before.minor}, then upgrade"
+        )
+    return None
+
+
+def _describe_query(query: SnapshotQuery) -> str:
+    requested = []
+    if query.before is not None:
+        requested.append(" before that time")
+    if query.before_revision is not None:
+        requested.append(f" up to revision {query.before_revision}")
+    return " and".join(requested)
+
+
+def read_manifest(bucket: Bucket, key: str) -> Manifest | None:
+    """None for an object that another program wrote: then etcd's own checksum at its end is all there is to go by."""
+    try:
+        found = msgspec.json.decode(bucket.read(key + MANIFEST_SUFFIX), type=Manifest)
+    except msgspec.MsgspecError:
+        return None
+    except Failure as missing:
+        if missing.reason != failure.OBJECT_MISSING:
+            raise
+        return None
+    return found if found.key == key else None
+
+
+def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
+    """Choose as a restore would, and keep what was read. Raises Failure."""
+    remove(folder / "data")  # of an attempt before, where the pod began anew
+    selected = select_snapshot(bucket, query)
+    _reject_newer_corrupt(bucket, query, selected)
+    try:
+        with (folder / DRILL_SNAPSHOT_FILE).open("wb") as out:
+            for chunk in bucket.stream(selected.key):
+                out.write(chunk)
+            out.flush()
+            os.fsync(out.fileno())
+    except OSError as error:
+        raise Failure(VOLUME_TOO_SMALL, f"{folder}: {error.strerror or error}") from None
+    (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
+    return selected
+
+
+def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
+    """A restore passes over a snapshot that was cut; a drill is there to find it."""
+    for manifest in catalogue_under(bucket, query.prefix).spoiled():
+        if manifest.time > selected.time:
+            raise Failure(
+                failure.CHECKSUM_MISMATCH,
+                f"{bucket.name}/{manifest.key} is not of the {manifest.size} bytes that were written; "
+                f"{selected.key} is the newest that can be restored",
+            )
+
+
+def read_drill_selection(folder: Path) -> SelectedSnapshot:
+    """What was brought."""
+    return msgspec.json.decode((folder / DRILL_SELECTION_FILE).read_bytes(), type=SelectedSnapshot)

@@ -1,0 +1,145 @@
+"""Asking the etcd that runs beside, in the same pod."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Callable
+from http.client import HTTPConnection
+
+import grpc  # type: ignore[import-untyped]
+from aetcd import rpc
+from msgspec import Struct
+
+from common.snapshot.failure import Failure
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
+from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, SelectedSnapshot
+
+STARTUP_TIMEOUT_SECONDS = 600.0
+"""For an etcd that reads a large database, or replays a long log."""
+READ_TIMEOUT_SECONDS = 30.0
+HASH_TIMEOUT_SECONDS = 300.0
+_MEMBER_ID_METRIC = re.compile(r'^etcd_server_id\{server_id="([0-9a-f]+)"\} 1$', re.MULTILINE)
+_REVISION_METRIC = re.compile(r"^etcd_debugging_mvcc_current_revision (\S+)$", re.MULTILINE)
+
+
+class LocalStatus(Struct, frozen=True, kw_only=True):
+    """What it says of itself, after all that is committed was applied."""
+
+    member: int
+    revision: int
+    members: int
+
+
+class LocalEtcd:
+    """The etcd on this pod's loopback."""
+
+    def __init__(self, port: int = CLIENT_PORT, patience: float = STARTUP_TIMEOUT_SECONDS) -> None:
+        self._address = f"127.0.0.1:{port}"
+        self._patience = patience
+
+    def status(self) -> LocalStatus:
+        """Wait until it leads. Raises Failure."""
+        return self._retry(self._query)
+
+    def hash_at(self, revision: int) -> tuple[int, int] | None:
+        """Hash of all keys and values at a revision, and the revision that it counts from; None where only root may."""
+        try:
+            with self._channel() as channel:
+                response = rpc.MaintenanceStub(channel).HashKV(
+                    rpc.HashKVRequest(revision=revision), timeout=HASH_TIMEOUT_SECONDS
+                )
+        except grpc.RpcError as error:
+            if EMPTY_USER_ERROR not in str(error.details()):
+                raise
+            return None
+        return int(response.hash), int(response.compact_revision)
+
+    def _query(self) -> LocalStatus:
+        try:
+            return self._status_from_api()
+        except grpc.RpcError as error:
+            if EMPTY_USER_ERROR not in str(error.details()):
+                raise
+        return self._status_from_metrics()
+
+    def _status_from_metrics(self) -> LocalStatus:
+        """Where users and roles are in force, which are part of the data: by its probe and its metrics.
+
+        Nobody else can be reached here, so who is healthy decides alone.
+        """
+        self._read("/health")
+        metrics = self._read("/metrics")
+        member, revision = _MEMBER_ID_METRIC.search(metrics), _REVISION_METRIC.search(metrics)
+        if member is None or revision is None:
+            raise ConnectionError("its metrics do not say who it is")
+        return LocalStatus(member=int(member[1], 16), revision=int(float(revision[1])), members=1)
+
+    def _read(self, path: str) -> str:
+        connection = HTTPConnection(self._address, timeout=READ_TIMEOUT_SECONDS)
+        try:
+            connection.request("GET", path)
+            answer = connection.getresponse()
+            text = answer.read().decode()
+        finally:
+            connection.close()
+        if answer.status != 200:
+            raise ConnectionError(f"{path}: {text.strip()[:200]}")
+        return text
+
+    def _status_from_api(self) -> LocalStatus:
+        with self._channel() as channel:
+            # Only a leader answers this, and only after it has applied what is committed.
+            listed = rpc.ClusterStub(channel).MemberList(
+                rpc.MemberListRequest(linearizable=True), timeout=READ_TIMEOUT_SECONDS
+            )
+            status = rpc.MaintenanceStub(channel).Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
+        return LocalStatus(member=status.header.member_id, revision=status.header.revision, members=len(listed.members))
+
+    def _channel(self) -> grpc.Channel:
+        return grpc.insecure_channel(self._address, options=BASE_CHANNEL_OPTIONS)
+
+    def _retry(self, ask: Callable[[], LocalStatus]) -> LocalStatus:
+        until = time.monotonic() + self._patience
+        while True:
+            try:
+                return ask()
+            except (grpc.RpcError, OSError) as error:
+                if time.monotonic() >= until:
+                    why = error.details() if isinstance(error, grpc.RpcError) else error
+                    raise Failure(ETCD_UNREACHABLE, f"etcd does not serve: {why}") from None
+                time.sleep(0.5)
+
+
+def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:
+    """The revision of a cluster of one, which this member must be. Raises Failure."""
+    status = local_etcd.status()
+    if (status.member, status.members) != (member, 1):
+        raise Failure(
+            ETCD_UNREACHABLE, f"member {status.member:x} of {status.members} answers, where {member:x} should be alone"
+        )
+    return status.revision
+
+
+def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
+    """The revision of what was restored, which must be what the manifest says, with the same contents.
+
+    Where no hash could be asked when the snapshot was taken, or can be now, revision and etcd's own checksum have to
+    do. Raises Failure.
+    """
+    status = local_etcd.status()
+    if status.revision != selected.revision:
+        raise Failure(
+            DRILL_DIFFERS,
+            f"{selected.key}: revision {status.revision} was restored, {selected.revision} was snapshotted",
+        )
+    if selected.hash_kv:
+        found, since = local_etcd.hash_at(selected.revision) or (selected.hash_kv, selected.compact_revision)
+        if (found, since) != (selected.hash_kv, selected.compact_revision):
+            raise Failure(
+                DRILL_DIFFERS,
+                f"{selected.key}: the restored keys and values have the hash {found} (from revision {since}), "
+                f"those that were snapshotted {selected.hash_kv} (from {selected.compact_revision})",
+            )
+    return status.revision

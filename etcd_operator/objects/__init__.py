@@ -1,0 +1,1 @@
+"""Pure builders for the Kubernetes objects that a cluster owns."""

@@ -1,0 +1,217 @@
+"""Builds the Jobs and CronJobs that take snapshots."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from msgspec import Struct
+
+from common.control.key import Key
+from common.kube.objects import ObjectMeta
+from common.kube.resource import Resource
+from common.snapshot.api import Destination, Retention, SnapshotSchedule
+from common.snapshot.jobs import (
+    SECRETS_DIRECTORY,
+    JobTemplate,
+    Manifest,
+    SecretMount,
+    build_cron_job,
+    build_job,
+    cron_job_name,
+)
+from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
+from common.workload import names
+from common.workload.manifests import owner_reference
+from etcd_operator.api import coreos_v1beta1
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.tls import client_service_host
+from etcd_operator.observation.backup_result import KeyStyle
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.tls import Credentials, TlsObservation
+
+SNAPSHOT_APPLICATION = "etcd-snapshot"
+"""The label that keeps these pods out of the Services and the count of members."""
+DEFAULT_TIMEOUT_SECONDS = 7200.0
+"""After which a run is ended: a database of 8 GiB, the most that etcd is made for, at 1.2 MB a second."""
+S3_DIR = f"{SECRETS_DIRECTORY}/s3"
+TLS_DIR = f"{SECRETS_DIRECTORY}/tls"
+
+
+class SnapshotSource(Struct, frozen=True, kw_only=True):
+    """Whose snapshot it is, how its members are reached, and what its pods need to run."""
+
+    key: Key
+    """Of the resource that hears of the Job: the cluster, where it is one of ours."""
+    operator: str
+    owner: Mapping[str, Any]
+    """Owner reference: what the Job goes with."""
+    uid: str
+    """Stands for the cluster in the bucket."""
+    endpoints: tuple[str, ...]
+    tls_secret: str = ""
+    tls_keys: tuple[str, ...] = ()
+    """What of it the program sees; all if none is named."""
+    server_name: str = ""
+    """What members' certificates are asked for, in place of the names that they are dialled by."""
+    image: str
+    pod_template: Mapping[str, Any] = {}
+    """The members': the Job's pods tolerate and pull what they do."""
+
+
+class SnapshotOptions(Struct, frozen=True, kw_only=True):
+    """What one run, or each run of a schedule, is to do."""
+
+    destination: Destination
+    prefix: str
+    style: KeyStyle = "plain"
+    schedule: str = ""
+    """Name of the schedule; empty for a single one."""
+    resource_name: str = ""
+    """Name of the resource by hand."""
+    retention: Retention = Retention()
+    longest: float = DEFAULT_TIMEOUT_SECONDS
+
+
+def snapshot_prefix(destination: Destination, key: Key) -> str:
+    """The prefix that is asked for, else namespace and name of the cluster."""
+    return (destination.prefix or f"{key.namespace}/{key.name}").strip("/")
+
+
+def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
+    """One run."""
+    secrets = {
+        "s3": SecretMount(options.destination.secret_name or ""),
+        "tls": SecretMount(source.tls_secret, source.tls_keys),
+    }
+    return JobTemplate(
+        program="snapshot",
+        namespace=source.key.namespace,
+        labels=snapshot_labels(source, options),
+        owner=source.owner,
+        image=source.image,
+        arguments=["etcd_operator", "snapshot", *snapshot_args(source, options)],
+        secrets={folder: mounted for folder, mounted in secrets.items() if mounted.secret},
+        longest=options.longest,
+        pod_template=source.pod_template,
+    )
+
+
+def snapshot_labels(source: SnapshotSource, options: SnapshotOptions) -> dict[str, str]:
+    """By these the result finds its way back to who asked."""
+    labels = names.labels(source.operator, SNAPSHOT_APPLICATION, source.key.kind, source.key.name)
+    if options.schedule:
+        labels[SCHEDULE_LABEL] = options.schedule
+    if options.resource_name:
+        labels[ON_DEMAND_LABEL] = options.resource_name
+    return labels
+
+
+def snapshot_args(source: SnapshotSource, options: SnapshotOptions) -> list[str]:
+    """The options that jobs/backup.py reads. Secrets are passed as files, because arguments are publicly visible."""
+    to = options.destination
+    given: list[tuple[str, str | int | None]] = [
+        *(("--endpoint", url) for url in source.endpoints),
+        ("--tls", TLS_DIR if source.tls_secret else None),
+        ("--tls-server-name", source.server_name or None),
+        ("--bucket", to.bucket),
+        ("--prefix", options.prefix),
+        ("--style", options.style),
+        ("--s3-endpoint", to.endpoint),
+        ("--region", to.region),
+        ("--credentials", S3_DIR if to.secret_name else None),
+        ("--owner-uid", source.uid),
+        ("--owner", f"{source.key.namespace}/{source.key.name}"),
+        ("--schedule", options.schedule or None),
+        ("--keep", options.retention.count),
+        ("--max-age", options.retention.oldest),
+        ("--longest", str(round(options.longest))),
+    ]
+    flags = ["--path-style"] if to.path_style else []
+    return [f"{option}={value}" for option, value in given if value is not None] + flags
+
+
+def snapshot_job(observed: Observation, name: str, destination: Destination | None = None) -> Manifest | None:
+    """A Job that takes one snapshot of this cluster, under a name of the caller's.
+
+    To be applied while `seen.snapshots.run(name)` is None, and never again: a Job cannot be changed. What became of it
+    stands there. Without a destination it goes to where the first schedule puts its own; None where there is none.
+    """
+    place = destination or default_destination(observed.spec.snapshots)
+    if place is None:
+        return None
+    return build_job(name, snapshot_task(observed_source(observed), snapshot_options(observed.key, place)))
+
+
+def default_destination(schedules: Iterable[SnapshotSchedule]) -> Destination | None:
+    """Where a snapshot goes of which nothing else is said."""
+    return next((s.destination for s in schedules), None)
+
+
+def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Manifest:
+    """The CronJob of a schedule."""
+    options = snapshot_options(observed.key, schedule.destination, schedule)
+    name = cron_job_name(observed.key.name, schedule.name)
+    return build_cron_job(
+        name, snapshot_task(observed_source(observed), options), schedule.schedule, suspend=schedule.suspend
+    )
+
+
+def snapshot_options(
+    key: Key, destination: Destination, schedule: SnapshotSchedule | None = None, resource_name: str = ""
+) -> SnapshotOptions:
+    """What a run is to do."""
+    prefix = snapshot_prefix(destination, key)
+    if schedule is None:
+        return SnapshotOptions(destination=destination, prefix=prefix, resource_name=resource_name)
+    return SnapshotOptions(
+        destination=destination, prefix=prefix, style=key_style(key), schedule=schedule.name,
+        retention=schedule.retention,
+    )  # fmt: skip
+
+
+def key_style(key: Key) -> KeyStyle:
+    """How those of a schedule are named: users of the first type know where their backups are."""
+    return "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
+
+
+def observed_source(observed: Observation, owner: dict[str, Any] | None = None) -> SnapshotSource:
+    """How the cluster is reached."""
+    cluster = ClusterInfo(
+        observed.key, observed.resource, observed.meta, observed.spec, observed.tls, observed.credentials
+    )
+    return cluster_source(cluster, observed.snapshots.image, owner)
+
+
+class ClusterInfo(Struct, frozen=True):
+    """So much of a cluster as has to be known to take a snapshot of it."""
+
+    key: Key
+    resource: Resource
+    meta: ObjectMeta
+    spec: EtcdClusterSpec
+    tls: TlsObservation
+    credentials: Credentials | None = None
+
+
+def cluster_source(cluster: ClusterInfo, image: str, owner: dict[str, Any] | None = None) -> SnapshotSource:
+    """The same, for those who have seen no more of it."""
+    key, spec, tls_config = cluster.key, cluster.spec, cluster.tls.config
+    named = cluster.credentials.server_name if cluster.credentials is not None else client_service_host(key)
+    # Where members ask for no certificate, all that a Job needs is whom to trust.
+    only_trust = (cluster.tls.keys_of("server").authorities,) if tls_config.server and not tls_config.client else ()
+    suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
+    return SnapshotSource(
+        key=key,
+        operator=OPERATOR,
+        owner=owner or owner_reference(cluster.resource, cluster.meta),
+        uid=cluster.meta.uid,
+        endpoints=(f"{tls_config.client_scheme}://{client_service_host(key)}{suffix}:{CLIENT_PORT}",),
+        tls_secret=tls_config.client or tls_config.server,
+        tls_keys=only_trust,
+        server_name=named if tls_config.server else "",
+        image=image,
+        pod_template=spec.pod_template,
+    )

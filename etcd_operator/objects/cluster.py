@@ -1,0 +1,276 @@
+"""The objects a cluster is made of, as they are wanted now."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+import msgspec
+
+from common.control.key import Key
+from common.control.pvc_protection import template_annotations
+from common.kube.quantity import QuantityError, parse, to_bytes
+from common.resources.fields import Resources
+from common.workload.manifests import container_security, disruption_budget, owner_reference, pod_security
+from common.workload.pod_template import merge_pod_template
+from etcd_operator.api.ports import METRICS_PORT
+from etcd_operator.api.v1 import Storage
+from etcd_operator.api.versions import Version
+from etcd_operator.objects import flags
+from etcd_operator.objects.flags import etcd_env
+from etcd_operator.objects.names import (
+    DATA_VOLUME,
+    IMAGE_ANNOTATION,
+    PVC_SPEC_ANNOTATION,
+    RUN_AS_USER,
+    TEMPLATES,
+    VERSION_ANNOTATION,
+    Manifest,
+    member_domain,
+    object_labels,
+    peer_url,
+    pod_labels,
+    pod_selector,
+)
+from etcd_operator.objects.restore_containers import (
+    cleans_up_at_start,
+    restore_in_template,
+    with_cleanup_container,
+    with_restore_containers,
+)
+from etcd_operator.objects.tls import (
+    cert_manager_certificates,
+    member_annotations,
+    member_mounts,
+    member_volumes,
+    tls_flags,
+)
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import holds_last_copy
+from etcd_operator.observation.recovery import ActiveRestore
+from etcd_operator.observation.state import ClusterRecord, MaintenanceState, encode_maintenance_state, encode_record
+from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, encode_tls_config
+from etcd_operator.observation.v2_log import with_frequent_snapshots
+
+DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
+"""Set aside for a member where the resource says nothing. Pods without any request share what others leave: on a busy
+machine members then miss their heartbeats, and are restarted by their own probes."""
+_EMPTY_DIR = {"name": DATA_VOLUME, "emptyDir": {}}
+
+
+def pvc_spec(storage: Storage) -> dict[str, Any]:
+    """The claim of one member."""
+    spec: dict[str, Any] = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
+    if storage.storage_class_name is not None:
+        spec["storageClassName"] = storage.storage_class_name
+    if storage.claim_spec is not None:
+        return {"accessModes": ["ReadWriteOnce"], **storage.claim_spec}
+    return spec
+
+
+def members_config_map(observed: Observation, record: ClusterRecord) -> Manifest:
+    """The ConfigMap that pods start by, and the record of their volumes and of restores."""
+    return TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
+
+
+def maintenance_config_map(observed: Observation, state: MaintenanceState) -> Manifest:
+    """The ConfigMap of what healing and maintenance note for later looks."""
+    return TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
+
+
+def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> Manifest:
+    """What is written down of users and roles."""
+    return TEMPLATES.render(
+        "auth", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
+    )
+
+
+def _template_values(observed: Observation) -> dict[str, Any]:
+    return {
+        "name": observed.key.name,
+        "namespace": observed.key.namespace,
+        "labels": pod_labels(observed),
+        "selector": pod_selector(observed),
+        "owner": owner_reference(observed.resource, observed.meta),
+    }
+
+
+def pvc_size(pvc: Mapping[str, Any]) -> int | None:
+    """Bytes that a claim spec asks for; None where it does not say. Raises QuantityError."""
+    size = ((pvc.get("resources") or {}).get("requests") or {}).get("storage")
+    return None if size is None else to_bytes(size)
+
+
+class ClusterObjects:
+    """Builds the manifests of one cluster, each when it is asked for."""
+
+    def __init__(
+        self, observed: Observation, record: ClusterRecord, replicas: int, version: Version, image: str
+    ) -> None:
+        self._observed = observed
+        self._record = record
+        self._replicas = replicas
+        self._version = version
+        self._image = image
+        self._values = _template_values(observed)
+
+    def __iter__(self) -> Iterator[Manifest]:
+        yield self.members()
+        yield self.headless_service()
+        yield self.client_service()
+        yield self.budget()
+        yield from self.certificates()
+        if self._observed.stateful_set is not None or not self._observed.tls.pending:
+            yield self.stateful_set()
+        if self._observed.monitored:
+            yield self.pod_monitor()
+
+    def members(self) -> Manifest:
+        """The ConfigMap that pods start by, and the record of their volumes."""
+        return members_config_map(self._observed, self._record)
+
+    def certificates(self) -> Iterator[Manifest]:
+        """What cert-manager is asked for."""
+        observed = self._observed
+        if observed.tls.config.mode == "CertManager" and observed.tls.cert_manager_installed:
+            metadata = {k: self._values[k] for k in ("namespace", "labels")}
+            metadata["ownerReferences"] = [self._values["owner"]]
+            yield from cert_manager_certificates(observed.key, observed.spec, observed.tls.config, metadata)
+
+    def headless_service(self) -> Manifest:
+        """Gives each member its name."""
+        return TEMPLATES.render("headless_service", **self._values)
+
+    def client_service(self) -> Manifest:
+        """Where clients connect."""
+        return TEMPLATES.render("client_service", **self._values)
+
+    def budget(self) -> Manifest:
+        """As many evictions as leave a quorum. A single member may move, unless its PVC is being deleted."""
+        spare = max(0, self._replicas - 1) // 2
+        if self._replicas == 1 and not self._observed.ephemeral:
+            spare = 1
+        pinned = any(holds_last_copy(self._observed, pod.name) for pod in self._observed.pods)
+        metadata = {
+            "name": self._observed.key.name,
+            "namespace": self._observed.key.namespace,
+            "labels": self._values["labels"],
+            "ownerReferences": [self._values["owner"]],
+        }
+        budget = disruption_budget(metadata, self._values["selector"], 0 if pinned else spare)
+        if self._observed.ephemeral or pinned:
+            # A pod that is not ready still holds the only copy of its member's data.
+            del budget["spec"]["unhealthyPodEvictionPolicy"]
+        return budget
+
+    def pod_monitor(self) -> Manifest:
+        """Lets a Prometheus find the members."""
+        port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
+        return TEMPLATES.render("pod_monitor", **self._values, port=port)
+
+    def stateful_set(self) -> Manifest:
+        """The members."""
+        storage = self._observed.spec.storage
+        return TEMPLATES.render(
+            "stateful_set",
+            **self._values,
+            annotations={
+                VERSION_ANNOTATION: str(self._version),
+                IMAGE_ANNOTATION: self._image,
+                **self._pvc_spec_annotation(),
+                **self._tls_annotation(),
+            },
+            replicas=self._replicas,
+            template=self._pod_template(),
+            claim=None if self._observed.ephemeral else self._pvc_template(),
+            when_deleted=storage.when_deleted,
+            claim_notes=self._pvc_annotations(),
+        )
+
+    def _pvc_annotations(self) -> dict[str, str]:
+        live = self._observed.stateful_set
+        protection = template_annotations(None) if live is None else live.prune_protection
+        return {**protection, **({TLS_ANNOTATION: PVC_PEER_TLS} if self._observed.tls.config.peer else {})}
+
+    def _token(self) -> str:
+        """A recreated resource has a new UID, which must not restart the members."""
+        live = self._observed.stateful_set
+        return (live.token if live is not None else "") or f"{self._observed.key.name}-{self._observed.meta.uid}"
+
+    def _tls_annotation(self) -> dict[str, str]:
+        effective = self._observed.tls.config
+        return {} if effective.mode == "Off" else {TLS_ANNOTATION: encode_tls_config(effective)}
+
+    def _pvc_spec_annotation(self) -> dict[str, str]:
+        """As long as a StatefulSet lives its claim template does, and so does the note."""
+        stateful_set = self._observed.stateful_set
+        requested = stateful_set.asked if stateful_set is not None else pvc_spec(self._observed.spec.storage)
+        if self._observed.ephemeral or requested is None:
+            return {}
+        return {PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
+
+    def _pvc_template(self) -> dict[str, Any]:
+        """A StatefulSet's claim templates can never be changed: one that asks for something else stays as it is."""
+        desired = pvc_spec(self._observed.spec.storage)
+        stateful_set = self._observed.stateful_set
+        if stateful_set is None or stateful_set.claim_spec is None or is_superset(stateful_set.claim_spec, desired):
+            return desired
+        return stateful_set.claim_spec
+
+    def _pod_template(self) -> dict[str, Any]:
+        observed = self._observed
+        user = observed.spec.pod_template
+        options = with_frequent_snapshots(self._version, observed.spec.etcd, self._record)
+        generated = TEMPLATES.render(
+            "pod",
+            **self._values,
+            image=self._image,
+            domain=member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain),
+            token=self._token(),
+            flags=[
+                *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
+                *tls_flags(observed.tls.config, self._version, observed.key, observed.spec),
+            ],
+            peer_scheme=observed.tls.config.peer_scheme,
+            client_scheme=observed.tls.config.client_scheme,
+            notes=member_annotations(observed.tls),
+            mounts=member_mounts(observed.tls),
+            volumes=[*member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
+            health=flags.health_endpoints(self._version, secured=bool(observed.tls.config.server)),
+            resources=observed.spec.resources if observed.spec.resources != Resources() else DEFAULT_RESOURCES,
+            pod_security=pod_security(RUN_AS_USER),
+            container_security=container_security(),
+        )
+        if (active := restore_in_template(self._record.recovery)) is not None:
+            generated = self._with_restore(generated, active)
+        elif cleans_up_at_start(observed, self._record.recovery):
+            generated = with_cleanup_container(generated, self._restore_image())
+        return merge_pod_template(generated, user)
+
+    def _with_restore(self, pod: Manifest, active: ActiveRestore) -> Manifest:
+        """A member's pod that is restored first."""
+        observed = self._observed
+        urls = [peer_url(observed, i) for i in range(len(active.members))]
+        return with_restore_containers(
+            pod, active, name=observed.key.name, image=self._image, operators_image=self._restore_image(),
+            version=self._version, urls=urls, own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
+        )  # fmt: skip
+
+    def _restore_image(self) -> str:
+        """A finished restore keeps its image, or every operator upgrade would replace the ephemeral members."""
+        live = self._observed.stateful_set
+        if self._record.recovery.restoring is None and live is not None and live.restore_image:
+            return live.restore_image
+        return self._observed.restores.image
+
+
+def is_superset(present: Any, desired: Any) -> bool:
+    """All that is wanted is there; the API server fills in more. Amounts count by value: 1Gi is 1024Mi."""
+    if isinstance(desired, Mapping):
+        return isinstance(present, Mapping) and all(is_superset(present.get(k), v) for k, v in desired.items())
+    if present == desired:
+        return True
+    try:
+        return parse(present) == parse(desired)
+    except QuantityError:
+        return False

@@ -1,0 +1,176 @@
+"""etcd's command line by version: which flags there are, and where its health is asked."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from msgspec import Struct
+
+from common.kube.quantity import to_bytes
+from common.resources.fields import duration_seconds
+from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
+from etcd_operator.api.v1 import EtcdOptions
+from etcd_operator.api.versions import Version
+
+SECONDS_PER_HOUR = 3600.0  # seconds
+_METRICS_LISTENER_SINCE = Version(3, 3, 0)
+_CORRUPTION_CHECKS = {
+    "InitialCorruptCheck": ("experimental-initial-corrupt-check", Version(3, 4, 0)),
+    "CompactHashCheck": ("experimental-compact-hash-check-enabled", Version(3, 5, 5)),
+}
+"""By their feature gates: the flags of before there were any, and since when."""
+_FEATURE_GATES_SINCE = Version(3, 6, 0)
+_LOG_LEVEL_SINCE = Version(3, 4, 0)
+_ZAP_DEFAULT_SINCE = Version(3, 5, 0)
+_MAX_REQUEST_SINCE = Version(3, 3, 0)
+_COMPACTION_MODE_SINCE = Version(3, 3, 0)
+_REMOVED_VARIABLES = {
+    "ETCD_EXPERIMENTAL_": Version(3, 7, 0),
+    "ETCD_ENABLE_V2": Version(3, 6, 0),
+    "ETCD_EXPERIMENTAL_ENABLE_V2V3": Version(3, 6, 0),
+    "ETCD_PROXY": Version(3, 6, 0),
+    "ETCD_DEBUG": Version(3, 5, 0),
+    "ETCD_LOG_PACKAGE_LEVELS": Version(3, 5, 0),
+}
+_ADDED_VARIABLES = {"ETCD_FEATURE_GATES": _FEATURE_GATES_SINCE, "ETCD_LOG_LEVEL": _LOG_LEVEL_SINCE}
+"""Variables by the version that no longer or first knows them, as `--help` of 3.4.23, 3.5.35, 3.6.16 and 3.7.3 has it.
+etcd logs "unrecognized environment variable" and starts all the same."""
+_LIVEZ_SINCE = {(3, 4): Version(3, 4, 29), (3, 5): Version(3, 5, 11)}
+
+RESERVED_VARIABLES = frozenset(
+    {
+        "ETCD_NAME", "ETCD_DATA_DIR", "ETCD_LISTEN_PEER_URLS", "ETCD_LISTEN_CLIENT_URLS", "ETCD_LISTEN_METRICS_URLS",
+        "ETCD_INITIAL_ADVERTISE_PEER_URLS", "ETCD_ADVERTISE_CLIENT_URLS", "ETCD_INITIAL_CLUSTER",
+        "ETCD_INITIAL_CLUSTER_STATE", "ETCD_INITIAL_CLUSTER_TOKEN", "ETCD_FORCE_NEW_CLUSTER", "ETCD_CONFIG_FILE",
+        "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV", "POD_NAME",
+    }
+)  # fmt: skip
+"""Environment variables that users may not set. etcd ends at once where a flag and its variable are both given."""
+
+
+class HealthEndpoints(Struct, frozen=True):
+    """Where the kubelet asks how a member is. The metrics listener never asks for a client's certificate."""
+
+    port: int
+    ready_path: str
+    """Empty where the only listener asks for certificates: then too the port is all there is."""
+    live_path: str
+    """Empty where no path says that a member lives without also asking for a quorum: then the port is all there is."""
+
+
+def health_endpoints(version: Version, *, secured: bool = False) -> HealthEndpoints:
+    """Probes for a version, of which clients connect in plain text or are `secured`.
+
+    `/health` fails without a leader. As a liveness probe it would have the kubelet restart every healthy member of a
+    cluster that waits for its quorum. Source: etcd, "Monitoring etcd": `/livez` and `/readyz` from 3.4.29, 3.5.11, 3.6.
+    """
+    if version < _METRICS_LISTENER_SINCE and secured:
+        return HealthEndpoints(CLIENT_PORT, "", "")
+    port = METRICS_PORT if version >= _METRICS_LISTENER_SINCE else CLIENT_PORT
+    if version >= _LIVEZ_SINCE.get(version.line, _FEATURE_GATES_SINCE):
+        return HealthEndpoints(port, "/readyz", "/livez")
+    return HealthEndpoints(port, "/health", "")
+
+
+def etcd_flags(version: Version, options: EtcdOptions, env: frozenset[str] = frozenset()) -> list[str]:
+    """Flags beyond those that say who a member is. One whose variable is in `env` is left to the user."""
+    flags: dict[str, str] = {}
+    if version >= _METRICS_LISTENER_SINCE:
+        flags["listen-metrics-urls"] = f"http://0.0.0.0:{METRICS_PORT}"
+    flags.update(_compaction_flags(version, options, env))
+    flags.update(_corruption_check_flags(version, options, env))
+    if options.quota_backend is not None:
+        flags["quota-backend-bytes"] = str(to_bytes(options.quota_backend))
+    if options.max_request is not None and version >= _MAX_REQUEST_SINCE:
+        flags["max-request-bytes"] = str(to_bytes(options.max_request))
+    if options.heartbeat_interval is not None:
+        flags["heartbeat-interval"] = str(milliseconds(options.heartbeat_interval))
+    if options.election_timeout is not None:
+        flags["election-timeout"] = str(milliseconds(options.election_timeout))
+    if options.snapshot_count is not None:
+        flags["snapshot-count"] = str(options.snapshot_count)
+    flags.update(_logging_flags(version, options))
+    return [f"--{name}={value}" for name, value in flags.items() if env_var_name(name) not in env]
+
+
+def unsupported_settings(version: Version, options: EtcdOptions, env: Iterable[str]) -> list[str]:
+    """Settings that this version does not have: fields, and variables that it passes over in silence."""
+    fields = []
+    if options.max_request is not None and version < _MAX_REQUEST_SINCE:
+        fields.append("spec.etcd.maxRequest")
+    if options.auto_compaction_mode == "revision" and version < _COMPACTION_MODE_SINCE:
+        fields.append("spec.etcd.autoCompactionMode")
+    if options.log_level not in (None, "debug", "info") and version < _LOG_LEVEL_SINCE:
+        fields.append("spec.etcd.logLevel")
+    gone = [
+        name for name in env if any(name.startswith(n) and version >= since for n, since in _REMOVED_VARIABLES.items())
+    ]
+    early = [name for name in env if any(name == n and version < since for n, since in _ADDED_VARIABLES.items())]
+    return [*fields, *sorted({*gone, *early})]
+
+
+def _corruption_check_flags(version: Version, options: EtcdOptions, env: frozenset[str]) -> dict[str, str]:
+    """Before a member serves, and whenever history is compacted (cheap: the compaction makes the hash as it goes).
+
+    3.5 passes the first check whatever the data, unless raft took a snapshot before: it knows no peers yet (seen with
+    3.5.35); so there it is the second that finds. Members of neighbouring minors agree in it (seen with 3.5.35 beside
+    3.6.16, and with 3.6.16 beside 3.7.3). 3.6 knows the features' old flags as well, and ends at once where one is
+    given both ways.
+    """
+    if not options.corruption_check:
+        return {}
+    had = {gate: flag for gate, (flag, since) in _CORRUPTION_CHECKS.items() if version >= since}
+    if version < _FEATURE_GATES_SINCE:
+        return dict.fromkeys(had.values(), "true")
+    twice = env if version < _REMOVED_VARIABLES["ETCD_EXPERIMENTAL_"] else ()
+    gates = [f"{gate}=true" for gate, flag in had.items() if env_var_name(flag) not in twice]
+    return {"feature-gates": ",".join(gates)} if gates else {}
+
+
+def _logging_flags(version: Version, options: EtcdOptions) -> dict[str, str]:
+    """3.4 keeps to its old logger unless told otherwise, and that knows no levels; before, there is only --debug."""
+    if options.log_level is None:
+        return {}
+    if version < _LOG_LEVEL_SINCE:
+        return {"debug": "true"} if options.log_level == "debug" else {}
+    zap = {"logger": "zap"} if version < _ZAP_DEFAULT_SINCE else {}
+    return {**zap, "log-level": options.log_level}
+
+
+def env_var_name(flag: str) -> str:
+    """The environment variable of a flag."""
+    return "ETCD_" + flag.upper().replace("-", "_")
+
+
+def milliseconds(duration: str) -> int:
+    """A Go duration in whole milliseconds, at least 1."""
+    return max(1, round((duration_seconds(duration) or 0) * 1000))
+
+
+def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str]) -> dict[str, str]:
+    """Before 3.3, whole hours only. A number without a unit is one of hours, of every version."""
+    if options.auto_compaction_retention == "0":
+        return {}
+    text, mode = options.auto_compaction_retention, options.auto_compaction_mode
+    if not text.isdecimal() and env_var_name("auto-compaction-retention") not in env:
+        mode = "periodic"  # etcd would read an hour as 3,600,000,000,000 revisions, and never compact
+    if version < _COMPACTION_MODE_SINCE:
+        hours = (duration_seconds(f"{text}h" if text.isdecimal() else text) or 0) / SECONDS_PER_HOUR
+        never = not hours or mode == "revision"
+        return {} if never else {"auto-compaction-retention": str(max(1, round(hours)))}
+    return {"auto-compaction-mode": mode, "auto-compaction-retention": text}
+
+
+def etcd_env(pod_template: Mapping[str, Any]) -> dict[str, str]:
+    """The variables that the user gives to etcd's container; empty those whose value stands elsewhere."""
+    spec = pod_template.get("spec")
+    containers = spec.get("containers") if isinstance(spec, Mapping) else None
+    found = {}
+    for container in containers if isinstance(containers, list) else []:
+        if isinstance(container, Mapping) and container.get("name") == "etcd":
+            variables = container.get("env")
+            for variable in variables if isinstance(variables, list) else []:
+                if isinstance(variable, Mapping) and isinstance(variable.get("name"), str):
+                    found[variable["name"]] = str(variable.get("value", ""))
+    return found

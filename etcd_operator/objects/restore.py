@@ -1,0 +1,241 @@
+"""The Jobs of restores and rebuilds. Pure."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any
+
+from common.control.plan import Apply, Delete, Step
+from common.kube.compare import APPLIED_HASH, with_applied_hash
+from common.snapshot.api import ScheduleWithDrill
+from common.snapshot.jobs import drill_name
+from common.snapshot.observation import SCHEDULE_LABEL
+from common.workload import names
+from common.workload.manifests import container_security, owner_reference, pod_security
+from common.workload.registry import Registry
+from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.backup import snapshot_prefix
+from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, RUN_AS_USER, TEMPLATES, Manifest, image_for_version
+from etcd_operator.objects.restore_args import (
+    DATA_DIR,
+    S3_CREDENTIALS_DIR,
+    check_args,
+    choose_args,
+    drill_args,
+    drill_restore_args,
+    keep_args,
+    restore_command,
+    standalone_etcd_args,
+    subcommand_args,
+)
+from etcd_operator.objects.restore_containers import HELPER_RESOURCES
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.recovery import ActiveRebuild
+from etcd_operator.observation.restore import ObservedRestoreJob, RestoreJobType, RestoreRequest, RestoreSource
+
+RESTORE_APPLICATION = "etcd-restore"
+"""The label that keeps these pods out of the Services and the count of members."""
+RESTORE_ID_LABEL = "triad.dev/restore-id"
+RESTORE_PART_LABEL = "triad.dev/restore-part"
+RESTORE_MEMBER_LABEL = "triad.dev/restore-member"
+RESTORE_NAME_LABEL = "triad.dev/restore"
+"""Labels: which restore, what of it, whose volume, and the resource by hand that it belongs to."""
+_TTL_SECONDS = 900
+_TTL_WITH_PVC_SECONDS = 30
+
+
+class JobContext:
+    """Whose Jobs they are, and what their pods need to run."""
+
+    def __init__(
+        self, kind: str, namespace: str, cluster: str, image: str, owner: Mapping[str, Any],
+        pod_template: Mapping[str, Any], registry: Registry | None = None,
+    ) -> None:  # fmt: skip
+        self.kind = kind
+        self.namespace = namespace
+        self.cluster = cluster
+        self.image = image
+        self.owner = owner
+        self.registry = registry or Registry()
+        theirs = pod_template.get("spec")
+        self.pod_spec: Mapping[str, Any] = theirs if isinstance(theirs, Mapping) else {}
+
+
+def job_context(observed: Observation) -> JobContext:
+    """The cluster's own."""
+    owner = owner_reference(observed.resource, observed.meta)
+    key, restores = observed.key, observed.restores
+    return JobContext(
+        key.kind, key.namespace, key.name, restores.image, owner, observed.spec.pod_template, restores.registry
+    )
+
+
+def cluster_selection_job(observed: Observation, request: RestoreRequest, source: RestoreSource) -> Manifest:
+    """Chooses for the cluster itself."""
+    return selection_job(job_context(observed), request, source, member_version(observed))
+
+
+def member_version(observed: Observation) -> str:
+    """The version that restores."""
+    stateful_set = observed.stateful_set
+    return (
+        str(stateful_set.version)
+        if stateful_set is not None and stateful_set.version is not None
+        else observed.spec.version.removeprefix("v")
+    )
+
+
+def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
+    """Chooses a snapshot and reads it through."""
+    secret = source.destination.secret_name
+    return _job(
+        context,
+        request.id,
+        "choose",
+        resource_name=request.resource_name,
+        arguments=choose_args(source, version),
+        mounts=[_S3_MOUNT] if secret else [],
+        volumes=[_s3_volume(secret)] if secret else [],
+    )
+
+
+def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> tuple[Step, ...]:
+    """Make a Job, once. Where its pod does not start and another is wanted by now, it goes; the next look makes that.
+
+    A Job's template cannot be changed: what was corrected (an image, a toleration, the pull secrets) never reached it.
+    Its name is free only when its pod has gone: no two pods may work on one volume.
+    """
+    if run is None:
+        return (Step(Apply(manifest), why),)
+    if run.stranded and run.part == "choose" and not (run.ended or run.terminating):  # it mounts no volume
+        stuck = Delete("batch/v1", "Job", manifest["metadata"]["namespace"], run.name, run.uid)
+        return (Step(stuck, f"Recreating Job {run.name}: its pod is stuck on a dead node"),)
+    if run.ended or run.terminating or not run.complaint:
+        return ()
+    if run.applied in {"", with_applied_hash(manifest)["metadata"]["annotations"][APPLIED_HASH]}:
+        return ()
+    gone = Delete("batch/v1", "Job", manifest["metadata"]["namespace"], run.name, run.uid, propagation="Foreground")
+    return (Step(gone, f"its pod does not start ({run.complaint}), and by now it would be made otherwise"),)
+
+
+def cleanup_job(observed: Observation, pod: str) -> Manifest:
+    """Takes the old data from a member's volume, beside the member."""
+    return _job(
+        job_context(observed),
+        observed.recovery_state.last_id,
+        "tidy",
+        member=pod,
+        beside=pod,
+        arguments=subcommand_args("tidy", f"--folder={DATA_DIR}"),
+        mounts=[_DATA_MOUNT],
+        volumes=[_pvc_volume(pod)],
+    )
+
+
+def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
+    """Copies the survivor's data, starts etcd on it as a cluster of one, and ends when that answers."""
+    forced = ("--force-new-cluster", f"--name={active.survivor}")
+    keep = {"name": "keep", "image": observed.restores.image, "command": [], "arguments": keep_args(active.id)}
+    return _job(
+        job_context(observed),
+        active.id,
+        "rebuild",
+        steps=[keep],
+        etcd={"image": member_image(observed), "arguments": standalone_etcd_args(f"{DATA_DIR}/data", *forced)},
+        arguments=check_args(active.id, active.member),
+        mounts=[_DATA_MOUNT],
+        volumes=[_pvc_volume(active.survivor)],
+    )
+
+
+def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manifest:
+    """Restores the newest snapshot of a schedule into a throw-away member at its times, operator or no operator."""
+    context = job_context(observed)
+    version = member_version(observed)
+    parsed = parse_version(version)
+    assert parsed is not None  # noqa: S101 - refuse_version came first
+    image, secret = member_image(observed), schedule.destination.secret_name
+    source = RestoreSource(destination=schedule.destination, prefix=snapshot_prefix(schedule.destination, observed.key))
+    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster) | {
+        RESTORE_PART_LABEL: "drill",
+        SCHEDULE_LABEL: schedule.name,
+    }
+    bring = {"name": "bring", "image": context.image, "command": [], "arguments": drill_args(source, version)}
+    put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
+    template = _pod_template(
+        context,
+        labels,
+        steps=[bring, put],
+        etcd={"image": image, "arguments": standalone_etcd_args(f"{DATA_DIR}/data")},
+        arguments=subcommand_args("compare", f"--folder={DATA_DIR}"),
+        mounts=[_DATA_MOUNT, *([_S3_MOUNT] if secret else [])],
+        volumes=[{"name": "data", "emptyDir": {}}, *([_s3_volume(secret)] if secret else [])],
+    )
+    return TEMPLATES.render(
+        "drill_cron_job",
+        name=drill_name(observed.key.name, schedule.name),
+        namespace=context.namespace,
+        labels=labels,
+        owner=context.owner,
+        schedule=schedule.drill,
+        template=template,
+    )
+
+
+def member_image(observed: Observation) -> str:
+    """The image that members run."""
+    stateful_set, version = observed.stateful_set, parse_version(observed.spec.version)
+    assert version is not None  # noqa: S101 - refuse_version came first
+    return (
+        stateful_set.image
+        if stateful_set is not None and stateful_set.image
+        else image_for_version(observed.spec, version)
+    )
+
+
+def _pod_template(context: JobContext, labels: Mapping[str, str], **pod: Any) -> Manifest:
+    return TEMPLATES.render(
+        "restore_pod",
+        labels=labels,
+        image=context.image,
+        **({"beside": "", "etcd": None, "steps": []} | pod),
+        resources=HELPER_RESOURCES,
+        pull_secrets=context.pod_spec.get("imagePullSecrets") or [],
+        tolerations=context.pod_spec.get("tolerations") or [],
+        pod_security=pod_security(RUN_AS_USER),
+        container_security=container_security(),
+    )
+
+
+def _job(
+    context: JobContext, id_: str, part: RestoreJobType, *, resource_name: str = "", member: str = "", **pod: Any
+) -> Manifest:
+    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster) | {
+        RESTORE_ID_LABEL: id_,
+        RESTORE_PART_LABEL: part,
+    }
+    labels |= {k: v for k, v in ((RESTORE_MEMBER_LABEL, member), (RESTORE_NAME_LABEL, resource_name)) if v}
+    number = member.rpartition("-")[2]
+    return TEMPLATES.render(
+        "restore_job",
+        name="-".join(w for w in (context.cluster[:36].rstrip("-"), part, number, id_) if w),
+        namespace=context.namespace,
+        labels=labels,
+        owner=context.owner,
+        kept=_TTL_SECONDS if part == "choose" else _TTL_WITH_PVC_SECONDS,
+        template=context.registry.pod_template(
+            _pod_template(context, labels, **pod)
+        ),  # `begin` compares the Job's hash
+    )
+
+
+_DATA_MOUNT = {"name": "data", "mountPath": DATA_DIR}
+_S3_MOUNT = {"name": "s3", "mountPath": S3_CREDENTIALS_DIR, "readOnly": True}
+
+
+def _pvc_volume(pod: str) -> Manifest:
+    return {"name": "data", "persistentVolumeClaim": {"claimName": f"{DATA_VOLUME}-{pod}"}}
+
+
+def _s3_volume(secret: str) -> Manifest:
+    return {"name": "s3", "secret": {"secretName": secret, "defaultMode": 0o440}}

@@ -1,0 +1,102 @@
+"""The init containers that put a snapshot back before etcd starts. Pure."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from common.kube.objects import Pod
+from common.workload.manifests import container_security
+from etcd_operator.api.versions import Version
+from etcd_operator.objects.names import TEMPLATES
+from etcd_operator.objects.restore_args import (
+    DATA_DIR,
+    fetch_args,
+    restore_command,
+    snapshot_restore_args,
+    subcommand_args,
+    swap_args,
+)
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
+
+HELPER_RESOURCES = {"requests": {"cpu": "50m", "memory": "96Mi"}}
+CLEANUP_CONTAINER = "restore-tidy"
+
+
+def with_restore_containers(
+    pod: dict[str, Any], active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
+    urls: list[str], own_url: str,
+) -> dict[str, Any]:  # fmt: skip
+    """The pod template with them. The cluster's token is new with each restore, and so is the cluster's ID."""
+    token = f"{name}-{active.id}"
+    added = TEMPLATES.render(
+        "restore_containers",
+        name=name,
+        image=image,
+        operators_image=operators_image,
+        fetch=fetch_args(active),
+        command=restore_command(version),
+        restore=snapshot_restore_args(active, urls, own_url, token, version),
+        swap=swap_args(active),
+        s3_secret=active.destination.secret_name or "",
+        resources=HELPER_RESOURCES,
+        container_security=container_security(),
+    )
+    spec = dict(pod["spec"])
+    for field in ("initContainers", "volumes"):
+        if added.get(field):
+            spec[field] = [*spec.get(field, []), *added[field]]
+    return {**pod, "spec": spec}
+
+
+def with_cleanup_container(pod: dict[str, Any], operators_image: str) -> dict[str, Any]:
+    """The pod template with an init container that deletes the data from before a restore."""
+    container = TEMPLATES.render(
+        "tidy_container",
+        name=CLEANUP_CONTAINER,
+        image=operators_image,
+        arguments=subcommand_args("tidy", f"--folder={DATA_DIR}"),
+        resources=HELPER_RESOURCES,
+        container_security=container_security(),
+    )
+    return {**pod, "spec": {**pod["spec"], "initContainers": [container]}}
+
+
+def cleanup_succeeded(pod: Pod) -> bool:
+    """Whether that init container has succeeded."""
+    ends = (
+        status.state.terminated for status in pod.status.init_container_statuses if status.name == CLEANUP_CONTAINER
+    )
+    return any(end is not None and end.exit_code == 0 for end in ends)
+
+
+def restore_image(pod: dict[str, Any]) -> str:
+    """The operator image that `with_restore` or `with_tidying` put into a pod template, or an empty string."""
+    containers = pod.get("spec", {}).get("initContainers") or ()
+    return next(
+        (container["image"] for container in containers if container["name"] in ("restore-fetch", CLEANUP_CONTAINER)),
+        "",
+    )
+
+
+def restore_in_template(state: RecoveryState) -> ActiveRestore | None:
+    """The restore that the pods' template carries out.
+
+    It leaves with the end of the restore, which is a rolling restart; but where a restart would take a member's data
+    with it, only when the template changes for another reason: pods that are not to be restored pass it by.
+    """
+    if state.restoring is not None:
+        return state.restoring if state.restoring.stage == "Restoring" else None
+    return state.lasting
+
+
+def cleans_up_at_start(observed: Observation, state: RecoveryState) -> bool:
+    """Whether members delete the data from before a restore themselves: no Job can share a ReadWriteOncePod volume.
+
+    Not after a restore by release 0.1.0, because upgrading the operator must restart no pod.
+    """
+    live = observed.stateful_set
+    exclusive = live is not None and "ReadWriteOncePod" in (live.claim_spec or {}).get("accessModes", ())
+    return (
+        exclusive and bool(state.leftovers and state.finished and state.finished[-1].asked_by) and not state.in_progress
+    )

@@ -1,0 +1,84 @@
+"""The Secrets that a cluster references, and those that the operator generates."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from common.control.key import Key
+from common.resources.kind import CustomResource
+from common.workload.manifests import owner_reference
+from etcd_operator.api.hub import hub_of
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels
+from etcd_operator.observation.auth import root_secret_name
+from etcd_operator.observation.tls import ca_secret_name
+
+
+def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
+    """Names of the Secrets without which a pod of this template does not start, each once.
+
+    Pull secrets are left out: a pod starts without them where its image is there.
+    """
+    return list(dict.fromkeys(_secret_names(_mapping(pod_template.get("spec")))))
+
+
+def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
+    """Names of the Secrets that the destinations of snapshots name."""
+    named = (s.destination.secret_name for s in spec.snapshots)
+    return list(dict.fromkeys(name for name in named if name))
+
+
+def _secret_names(spec: Mapping[str, Any]) -> Iterator[str]:
+    for container in (*_mappings(spec.get("initContainers")), *_mappings(spec.get("containers"))):
+        for variable in _mappings(container.get("env")):
+            yield from _required_name(_mapping(_mapping(variable.get("valueFrom")).get("secretKeyRef")), "name")
+        for source in _mappings(container.get("envFrom")):
+            yield from _required_name(_mapping(source.get("secretRef")), "name")
+    for volume in _mappings(spec.get("volumes")):
+        yield from _required_name(_mapping(volume.get("secret")), "secretName")
+
+
+def _required_name(reference: Mapping[str, Any], field: str) -> Iterator[str]:
+    name = reference.get(field)
+    if isinstance(name, str) and name and not reference.get("optional"):
+        yield name
+
+
+def _mapping(value: Any) -> Mapping[str, Any]:
+    return value if isinstance(value, Mapping) else {}
+
+
+def _mappings(value: Any) -> list[Mapping[str, Any]]:
+    return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
+
+
+def credential_secrets(cluster: str) -> tuple[str, str]:
+    """The generated Secrets that clients depend on: the CA and the root password."""
+    return ca_secret_name(cluster), root_secret_name(cluster)
+
+
+def certificate_secret(
+    key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
+) -> Manifest:
+    """A Secret with a certificate. Only effects ask for one: no plan holds a key."""
+    return TEMPLATES.render(
+        "certificate_secret", name=name, namespace=key.namespace, labels=object_labels(key), annotations=annotations,
+        owner=owner, data=data,
+    )  # fmt: skip
+
+
+def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
+    """A Secret with a password. Only effects ask for one."""
+    return TEMPLATES.render(
+        "password_secret", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
+    )
+
+
+def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | None:
+    """The owner of a new Secret. Credentials have none if the volumes outlive the resource."""
+    storage = hub_of(resource).spec.storage
+    retained = not storage.ephemeral and storage.when_deleted == "Retain"
+    if retained and name in credential_secrets(resource.metadata.name):
+        return None
+    return owner_reference(resource.kind.resource, resource.metadata)

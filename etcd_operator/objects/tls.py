@@ -1,0 +1,220 @@
+"""TLS in owned objects: certificate subjects, volumes, etcd flags and cert-manager Certificates."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from msgspec import Struct
+
+from common.certificates import secret_keys
+from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS, SecretKeys
+from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
+from common.control.key import Key
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.versions import Version
+from etcd_operator.objects.flags import milliseconds
+from etcd_operator.observation.tls import TlsConfig, TlsObservation, ca_secret_name
+from etcd_operator.observation.tls_keys import CERT_ROLES, CertRole
+
+DEFAULT_DOMAIN = "cluster.local"
+ROOT = "root"
+"""Common name of the operator's own certificate: etcd takes it for the user of that name."""
+TLS_MOUNT_DIR = "/etc/etcd/tls"
+ALLOWED_HOSTNAME_SINCE = Version(3, 4, 0)
+"""The first release in which members can be told from clients although one authority certified both."""
+_STABLE_FLAG_NAMES_SINCE = Version(3, 6, 0)
+TRUST_ANNOTATION = "triad.dev/etcd-trust"
+"""Annotation of the members' pods: which authorities they were started with. etcd reads those only then."""
+
+
+def certificate_subjects(key: Key, spec: EtcdClusterSpec) -> Mapping[str, Subject]:
+    """The three certificates of a cluster that the operator, or cert-manager, makes.
+
+    Members' are good for both ends: members call each other, and each one's own gateway calls it by its server's.
+    """
+    return {
+        "peer": Subject(common_name="etcd-peer", names=peer_names(key, spec), server=True, client=True),
+        "server": Subject(common_name="etcd", names=server_names(key, spec), server=True, client=True),
+        "client": Subject(common_name=ROOT, client=True),
+    }
+
+
+def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates:
+    """What the operator certifies of a cluster in mode Own."""
+    return DesiredCertificates(
+        authority=ca_secret_name(key.name),
+        common_name=f"etcd {key.name}"[:MAX_COMMON_NAME_LENGTH],
+        secrets={role: f"{key.name}-{role}-tls" for role in CERT_ROLES},
+        subjects=certificate_subjects(key, spec),
+        life=milliseconds(spec.tls.validity) / 1000,
+    )
+
+
+def headless_service_host(key: Key) -> str:
+    """The domain of the members, as the pods' search path completes it."""
+    return f"{key.name}.{key.namespace}.svc"
+
+
+def first_member_host(key: Key, spec: EtcdClusterSpec) -> str:
+    """What the others call the first member: good for a certificate that all share."""
+    suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
+    return f"{key.name}-0.{headless_service_host(key)}{suffix}"
+
+
+def client_service_host(key: Key) -> str:
+    """The name by which the operator knows a member, whichever it asks: that of the clients' Service."""
+    return f"{key.name}-client.{key.namespace}.svc"
+
+
+def peer_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
+    """What members call each other, with and without the domain."""
+    whole = f"{headless_service_host(key)}.{dns_domain(spec)}"
+    return (headless_service_host(key), whole, f"*.{headless_service_host(key)}", f"*.{whole}")
+
+
+def server_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
+    """What clients call a member or a Service: all that Kubernetes' DNS answers to, and what the resource adds."""
+    names = ["localhost", "127.0.0.1", "::1"]
+    for service in (f"{key.name}-client", key.name, f"*.{key.name}"):
+        names += (service, f"{service}.{key.namespace}", f"{service}.{key.namespace}.svc",
+                  f"{service}.{key.namespace}.svc.{dns_domain(spec)}")  # fmt: skip
+    return tuple(dict.fromkeys((*names, *spec.tls.names)))
+
+
+def dns_domain(spec: EtcdClusterSpec) -> str:
+    """Domain of the Kubernetes cluster; nearly all have the default one."""
+    return (spec.cluster_domain or DEFAULT_DOMAIN).strip(".")
+
+
+def tls_volume(role: CertRole, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, Any]:
+    """The volume of one part."""
+    return secret_keys.certificate_volume(f"{role}-tls", secret, keys)
+
+
+def tls_mount(role: CertRole) -> dict[str, Any]:
+    """Where a container finds it."""
+    return {"name": f"{role}-tls", "mountPath": f"{TLS_MOUNT_DIR}/{role}", "readOnly": True}
+
+
+def tls_path(role: CertRole, file: str) -> str:
+    """The path of a file in a container."""
+    return f"{TLS_MOUNT_DIR}/{role}/{file}"
+
+
+def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClusterSpec) -> list[str]:
+    """The flags of a member. Empty where all is plain text."""
+    flags: dict[str, str] = {}
+    if tls_config.server:
+        flags |= {"cert-file": tls_path("server", CERTIFICATE), "key-file": tls_path("server", KEY)}
+        if tls_config.client_authentication:
+            # Not without: etcd asks every client for a certificate as soon as it knows an authority.
+            flags |= {"client-cert-auth": "true", "trusted-ca-file": tls_path("server", CA_BUNDLE)}
+    if tls_config.peer:
+        flags |= {
+            "peer-cert-file": tls_path("peer", CERTIFICATE),
+            "peer-key-file": tls_path("peer", KEY),
+            "peer-trusted-ca-file": tls_path("peer", CA_BUNDLE),
+            "peer-client-cert-auth": "true",
+        }
+        flags |= _peer_verification_flags(version, first_member_host(key, spec))
+    return [f"--{name}={value}" for name, value in flags.items()]
+
+
+def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
+    """Admit as a member who shows a member's name, which no client's certificate carries.
+
+    That takes the place of etcd's own check, by which a caller's address must be that of a name in its certificate. It
+    rests on DNS, which knows a restarted pod's new address some seconds late, and which by address only tells names
+    with the cluster's domain: certificates for `*.<name>.<namespace>.svc` alone would never do.
+    """
+    if version < ALLOWED_HOSTNAME_SINCE:
+        return {}
+    prefix = "" if version >= _STABLE_FLAG_NAMES_SINCE else "experimental-"
+    return {"peer-cert-allowed-hostname": name, f"{prefix}peer-skip-client-san-verification": "true"}
+
+
+class ClientTlsMounts(Struct, frozen=True, kw_only=True):
+    """What a pod needs to connect to a cluster as its operator does."""
+
+    scheme: str = "http"
+    """Of the URLs to connect to; the name of the clients' Service is certified."""
+    volumes: tuple[dict[str, Any], ...] = ()
+    mounts: tuple[dict[str, Any], ...] = ()
+    folder: str = ""
+    """Where tls.crt, tls.key and ca.crt stand; empty for plain text."""
+    own: bool = False
+    """The folder holds a certificate of its own to show. Without it, clients are not asked for one."""
+
+
+def client_tls_mounts(observed: TlsObservation) -> ClientTlsMounts:
+    """For a Job's pod: the volume, its mount and where the files are; nothing for a cluster without TLS."""
+    tls_config = observed.config
+    if not tls_config.server:
+        return ClientTlsMounts()
+    role: CertRole = "client" if tls_config.client else "server"
+    keys = observed.keys_of(role)
+    given = tls_volume("client", tls_config.client or tls_config.server, keys)
+    if not tls_config.client:  # only whom to trust; a member's key is no client's
+        given["secret"]["items"] = [i for i in given["secret"]["items"] if i["key"] == keys.authorities]
+    return ClientTlsMounts(
+        scheme="https",
+        volumes=(given,),
+        mounts=(tls_mount("client"),),
+        folder=f"{TLS_MOUNT_DIR}/client",
+        own=bool(tls_config.client),
+    )
+
+
+def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:
+    """Volumes of a member's pod."""
+    return [tls_volume(role, secret, observed.keys_of(role)) for role, secret in _member_secrets(observed)]
+
+
+def member_mounts(observed: TlsObservation) -> list[dict[str, Any]]:
+    """Where etcd's container finds them."""
+    return [tls_mount(role) for role, _ in _member_secrets(observed)]
+
+
+def member_annotations(observed: TlsObservation) -> dict[str, str]:
+    """Annotations of a member's pod: another value restarts the members."""
+    return {TRUST_ANNOTATION: observed.trust} if observed.config.mode != "Off" else {}
+
+
+def _member_secrets(observed: TlsObservation) -> list[tuple[CertRole, str]]:
+    names: dict[CertRole, str] = {"peer": observed.config.peer, "server": observed.config.server}
+    return [(role, names[role]) for role in CERT_ROLES if names.get(role)]
+
+
+def cert_manager_certificates(
+    key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, metadata: Mapping[str, Any]
+) -> Iterator[dict[str, Any]]:
+    """A Certificate for each part, renewed as the operator renews its own: after two thirds of its life."""
+    issuer = spec.tls.issuer_ref
+    if issuer is None:
+        return
+    seconds = milliseconds(spec.tls.validity) // 1000
+    names: Mapping[CertRole, str] = {"peer": tls_config.peer, "server": tls_config.server, "client": tls_config.client}
+    for role in CERT_ROLES:
+        subject = certificate_subjects(key, spec)[role]
+        usages = ["digital signature", *["server auth"] * subject.server, *["client auth"] * subject.client]
+        yield {
+            "apiVersion": "cert-manager.io/v1",
+            "kind": "Certificate",
+            "metadata": {**metadata, "name": names[role]},
+            "spec": {
+                "secretName": names[role],
+                "commonName": subject.common_name,
+                **_if_any("dnsNames", [n for n in subject.names if not is_ip_address(n)]),
+                **_if_any("ipAddresses", [n for n in subject.names if is_ip_address(n)]),
+                "duration": f"{seconds}s",
+                "renewBefore": f"{seconds // 3}s",
+                "privateKey": {"algorithm": "ECDSA", "size": 256, "rotationPolicy": "Always"},
+                "usages": usages,
+                "issuerRef": {"name": issuer.name, "kind": issuer.kind, "group": issuer.group},
+            },
+        }
+
+
+def _if_any(field: str, values: list[str]) -> dict[str, list[str]]:
+    return {field: values} if values else {}

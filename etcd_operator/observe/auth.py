@@ -1,0 +1,110 @@
+"""Seeing users and roles: what was written down, the Secrets of their passwords, and what etcd has."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Mapping
+
+import msgspec
+from msgspec import UnsetType
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import RawObject
+from common.kube.resource import CONFIG_MAP, SECRET
+from common.kube.secrets import secret_version
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.client.auth import read_auth_state, read_auth_status
+from etcd_operator.client.cluster import EtcdError, session
+from etcd_operator.observation.auth import (
+    NO_AUTH,
+    SYNCED_KEY,
+    AuthObservation,
+    DesiredAuth,
+    LiveAuth,
+    ManagedAuth,
+    auth_config_map_name,
+    decode_managed_auth,
+    desired_auth,
+)
+from etcd_operator.observation.tls import Credentials
+
+
+async def observe_auth(
+    key: Key, spec: EtcdClusterSpec, leader: str, credentials: Credentials | None, world: World
+) -> AuthObservation:
+    """See them, where they are asked for or were. `leader` is the leader's address, empty where there is none."""
+    config_map = world.store(CONFIG_MAP).get(key.namespace, auth_config_map_name(key.name))
+    if spec.auth is None and config_map is None:
+        return NO_AUTH
+    managed, settled = read_auth_config_map(config_map)
+    if spec.auth is None:
+        live = await _read_live_auth(leader, credentials, None)
+        return AuthObservation(live=live, managed=managed)
+    desired = desired_auth(key.name, spec.auth)
+    secrets, missing, unusable = await _password_versions(key, desired, managed, world)
+    current = auth_digest(desired, secrets, spec.auth.enabled)
+    live = await _read_live_auth(
+        leader, credentials, settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
+    )
+    return AuthObservation(
+        live=live,
+        managed=managed,
+        secrets=secrets,
+        missing=missing,
+        unusable=unusable,
+        settled=live is not None and settled == f"{current} {live.revision}",
+    )
+
+
+def read_auth_config_map(config_map: RawObject | None) -> tuple[ManagedAuth, str]:
+    """What was written down, and what was settled then."""
+    if config_map is None or isinstance(config_map.data, UnsetType):
+        return ManagedAuth(), ""
+    data = msgspec.json.decode(config_map.data, type=dict[str, str])
+    return decode_managed_auth(data), data.get(SYNCED_KEY, "")
+
+
+def auth_digest(desired: DesiredAuth, secrets: Mapping[str, str], enabled: bool) -> str:
+    """Stands for all that is wanted, without saying any of it."""
+    whole = msgspec.json.encode((desired, dict(secrets), enabled), order="sorted")
+    return hashlib.sha256(whole).hexdigest()[:16]
+
+
+async def _read_live_auth(leader: str, credentials: Credentials | None, settled: str | None) -> LiveAuth | None:
+    """Everything; where all was `settled` at a revision that still is, only that."""
+    if not leader:
+        return None
+    try:
+        async with session(leader, credentials=credentials) as member:
+            if settled is not None:
+                current = await read_auth_status(member)
+                if str(current.revision) == settled:
+                    return current
+            return await read_auth_state(member)
+    except EtcdError:
+        return None
+
+
+async def _password_versions(
+    key: Key, desired: DesiredAuth, managed: ManagedAuth, world: World
+) -> tuple[dict[str, str], tuple[str, ...], tuple[str, ...]]:
+    """The state of each password's Secret. Only of one that changed is the value looked at: is there one?"""
+    states: dict[str, str] = {}
+    missing, unusable = [], []
+    for name, user in desired.users.items():
+        if user.password is None:
+            continue
+        found = world.store(SECRET).get(key.namespace, user.password.name)
+        if found is None:
+            missing.append(user.password.name)
+            continue
+        states[name] = secret_version(found.metadata)
+        if states[name] == managed.passwords.get(name) or world.secrets is None:
+            continue
+        secret = await world.secrets.read(found.metadata)
+        if secret is None or not secret.data.get(user.password.key):
+            unusable.append(f"the Secret {user.password.name} has no {user.password.key}")
+        else:
+            states[name] = secret_version(secret.metadata)
+    return states, tuple(missing), tuple(unusable)

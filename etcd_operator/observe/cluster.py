@@ -1,0 +1,297 @@
+"""From caches and members to an Observation. Reads only."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Collection, Sequence
+from typing import Any
+
+import msgspec
+from msgspec import Struct, UnsetType
+
+from common.control.condition import epoch
+from common.control.key import Key
+from common.control.operator import World
+from common.control.ownership import find_unmanaged
+from common.kube.client import Client
+from common.kube.lookup import Lookup
+from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.resource import CONFIG_MAP, CRD, POD, POD_MONITOR, PVC, SECRET, SERVICE, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.snapshot.observe import observe_snapshot_jobs
+from common.workload.manifests import has_previous_owner
+from common.workload.names import selector
+from etcd_operator.api import v1
+from etcd_operator.api.hub import hub_of
+from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
+from etcd_operator.client.members import ClusterReport, query_cluster
+from etcd_operator.objects.names import APPLICATION, DATA_VOLUME
+from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import volume_is_empty
+from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
+from etcd_operator.observation.recovery import ActiveRestore
+from etcd_operator.observation.state import (
+    ClusterRecord,
+    MaintenanceState,
+    decode_maintenance_state,
+    decode_record,
+    maintenance_config_map_name,
+)
+from etcd_operator.observation.tls import TlsConfig, desired_tls_config, effective_tls_config
+from etcd_operator.observe.auth import observe_auth
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.resources import find_cluster
+from etcd_operator.observe.restore import observe_restores
+from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
+from etcd_operator.observe.tls import observe_tls, with_stale_members
+from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
+from etcd_operator.rules.state import volume_state
+
+POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
+
+
+class OwnedObjects(Struct):
+    """The objects of one cluster as the API server has them."""
+
+    stateful_set: StatefulSet | None = None
+    members: RawObject | None = None
+    notes: RawObject | None = None
+    pods: Sequence[Pod] = ()
+    claims: Sequence[PersistentVolumeClaim] = ()
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
+    """See the cluster through the caches, and ask its members how they are."""
+    namespace, name = key.namespace, key.name
+    pvcs = (world.store(PVC).get(namespace, f"{DATA_VOLUME}-{name}-{i}") for i in range(MAX_MEMBERS))
+    objects = OwnedObjects(
+        world.store(STATEFUL_SET).get(namespace, name),
+        world.store(CONFIG_MAP).get(namespace, f"{name}-members"),
+        world.store(CONFIG_MAP).get(namespace, maintenance_config_map_name(name)),
+        world.owned(key, POD),
+        [c for c in pvcs if c is not None],
+    )
+    return await _build_observation(key, resource, world, objects, world.lookup)
+
+
+async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
+    """The same, past the caches: what a disruptive step rests on is read anew right before it."""
+    namespace, name = key.namespace, key.name
+    owned = ",".join(f"{k}={v}" for k, v in selector(APPLICATION, key.kind, name).items())
+    pods, _ = await client.list_(POD, namespace, Pod, label_selector=owned)
+    pvcs, _ = await client.list_(PVC, namespace, PersistentVolumeClaim)
+    names = {f"{DATA_VOLUME}-{name}-{i}" for i in range(MAX_MEMBERS)}
+    objects = OwnedObjects(
+        await client.get_as(STATEFUL_SET, namespace, name, StatefulSet),
+        await client.get_as(CONFIG_MAP, namespace, f"{name}-members", RawObject),
+        await client.get_as(CONFIG_MAP, namespace, maintenance_config_map_name(name), RawObject),
+        pods,
+        [c for c in pvcs if c.metadata.name in names],
+    )
+    # What was looked up some seconds ago is a cache too.
+    return await _build_observation(key, resource, world, objects, None if world.lookup is None else Lookup(client))
+
+
+async def _build_observation(
+    key: Key, resource: CustomResource, world: World, objects: OwnedObjects, lookup: Lookup | None
+) -> Observation:
+    hub = hub_of(resource)
+    former = _previous_owner_objects(key.name, resource.metadata, objects)
+    objects = OwnedObjects() if former else objects
+    stateful_set = observe_stateful_set(objects.stateful_set)
+    record = decode_record(_config_map_data(objects.members)) if objects.members is not None else None
+    members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
+    pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
+    pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
+    ours = {p.name for p in pods}
+    running = {
+        p.metadata.name: p.status.pod_ip
+        for p in objects.pods
+        if p.metadata.name in ours and p.status.pod_ip and p.status.phase == "Running"
+    }
+    version, report = parse_version(hub.spec.version), ClusterReport()
+    effective = _effective_tls(key, hub.spec, stateful_set, record, pvcs)
+    tls = await observe_tls(key, resource, hub.spec, effective, stateful_set.trust if stateful_set else "", world)
+    if running and tls.can_connect and not world.offline:
+        leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
+        report = await query_cluster(
+            running, record.cluster_id if record else 0, may_authenticate=leaves_3_4, credentials=tls.credentials
+        )
+        if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
+            report = ClusterReport()
+    observed = Observation(
+        key=key,
+        resource=resource.kind.resource,
+        meta=resource.metadata,
+        spec=hub.spec,
+        not_acted_on=hub.not_acted_on,
+        former=former,
+        rival=_conflicting_cluster(key, resource.metadata, world),
+        now=world.now,
+        unsettled_since=_unsettled_since(resource.status),
+        was_short_of_members=_was_short_of_members(resource.status),
+        stateful_set=stateful_set,
+        record=record,
+        pods=pods,
+        claims=pvcs,
+        cluster_id=report.cluster_id,
+        foreign=report.foreign,
+        denying=report.denying,
+        alarms=report.alarms,
+        outvoted=report.outvoted,
+        alike=report.alike,
+        protocol=report.protocol,
+        notes=decode_maintenance_state(_config_map_data(objects.notes))
+        if objects.notes is not None
+        else MaintenanceState(),
+        missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
+        secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
+        snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
+        restores=observe_restores(
+            key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
+        ),
+        monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
+        tls=await with_stale_members(tls.certificates, running),
+        credentials=tls.credentials,
+    )
+    growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
+    before = observed.is_new and await _is_run_by_legacy_operator(key, resource, world, lookup)
+    observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before)
+    ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
+    gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
+    observed = msgspec.structs.replace(observed, members=_observe_members(observed, report, ages, gone))
+    leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
+    return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, tls.credentials, world))
+
+
+async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:
+    """Whether coreos/etcd-operator made the Service for clients. Its members are bare pods with names of their own.
+
+    Asked only of a cluster of which nothing of ours is there, and whose status says that there was something.
+    """
+    if key.kind == v1.KIND.key or not resource.status.get("phase"):
+        return False
+    found = await find_unmanaged(SERVICE, key.namespace, f"{key.name}-client", world, lookup)
+    return found is not None and any(o.uid == resource.metadata.uid for o in found.metadata.owner_references)
+
+
+def _previous_owner_objects(cluster: str, meta: ObjectMeta, objects: OwnedObjects) -> tuple[str, ...]:
+    """Names of what a deleted resource of this name has left and will take along. Volumes that stay have no owner."""
+    own = [o.metadata for o in (objects.stateful_set, objects.members, objects.notes) if o is not None]
+    if own:
+        return tuple(o.name for o in own if has_previous_owner(o, meta))
+    members = [p.metadata for p in objects.pods if pod_ordinal(cluster, p.metadata.name) >= 0]
+    left = (*members, *(c.metadata for c in objects.claims))
+    return tuple(o.name for o in left if o.owner_references and o.creation_timestamp < meta.creation_timestamp)
+
+
+def _conflicting_cluster(key: Key, meta: ObjectMeta, world: World) -> str:
+    """The Service of `db` for clients has the name of the one by which members of `db-client` find each other."""
+    for name in sorted({f"{key.name}-client", key.name.removesuffix("-client")} - {key.name}):
+        other = find_cluster(world, key.namespace, name)
+        if other is not None and (other[1].metadata.creation_timestamp, name) < (meta.creation_timestamp, key.name):
+            return name
+    return ""
+
+
+def _unsettled_since(status: dict[str, Any]) -> float:
+    """By what was said of it before; 0 where all was as wanted."""
+    busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
+    return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
+
+
+def _was_short_of_members(status: dict[str, Any]) -> bool:
+    degraded = (c.get("reason") for c in status.get("conditions") or () if c.get("type") == "Degraded")
+    return next(degraded, "") in ("MembersDown", "QuorumLost", "LearnerStuck")
+
+
+def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:
+    """Who answers is the cluster from before the restore."""
+    return restoring is not None and restoring.stage == "Restoring" and cluster_id == restoring.old_cluster
+
+
+def _effective_tls(
+    key: Key,
+    spec: EtcdClusterSpec,
+    stateful_set: ObservedStatefulSet | None,
+    record: ClusterRecord | None,
+    pvcs: Sequence[ObservedPvc],
+) -> TlsConfig:
+    """What the cluster was made with; before it is made, what is asked for.
+
+    While its StatefulSet is made anew, or only its volumes are left, those say how its members call each other.
+    """
+    by_tls: bool | None = None
+    if record is not None and record.initial_cluster:
+        by_tls = any(url.startswith("https:") for _, url in record.initial_cluster)
+    elif pvcs:
+        by_tls = any(c.peers_by_tls for c in pvcs)
+    return effective_tls_config(
+        desired_tls_config(key.name, spec.tls), stateful_set.terms if stateful_set is not None else None, by_tls
+    )
+
+
+def _observe_members(
+    observed: Observation, report: ClusterReport, ages: dict[str, float], stranded: Collection[str]
+) -> tuple[Member, ...]:
+    members = []
+    for listed in report.listed:
+        url = listed.peer_urls[0] if listed.peer_urls else ""
+        pod = pod_for_peer_url(observed.key, url) or _pod_by_member_id(observed, report, listed.id)
+        member_status = report.answers.get(pod)
+        alive = member_status is not None and member_status.member_id == listed.id and member_status.leader_id != 0
+        empty = volume_is_empty(observed, pod, listed.id)
+        volume = volume_state(
+            observed.record, pod, listed.id, observed.volume_uid(pod), started=listed.started, alive=alive, empty=empty
+        )
+        if volume is not VolumeState.GONE and pod in stranded and not alive and listed.started:
+            volume = VolumeState.STRANDED
+        members.append(
+            Member(
+                id=listed.id,
+                pod=pod,
+                url=url,
+                ordinal=pod_ordinal(observed.key.name, pod),
+                learner=listed.learner,
+                started=listed.started,
+                alive=alive,
+                leader=member_status is not None and member_status.leader_id == listed.id and alive,
+                raft_index=member_status.raft_index if member_status is not None else 0,
+                revision=member_status.revision if member_status is not None else 0,
+                db_size=member_status.db_size if member_status is not None else 0,
+                db_size_in_use=member_status.db_size_in_use if member_status is not None else 0,
+                version=parse_version(member_status.version) if member_status is not None else None,
+                storage=parse_version(member_status.storage_version) if member_status is not None else None,
+                volume=volume,
+                pod_seconds=ages.get(pod, 0.0),
+            )
+        )
+    return tuple(members)
+
+
+def _pod_by_member_id(observed: Observation, report: ClusterReport, member_id: int) -> str:
+    """The pod of a member whose URL somebody changed (`etcdctl member update`): it answers there, or was seen there."""
+    recorded = observed.record.volumes if observed.record is not None else {}
+    answering = (pod for pod, member_status in report.answers.items() if member_status.member_id == member_id)
+    return next(answering, "") or next((pod for pod, entry in recorded.items() if entry.id == member_id), "")
+
+
+def pod_for_peer_url(key: Key, url: str) -> str:
+    """The pod of this cluster that a peer URL leads to; empty for a member that is not ours.
+
+    The cluster domain may have changed since it was added; a cluster elsewhere may have the same name.
+    """
+    pod, _, domain = re.sub(r"^https?://", "", url).partition(".")
+    ours = domain.startswith(f"{key.name}.{key.namespace}.svc") and pod_ordinal(key.name, pod) >= 0
+    return pod if ours else ""
+
+
+def _missing_secrets(key: Key, pod_template: dict[str, Any], world: World) -> tuple[str, ...]:
+    secrets = world.store(SECRET)
+    return tuple(name for name in pod_template_secrets(pod_template) if secrets.get(key.namespace, name) is None)
+
+
+def _config_map_data(config_map: RawObject) -> dict[str, str]:
+    return {} if isinstance(config_map.data, UnsetType) else msgspec.json.decode(config_map.data, type=dict[str, str])

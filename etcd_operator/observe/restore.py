@@ -1,0 +1,269 @@
+"""Observes restore requests, restore Jobs and drills."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Mapping, Sequence
+from typing import Any
+
+import msgspec
+
+from common.control.condition import epoch
+from common.control.key import Key
+from common.control.one_shot import RUN, is_tool_managed, may_run
+from common.control.operator import World
+from common.kube.compare import APPLIED_HASH
+from common.kube.objects import Job, Pod, RawObject, StatefulSet
+from common.kube.resource import CONFIG_MAP
+from common.resources.kind import CustomResource
+from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
+from common.snapshot.observe import job_image, jobs_with_pods, observe_cron_jobs, pod_start_error, termination_result
+from common.snapshot.restore import CREATED_BY_RESTORE
+from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
+from etcd_operator.api.hub import spec_of
+from etcd_operator.client.members import ClusterReport
+from etcd_operator.objects.backup import default_destination
+from etcd_operator.objects.restore import (
+    RESTORE_APPLICATION,
+    RESTORE_ID_LABEL,
+    RESTORE_MEMBER_LABEL,
+    RESTORE_PART_LABEL,
+)
+from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
+from etcd_operator.observation.restore import (
+    ObservedRestoreJob,
+    RestoreObservation,
+    RestoreRequest,
+    RestoreSource,
+    Survivor,
+    build_request,
+    make_restore_id,
+    resolve_legacy_source,
+    resolve_source,
+)
+from etcd_operator.observation.restore_result import RestoreResult, decode_restore_result
+from etcd_operator.observation.state import ClusterRecord, decode_record
+from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
+from etcd_operator.observe.resources import find_cluster
+
+RESTORE_KINDS = (v1_restore.KIND, coreos_v1beta2_restore.KIND)
+
+
+def observe_restores(
+    key: Key,
+    resource: CustomResource,
+    world: World,
+    schedules: Sequence[SnapshotSchedule],
+    stateful_set: StatefulSet | None,
+    report: ClusterReport,
+    stuck_pods: int = 0,
+) -> RestoreObservation:
+    """All that is known of the restores of one cluster."""
+    taken, runs = restorable_snapshots(world, key.namespace, schedules), observe_restore_jobs(key, world)
+    return RestoreObservation(
+        requests=tuple(pending_requests(key, resource, world, schedules, taken)),
+        runs=runs,
+        survivors=tuple(
+            Survivor(
+                pod=pod,
+                id=a.member_id,
+                raft_index=a.raft_index,
+                revision=a.revision,
+                voters=frozenset(m.id for m in report.local_lists.get(pod, ()) if not m.learner),
+            )
+            for pod, a in report.answers.items()
+            if not a.learner
+        ),
+        image=job_image(),
+        registry=world.registry,
+        stopped=_is_scaled_to_zero(stateful_set, stuck_pods),
+        taken=taken,
+        drills=ObservedDrills(
+            cron_jobs=observe_cron_jobs(key, world, RESTORE_APPLICATION),
+            ended=tuple(observe_drill(run) for run in runs if run.part == "drill" and run.ended),
+            told=resource.status.get("drill"),
+        ),
+    )
+
+
+def pending_requests(
+    cluster: Key,
+    owner: CustomResource,
+    world: World,
+    schedules: Sequence[SnapshotSchedule],
+    taken: Mapping[str, tuple[Destination, str]],
+) -> list[RestoreRequest]:
+    """EtcdRestores of a cluster that may still run, oldest first; not the one that made it by its template."""
+    asked = [
+        resource
+        for kind in RESTORE_KINDS
+        for resource in world.custom[kind.key].of(cluster.namespace)
+        if resource.spec is not None
+        and target_cluster_name(resource) == cluster.name
+        and not is_finished(resource)
+        and may_run(resource, world)
+        and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
+    ]
+    asked.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
+    requests = ((r, request_for(r, schedules, taken)) for r in asked)
+    return [request for r, request in requests if find_repeated_restore(r, request, world) is None]
+
+
+def find_repeated_restore(resource: CustomResource, request: RestoreRequest, world: World) -> FinishedRecovery | None:
+    """The restore of release 0.1.0 that a resource would repeat, if any."""
+    namespace = resource.metadata.namespace
+    progress = read_record(world.store(CONFIG_MAP).get(namespace, f"{target_cluster_name(resource)}-members")).recovery
+    if not progress.finished:
+        return None
+    existing = {
+        make_restore_id(other.metadata.uid) for kind in RESTORE_KINDS for other in world.custom[kind.key].of(namespace)
+    }
+    return find_earlier_run(resource, request.source, progress, existing)
+
+
+def read_record(members: RawObject | None) -> ClusterRecord:
+    """What a cluster's ConfigMap records; an empty record if there is none."""
+    if members is None or isinstance(members.data, msgspec.UnsetType):
+        return ClusterRecord(())
+    return decode_record(msgspec.json.decode(members.data, type=dict[str, str]))
+
+
+def target_cluster_name(resource: CustomResource) -> str:
+    """Name of the cluster that an EtcdRestore is for."""
+    if resource.kind is v1_restore.KIND:
+        return str(resource.spec.cluster_name)
+    reference = resource.spec.etcd_cluster
+    return str(reference.name or "") if reference is not None else ""
+
+
+def is_finished(resource: CustomResource) -> bool:
+    """It came to its end, well or not; maybe years ago."""
+    return resource.status.get("phase") in {"Succeeded", "Failed"} or legacy_final_status(resource.status) is not None
+
+
+def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
+    """What coreos/etcd-operator said of one that it carried out, in our words; None where it is not over, or is ours.
+
+    Done once more it would put an old snapshot in the place of today's data.
+    """
+    succeeded, reason = bool(status.get("succeeded")), str(status.get("reason") or status.get("Reason") or "")
+    if "phase" in status or not (succeeded or reason):
+        return None
+    return {**status, "phase": "Succeeded" if succeeded else "Failed", "message": reason}
+
+
+def request_for(
+    resource: CustomResource, schedules: Sequence[SnapshotSchedule], taken: Mapping[str, tuple[Destination, str]]
+) -> RestoreRequest:
+    """What an EtcdRestore asks for."""
+    meta = resource.metadata
+    source: RestoreSource | str
+    if resource.kind is v1_restore.KIND:
+        prefix = f"{meta.namespace}/{resource.spec.cluster_name}"
+        source = resolve_source(resource.spec.source, prefix, schedules, taken)
+    else:
+        source = resolve_legacy_source(resource.spec)
+    return build_request(make_restore_id(meta.uid), f"EtcdRestore {meta.name}", source, meta.name)
+
+
+def restorable_snapshots(
+    world: World, namespace: str, schedules: Sequence[SnapshotSchedule] = ()
+) -> dict[str, tuple[Destination, str]]:
+    """EtcdSnapshots of a namespace that are there to be restored.
+
+    One without a destination went to where its cluster's first schedule puts its own. `schedules` are those of the
+    cluster that is restored, for when the other is gone.
+    """
+    found = {}
+    for resource in world.custom[v1_snapshot.KIND.key].of(namespace):
+        status, meta = resource.status, resource.metadata
+        if status.get("phase") == "Succeeded" and resource.spec is not None:
+            destination = resource.spec.destination or default_destination(
+                _cluster_schedules(world, meta.namespace, resource.spec.cluster_name) or schedules
+            )
+            if destination is not None and status.get("key"):
+                found[meta.name] = (destination, str(status["key"]))
+    return found
+
+
+def _cluster_schedules(world: World, namespace: str, cluster: str) -> Sequence[SnapshotSchedule]:
+    found = find_cluster(world, namespace, cluster)
+    spec = None if found is None else spec_of(found[1])
+    return () if spec is None else spec.snapshots
+
+
+def observe_restore_jobs(key: Key, world: World) -> tuple[ObservedRestoreJob, ...]:
+    """The Jobs."""
+    return tuple(_observe_job(job, pods, world.now) for job, pods in jobs_with_pods(key, world, RESTORE_APPLICATION))
+
+
+def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJob:
+    labels, end, outcome = (
+        job.metadata.labels,
+        job.end,
+        termination_result(pods, decode_restore_result) or RestoreResult(),
+    )
+    ending = job.metadata.deletion_timestamp is not None
+    succeeded = end is not None and end.type == "Complete"
+    if end is not None and not succeeded and not outcome.reason:
+        outcome = RestoreResult(reason=end.reason, message=end.message)
+    own = (pod for pod in pods if any(owner.uid == job.metadata.uid for owner in pod.metadata.owner_references))
+    stuck = next((pod_problem(pod, now) for pod in own if is_stuck_terminating(pod, now)), "")
+    return ObservedRestoreJob(
+        name=job.metadata.name,
+        uid=job.metadata.uid,
+        applied=job.metadata.annotations.get(APPLIED_HASH, ""),
+        id=labels.get(RESTORE_ID_LABEL, ""),
+        part=labels.get(RESTORE_PART_LABEL, ""),
+        pod=labels.get(RESTORE_MEMBER_LABEL, ""),
+        schedule=labels.get(SCHEDULE_LABEL, ""),
+        ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,
+        ended=end is not None,
+        terminating=ending,
+        stranded=bool(stuck),
+        succeeded=succeeded,
+        outcome=outcome,
+        complaint="" if end is not None else stuck or ("its pod has yet to end" if ending else pod_start_error(pods)),
+    )
+
+
+def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
+    """What a drill that has ended found."""
+    selected = run.outcome.chosen
+    return ObservedDrill(
+        name=run.name,
+        ended=run.ended_at,
+        succeeded=run.succeeded,
+        key=selected.key if selected is not None else "",
+        reason=run.outcome.reason,
+        message=run.why,
+    )
+
+
+def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:
+    """Its controller says so, of what is asked for now: not a cache that has yet to hear of pods."""
+    if found is None:
+        return True
+    status = found.status
+    current = status.observed_generation >= found.metadata.generation
+    return current and found.replicas == 0 and status.replicas <= stuck_pods
+
+
+def find_earlier_run(
+    resource: CustomResource, source: RestoreSource | None, progress: RecoveryState, existing: Collection[str]
+) -> FinishedRecovery | None:
+    """The finished restore that this resource would repeat. `existing` are the IDs of the namespace's restores.
+
+    Release 0.1.0 recorded the snapshot but not the resource's name, so the source is all that can be compared.
+    """
+    if source is None or not is_tool_managed(resource) or resource.metadata.annotations.get(RUN):
+        return None
+    unclaimed = (done for done in progress.finished if done.snapshot and not done.asked_by and done.id not in existing)
+    return next((done for done in unclaimed if _could_have_selected(source, done)), None)
+
+
+def _could_have_selected(source: RestoreSource, done: FinishedRecovery) -> bool:
+    if source.key:
+        return source.key == done.source
+    within = source.before_revision is None or done.snapshot <= source.before_revision
+    return within and done.source.rpartition("/")[0] == source.prefix

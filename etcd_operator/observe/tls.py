@@ -1,0 +1,200 @@
+"""Seeing a cluster's certificates: their Secrets' metadata in mode Own, the certificates themselves in the others."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+import msgspec
+from msgspec import Struct
+
+from common.certificates.handshake import pods_with_stale_certificates
+from common.certificates.observation import ObservedCertificate
+from common.certificates.observe import observe_managed, observe_provided
+from common.certificates.parse import InvalidCertificate
+from common.certificates.secret_keys import SecretKeys
+from common.certificates.spec import matches_hostname
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import ObjectMeta, Secret
+from common.kube.resource import CRD, SECRET
+from common.resources.kind import CustomResource
+from common.workload.names import labels
+from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
+from etcd_operator.api.v1 import KIND, EtcdClusterSpec
+from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.names import APPLICATION, OPERATOR
+from etcd_operator.objects.tls import (
+    ALLOWED_HOSTNAME_SINCE,
+    client_service_host,
+    desired_certificates,
+    dns_domain,
+    first_member_host,
+    headless_service_host,
+)
+from etcd_operator.observation.tls import Credentials, TlsConfig, TlsObservation
+from etcd_operator.observation.tls_keys import (
+    ACCEPTED_SECRET_KEYS,
+    CERT_ROLES,
+    CertRole,
+    describe_missing_keys,
+    find_secret_keys,
+)
+
+CERTIFICATE_CRD = "certificates.cert-manager.io"
+PORTS: Mapping[str, int] = {"server": CLIENT_PORT, "peer": PEER_PORT}
+"""Where members show which certificate."""
+
+
+class TlsAccess(Struct, frozen=True):
+    """What was seen, and with what the members can be asked."""
+
+    certificates: TlsObservation
+    credentials: Credentials | None = None
+    """None where members speak plain text, or where the operator's certificate is not there (yet)."""
+
+    @property
+    def can_connect(self) -> bool:
+        """The operator has what it needs to connect."""
+        return not self.certificates.config.server or self.credentials is not None
+
+
+async def observe_tls(
+    key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
+) -> TlsAccess:
+    """See the certificates of a cluster that is on these terms."""
+    if tls_config.mode == "Off":
+        return TlsAccess(TlsObservation(config=tls_config))
+    if world.secrets is None:
+        return TlsAccess(_observe_offline(resource, tls_config, deployed_trust))
+    if tls_config.mode == "Own":
+        observed = _observe_issued(key, resource, spec, tls_config, deployed_trust, world)
+    else:
+        observed = await _observe_provided(key, spec, tls_config, deployed_trust, world)
+    return TlsAccess(observed, await _credentials(key, spec, observed, world))
+
+
+async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, str]) -> TlsObservation:
+    """While one authority takes over: which members have yet to show their new certificates."""
+    if not observed.rotating:
+        return observed
+    return msgspec.structs.replace(
+        observed, stale=await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
+    )
+
+
+def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_trust: str) -> TlsObservation:
+    """From files alone: as if all Secrets were there, under the keys that the type's users know."""
+    keys: dict[CertRole, SecretKeys] = {}
+    if resource.kind is not KIND and tls_config.mode == "Secrets":
+        keys = {role: ACCEPTED_SECRET_KEYS[role][1] for role in CERT_ROLES}
+    return TlsObservation(config=tls_config, keys=keys, deployed_trust=deployed_trust, cert_manager_installed=True)
+
+
+def _observe_issued(
+    key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
+) -> TlsObservation:
+    found = observe_managed(
+        key, resource, desired_certificates(key, spec), labels(OPERATOR, APPLICATION, key.kind, key.name), world
+    )
+    return TlsObservation(
+        config=tls_config,
+        authority=found.authority,
+        leaves=found.leaves,
+        taken=found.taken,
+        deployed_trust=deployed_trust,
+    )
+
+
+async def _observe_provided(
+    key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
+) -> TlsObservation:
+    leaves: dict[str, ObservedCertificate] = {}
+    keys: dict[CertRole, SecretKeys] = {}
+    problems, pending = [], []
+    for role, name in _secrets_by_role(tls_config):
+        secret = await _read_secret(key, name, world)
+        if secret is None and tls_config.mode == "CertManager":
+            pending.append(name)
+        elif secret is None:
+            problems.append(f"the Secret {name}, which holds the {role} certificate, is not there; create it")
+        elif (under := find_secret_keys(role, secret.data)) is None:
+            problems.append(
+                f"the Secret {name} lacks {describe_missing_keys(role, secret.data)} for the {role} certificate; add it"
+            )
+        else:
+            keys[role] = under
+            try:
+                leaves[role] = observe_provided(secret, under)
+            except InvalidCertificate as error:
+                problems.append(f"the Secret {name}: {error}")
+                continue
+            problems += _name_problems(key, spec, role, name, leaves[role])
+    return TlsObservation(
+        config=tls_config,
+        leaves=leaves,
+        keys=keys,
+        problems=tuple(problems),
+        pending=tuple(pending),
+        deployed_trust=deployed_trust,
+        cert_manager_installed=world.store(CRD).get("", CERTIFICATE_CRD) is not None,
+    )
+
+
+def _name_problems(key: Key, spec: EtcdClusterSpec, role: CertRole, name: str, leaf: ObservedCertificate) -> list[str]:
+    """A certificate that nobody would accept under the names that are used: said before members wait for each other."""
+    if role == "peer":
+        called = [first_member_host(key, spec)]
+        version = parse_version(spec.version)
+        if version is not None and version < ALLOWED_HOSTNAME_SINCE:
+            # It looks up by address who is calling, and is told names with the domain.
+            called.append(f"{key.name}-0.{headless_service_host(key)}.{dns_domain(spec)}")
+        lacking = [f"*.{entry.partition('.')[2]}" for entry in called if not matches_hostname(entry, leaf.names)]
+        if lacking:
+            return [f"the Secret {name}: its certificate is not good for {lacking[0]}; add that name"]
+    if role == "server" and not _server_name(key, spec, leaf):
+        return [f"the Secret {name}: its certificate is not good for {client_service_host(key)}; add that name"]
+    return []
+
+
+def _server_name(key: Key, spec: EtcdClusterSpec, leaf: ObservedCertificate) -> str:
+    """A name that the members' certificate carries, of those that are this cluster's alone."""
+    member = f"{key.name}-0.{headless_service_host(key)}"
+    candidates = (
+        client_service_host(key),
+        f"{client_service_host(key)}.{dns_domain(spec)}",
+        member,
+        f"{member}.{dns_domain(spec)}",
+    )
+    return next((name for name in candidates if matches_hostname(name, leaf.names)), "")
+
+
+async def _credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation, world: World) -> Credentials | None:
+    tls_config = observed.config
+    role: CertRole = "client" if tls_config.client else "server"
+    name = tls_config.client or tls_config.server
+    if not tls_config.server or observed.problems or role not in observed.leaves:
+        return None
+    secret = await _read_secret(key, name, world)
+    keys = observed.keys_of(role)
+    if secret is None or not all(k in secret.data for k in keys.all):
+        return None
+    own = (secret.data[keys.certificate], secret.data[keys.key]) if tls_config.client else (b"", b"")
+    server = (
+        client_service_host(key) if tls_config.mode != "Secrets" else _server_name(key, spec, observed.leaves["server"])
+    )
+    return Credentials(authorities=secret.data[keys.authorities], server_name=server, certificate=own[0], key=own[1])
+
+
+def _secrets_by_role(tls_config: TlsConfig) -> Iterable[tuple[CertRole, str]]:
+    names: dict[CertRole, str] = {"peer": tls_config.peer, "server": tls_config.server, "client": tls_config.client}
+    return [(role, name) for role, name in names.items() if name]
+
+
+def _secret_metadata(key: Key, name: str, world: World) -> ObjectMeta | None:
+    found = world.store(SECRET).get(key.namespace, name)
+    return None if found is None else found.metadata
+
+
+async def _read_secret(key: Key, name: str, world: World) -> Secret | None:
+    meta = _secret_metadata(key, name, world)
+    return None if meta is None or world.secrets is None else await world.secrets.read(meta)

@@ -1,0 +1,121 @@
+"""Converts the StatefulSet, pods and PVCs of a cluster to their observed form."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import msgspec
+from msgspec import UnsetType
+
+from common.control.pvc_protection import template_annotations
+from common.kube.objects import PersistentVolumeClaim, Pod, StatefulSet
+from common.workload.pvc import observe_pvc as volume_claim
+from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.names import DATA_VOLUME, IMAGE_ANNOTATION, PVC_SPEC_ANNOTATION, VERSION_ANNOTATION
+from etcd_operator.objects.restore_containers import cleanup_succeeded, restore_image
+from etcd_operator.objects.tls import TRUST_ANNOTATION
+from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
+from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, decode_tls_config
+from etcd_operator.observe.pods import (
+    data_fault,
+    is_stuck_terminating,
+    last_start_found_no_data,
+    pod_problem,
+    required_minor,
+)
+
+_ORDINAL = re.compile(r"0|[1-9]\d{0,3}")
+
+
+def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | None:
+    """Describe the StatefulSet, or return None if it does not exist."""
+    if found is None:
+        return None
+    spec: dict[str, Any] = {} if isinstance(found.spec, UnsetType) else msgspec.json.decode(found.spec)
+    templates = spec.get("volumeClaimTemplates") or []
+    annotations = found.metadata.annotations
+    return ObservedStatefulSet(
+        uid=found.metadata.uid,
+        replicas=spec.get("replicas", 1),
+        version=parse_version(annotations.get(VERSION_ANNOTATION, "")),
+        image=annotations.get(IMAGE_ANNOTATION, ""),
+        restore_image=restore_image(spec.get("template", {})),
+        claim_spec=templates[0].get("spec") if templates else None,
+        asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),
+        prune_protection=template_annotations(found),
+        token=_cluster_token(spec.get("template", {})),
+        settled=_has_observed_template(found),
+        service_name=spec.get("serviceName", ""),
+        pod_management=spec.get("podManagementPolicy", ""),
+        terminating=found.metadata.deletion_timestamp is not None,
+        resource_version=found.metadata.resource_version,
+        terms=decode_tls_config(annotations.get(TLS_ANNOTATION, "")),
+        trust=_template_annotations(spec).get(TRUST_ANNOTATION, ""),
+    )
+
+
+def _cluster_token(template: dict[str, Any]) -> str:
+    containers = template.get("spec", {}).get("containers") or ()
+    flags = (arg.partition("=") for c in containers if c["name"] == "etcd" for arg in c.get("args") or ())
+    return next((value for flag, _, value in flags if flag == "--initial-cluster-token"), "")
+
+
+def _requested_pvc_spec(annotation: str) -> dict[str, Any] | None:
+    try:
+        return msgspec.json.decode(annotation, type=dict[str, Any]) if annotation else None
+    except msgspec.MsgspecError:
+        return None
+
+
+def _template_annotations(spec: dict[str, Any]) -> dict[str, str]:
+    return spec.get("template", {}).get("metadata", {}).get("annotations") or {}
+
+
+def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> ObservedPod:
+    """Describe a member pod."""
+    return ObservedPod(
+        name=pod.metadata.name,
+        ordinal=int(pod.metadata.name.rpartition("-")[2]),
+        uid=pod.metadata.uid,
+        ready=pod.ready,
+        outdated=stateful_set is not None and _is_outdated(pod, stateful_set),
+        terminating=pod.metadata.deletion_timestamp is not None,
+        complaint=pod_problem(pod, now),
+        overdue=is_stuck_terminating(pod, now),
+        address=pod.status.pod_ip,
+        resource_version=pod.metadata.resource_version,
+        sign=data_fault(pod),
+        found_no_data=last_start_found_no_data(pod),
+        tidied=cleanup_succeeded(pod),
+        needs=required_minor(pod),
+        trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
+    )
+
+
+def _is_outdated(pod: Pod, stateful_set: StatefulSet) -> bool:
+    return _has_observed_template(stateful_set) and pod.revision != stateful_set.status.update_revision
+
+
+def _has_observed_template(stateful_set: StatefulSet) -> bool:
+    """Its controller has seen the present template: only then it is known whose pods are of an older one."""
+    status = stateful_set.status
+    return status.observed_generation >= stateful_set.metadata.generation and bool(status.update_revision)
+
+
+def observe_pvc(cluster: str, pvc: PersistentVolumeClaim) -> ObservedPvc:
+    """Describe a member PVC."""
+    pod = pvc.metadata.name.removeprefix(f"{DATA_VOLUME}-")
+    return ObservedPvc(
+        **msgspec.structs.asdict(volume_claim(pvc)),
+        pod=pod,
+        ordinal=pod_ordinal(cluster, pod),
+        peers_by_tls=pvc.metadata.annotations.get(TLS_ANNOTATION) == PVC_PEER_TLS,
+    )
+
+
+def pod_ordinal(cluster: str, pod: str) -> int:
+    """Number of a pod of the cluster; -1 for any other name."""
+    name, _, number = pod.rpartition("-")
+    ours = name == cluster and _ORDINAL.fullmatch(number) is not None
+    return int(number) if ours else -1

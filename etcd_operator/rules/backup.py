@@ -1,0 +1,136 @@
+"""Snapshot schedules, restore drills and the safety snapshot before an in-place restore."""
+
+from __future__ import annotations
+
+from itertools import count
+
+import msgspec
+
+from common.control.plan import Apply, Plan, Reason, Step
+from common.snapshot.api import Destination
+from common.snapshot.jobs import build_job, cron_job_name, job_name
+from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
+from common.snapshot.schedule import schedule_error
+from etcd_operator.api.v1 import SnapshotTaken
+from etcd_operator.objects.backup import (
+    SnapshotOptions,
+    default_destination,
+    observed_source,
+    snapshot_cron_job,
+    snapshot_prefix,
+    snapshot_task,
+)
+from etcd_operator.objects.restore import drill_cron_job
+from etcd_operator.observation.backup import ObservedSnapshotJob
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.recovery import SafetySnapshot
+
+SAFETY_TIMEOUT_SECONDS = 1800.0
+SAFETY_START_TIMEOUT_SECONDS = 120.0
+SAFETY_MAX_AGE_SECONDS = 300.0
+"""A restore that was held up for longer than this takes a new one."""
+SAFETY_POLL_SECONDS = 5.0
+
+
+def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
+    """A CronJob for each schedule, and none for those that are gone from the resource.
+
+    One with a mistake in it does not hold the cluster up, and the CronJob from before the mistake goes on.
+    """
+    schedules = observed.spec.snapshots
+    applied = tuple(
+        Step(Apply(snapshot_cron_job(observed, s)), f"snapshots on the schedule {s.name}")
+        for s in schedules
+        if not schedule_error(s.schedule)
+    )
+    return applied + delete_obsolete_cron_jobs(
+        observed.snapshots, observed.key.namespace, {cron_job_name(observed.key.name, s.name) for s in schedules}
+    )
+
+
+def describe_snapshot(taken: SnapshotTaken) -> str:
+    """For an event."""
+    return f"revision {taken.revision}, {taken.size} bytes, etcd {taken.version}"
+
+
+def drill_steps(observed: Observation) -> tuple[Step, ...]:
+    """A CronJob for each schedule that asks for drills, and none for others."""
+    if observed.stateful_set is None:
+        return ()
+    return (
+        *(
+            Step(Apply(drill_cron_job(observed, s)), f"drills of the schedule {s.name}")
+            for s in schedules_with_drills(observed.spec.snapshots)
+        ),
+        *delete_obsolete_drills(
+            observed.restores.drills, observed.key.namespace, observed.key.name, observed.spec.snapshots
+        ),
+    )
+
+
+def safety_snapshot(observed: Observation, restore_id: str, restored_from: Destination) -> SafetySnapshot | Plan:
+    """The outcome, or the plan that waits for it. A restore may be the only way out, so no failure blocks it."""
+    name, run = _safety_attempt(observed, restore_id)
+    if run is not None:
+        return _safety_outcome(run, observed.now) or _await_safety_snapshot(name, run.complaint)
+    if not observed.has_quorum and not any(pod.ready for pod in observed.pods):
+        return SafetySnapshot(skipped="the cluster had no quorum")
+    destination = default_destination(observed.spec.snapshots) or restored_from
+    if destination.secret_name in observed.snapshots.missing_secrets:
+        return SafetySnapshot(skipped=f"Secret {destination.secret_name} does not exist")
+    # Below the prefix, so that "the newest snapshot" never means the data that the user wanted to get rid of.
+    prefix = f"{snapshot_prefix(destination, observed.key)}/before-restore-{restore_id}"
+    options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
+    step = Step(
+        Apply(build_job(name, snapshot_task(observed_source(observed), options))),
+        "Taking a safety snapshot before the restore",
+    )
+    return msgspec.structs.replace(_await_safety_snapshot(name, ""), steps=(step,))
+
+
+def undo_advice(safety: SafetySnapshot | None) -> str:
+    """How to undo a restore, to follow a sentence; empty if it overwrote nothing."""
+    if safety is None:
+        return ""
+    if safety.skipped:
+        return f". No safety snapshot was taken: {safety.skipped}"
+    return (
+        f". To undo it, create an EtcdRestore with source.key {safety.key} "
+        f"(the safety snapshot of revision {safety.revision}, in bucket {safety.bucket})"
+    )
+
+
+def _safety_attempt(observed: Observation, restore_id: str) -> tuple[str, ObservedSnapshotJob | None]:
+    """The name of the first Job that is not outdated, and that Job if it exists."""
+    names = (job_name(observed.key.name, f"safety-{attempt}-{restore_id}") for attempt in count(1))
+    runs = ((name, observed.snapshots.run(name)) for name in names)
+    return next(
+        (name, run)
+        for name, run in runs
+        if run is None or run.running or observed.now - run.ended < SAFETY_MAX_AGE_SECONDS
+    )
+
+
+def _safety_outcome(run: ObservedSnapshotJob, now: float) -> SafetySnapshot | None:
+    if run.running:
+        timeout = SAFETY_START_TIMEOUT_SECONDS if run.complaint else SAFETY_TIMEOUT_SECONDS
+        if now - run.started < timeout:
+            return None
+        return SafetySnapshot(
+            skipped=f"Job {run.name} did not finish in {timeout:g} s" + f": {run.complaint}" * bool(run.complaint)
+        )
+    if not run.succeeded:
+        return SafetySnapshot(skipped=f"Job {run.name} failed: {run.reason}: {run.message}")
+    if run.taken is not None and run.said is not None:
+        return SafetySnapshot(bucket=run.said.bucket, key=run.taken.key, revision=run.taken.revision)
+    # The pod's result may reach the cache after the Job's.
+    return (
+        None
+        if now - run.ended < SAFETY_START_TIMEOUT_SECONDS
+        else SafetySnapshot(skipped=f"the result of Job {run.name} was lost")
+    )
+
+
+def _await_safety_snapshot(name: str, complaint: str) -> Plan:
+    message = f"Job {name} takes a safety snapshot before the restore" + f": {complaint}" * bool(complaint)
+    return Plan(reasons=(Reason("SafetySnapshot", message),), requeue_after=SAFETY_POLL_SECONDS)

@@ -1,0 +1,148 @@
+"""Tracks a restore or rebuild: replicas, completed steps, stopped members and required space.
+
+When the members count as stopped, although some pods are stuck on a dead node. Pure. Such a pod is never force-deleted:
+its member may still run. It only has to be unable to acknowledge writes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Sequence
+
+import msgspec
+
+from etcd_operator.api.versions import Version
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
+from etcd_operator.observation.state import ClusterRecord
+
+WAL_RESERVE_BYTES = 192 << 20
+"""etcd sets 64 MB of log aside for what is restored, and has up to two such files beside the old data."""
+
+
+def awaits_restore(observed: Observation) -> bool:
+    """A new cluster that is to start from a snapshot, and may not start without it.
+
+    It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
+    """
+    return (
+        observed.spec.restore_from is not None
+        and not observed.claims
+        and (observed.is_new or observed.recovery_state.awaits)
+    )
+
+
+def quorum_is_back(observed: Observation) -> bool:
+    """A quorum answers after all, while members stop so that one can be rebuilt: their data was not touched yet."""
+    active = observed.recovery_state.rebuild
+    return active is not None and active.stage == "Stopping" and observed.has_quorum
+
+
+def rebuild_is_running(observed: Observation) -> bool:
+    """A Job has the survivor's volume, or is about to; one that failed may do so for ever."""
+    active = observed.recovery_state.rebuild
+    if active is None or active.stage != "Forcing" or observed.volume_uid(active.survivor) != active.volume:
+        return False
+    run = observed.restores.run(active.id, "rebuild")
+    return run is None or not run.ended or run.succeeded
+
+
+def recovery_replicas(observed: Observation) -> int | None:
+    """How many pods a restore or rebuild asks for; None where none is under way."""
+    state = observed.recovery_state
+    if state.restoring is not None:
+        return 0 if state.restoring.stage == "Stopping" else len(state.restoring.members)
+    if state.rebuild is not None:
+        if quorum_is_back(observed):
+            return None
+        if state.rebuild.stage != "Starting":
+            return 0
+        return max([int(state.rebuild.survivor.rpartition("-")[2]), *(m.ordinal for m in observed.members)]) + 1
+    return 0 if awaits_restore(observed) else None
+
+
+def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> RecoveryState:
+    """The record of it, as it should stand after this look; only a rule begins or ends something."""
+    state = observed.recovery_state
+    if observed.is_new:
+        return RecoveryState(awaits=observed.spec.restore_from is not None)
+    return msgspec.structs.replace(
+        state,
+        awaits=awaits_restore(observed),
+        restoring=_with_restored_members(observed, state.restoring),
+        lasting=state.lasting
+        if state.lasting is not None and observed.spec.size <= len(state.lasting.members)
+        else None,
+        doubted_since=state.doubted_since if quorum_lost and not observed.has_quorum else 0.0,
+        leftovers=tuple(pod for pod in state.leftovers if not _is_cleaned_up(observed, state, pod)),
+    )
+
+
+def without_retained_restore(observed: Observation, state: RecoveryState, version: Version) -> RecoveryState:
+    """Another version restarts all members anyway, and what lasted leaves for good."""
+    stateful_set = observed.stateful_set
+    changes = stateful_set is not None and stateful_set.version != version
+    return msgspec.structs.replace(state, lasting=None) if changes else state
+
+
+def _with_restored_members(observed: Observation, active: ActiveRestore | None) -> ActiveRestore | None:
+    if active is None or active.stage != "Restoring" or not observed.has_quorum:
+        return active
+    unresponsive = {m.pod for m in observed.members if not m.alive}
+    return msgspec.structs.replace(
+        active,
+        pending=tuple(p for p in active.pending if p in unresponsive),
+        served_since=active.served_since or observed.now,
+    )
+
+
+def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:
+    """Its volume was cleared, or is not there any more."""
+    run = observed.restores.run(state.last_id, "tidy", pod)
+    running = observed.pod(pod)
+    return (
+        (run is not None and run.succeeded)
+        or (running is not None and running.tidied and running.ready)
+        or observed.pvc_of(pod) is None
+    )
+
+
+def can_restore_without(stuck: Collection[str], record: ClusterRecord | None, size: int) -> bool:
+    """Whether these pods are no quorum of the old cluster, and the others are a quorum of the restored one."""
+    if not stuck:
+        return True
+    voters = (
+        sum(recorded.voter and not recorded.vote_uncertain for recorded in record.volumes.values())
+        if record is not None
+        else 0
+    )
+    return len(stuck) <= voters // 2 and size - len(stuck) > size // 2
+
+
+def stuck_pods(observed: Observation) -> list[str]:
+    """Pods that should have ended, on nodes that do not respond."""
+    return [pod.name for pod in observed.pods if pod.overdue]
+
+
+def members_stopped(observed: Observation) -> bool:
+    """Whether no pod is left but stuck ones that the current restore or rebuild can do without."""
+    stuck, progress = stuck_pods(observed), observed.recovery_state
+    if len(stuck) < len(observed.pods):
+        return False
+    if progress.restoring is not None:
+        return can_restore_without(stuck, observed.record, len(progress.restoring.members))
+    return not stuck or (progress.rebuild is not None and progress.rebuild.survivor not in stuck)
+
+
+def insufficient_space(snapshot_bytes: int, volumes: Sequence[int]) -> str:
+    """What a person is to do; empty where it fits. The snapshot and what is restored from it lie beside the old data.
+
+    What the old data takes is not known to whoever asks without the members; mostly it is as large as the snapshot.
+    """
+    needed = 3 * snapshot_bytes + WAL_RESERVE_BYTES
+    smallest = min(volumes, default=needed)
+    if smallest >= needed:
+        return ""
+    return (
+        f"the volumes have {smallest} bytes, and {needed} are needed, since the old data is kept until the restored "
+        "cluster is well; raise spec.storage.size first"
+    )

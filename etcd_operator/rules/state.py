@@ -1,0 +1,221 @@
+"""Computes the next persisted record and the number of replicas."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+
+import msgspec
+
+from common.control.plan import Manifest
+from etcd_operator.api.versions import MinorVersion
+from etcd_operator.objects.names import peer_url
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import MAX_MEMBERS, DataFault, Member, VolumeState
+from etcd_operator.observation.state import ClusterRecord, MemberVolume, pod_of_url
+from etcd_operator.observation.v2_log import last_v2_entry
+from etcd_operator.rules.quorum import quorum_is_lost
+from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
+
+UNKNOWN_MEMBER_ID = 0
+"""Stands for the member on a volume that may hold anything: nothing may be started on it."""
+
+
+def next_record(observed: Observation) -> ClusterRecord:
+    """The record as it should stand after this look."""
+    recovery = next_recovery_state(observed, quorum_lost=quorum_is_lost(observed))
+    return msgspec.structs.replace(_membership_record(observed), recovery=recovery)
+
+
+def with_pending_promotions(record: ClusterRecord, pods: Iterable[str]) -> ClusterRecord:
+    """As it should stand before these learners get their votes.
+
+    Were it written down later only, a look that is cut off in between would leave too few voters in it; and a quorum
+    that rests on the new one would be taken for lost.
+    """
+    learners = {pod: record.volumes[pod] for pod in pods if pod in record.volumes and not record.volumes[pod].voter}
+    votes = {
+        pod: msgspec.structs.replace(recorded, voter=True, vote_uncertain=True) for pod, recorded in learners.items()
+    }
+    return msgspec.structs.replace(record, volumes={**record.volumes, **votes})
+
+
+def with_pending_removals(record: ClusterRecord, pods: Collection[str]) -> ClusterRecord:
+    """The record before these voters are removed: until the member list is read again, their votes are uncertain."""
+    leaving = {
+        pod: msgspec.structs.replace(recorded, vote_uncertain=True)
+        for pod, recorded in record.volumes.items()
+        if recorded.voter
+    }
+    return msgspec.structs.replace(
+        record, volumes={**record.volumes, **{pod: leaving[pod] for pod in pods if pod in leaving}}
+    )
+
+
+def _membership_record(observed: Observation) -> ClusterRecord:
+    if observed.has_quorum:
+        cluster_id = observed.cluster_id or (observed.record.cluster_id if observed.record else 0)
+        return ClusterRecord(
+            _initial_cluster(observed),
+            True,
+            cluster_id,
+            _member_volumes(observed),
+            _cluster_minor(observed),
+            v2_log=last_v2_entry(observed),
+        )
+    if observed.record is not None:
+        return msgspec.structs.replace(observed.record, line=observed.reported_minor, v2_log=last_v2_entry(observed))
+    if observed.is_new:
+        return ClusterRecord(tuple((observed.pod_name(i), peer_url(observed, i)) for i in range(observed.spec.size)))
+    # Somebody took the ConfigMap away, or volumes of an earlier cluster wait for their members.
+    return ClusterRecord(
+        tuple((f"unknown-{i}", peer_url(observed, i)) for i in range(_previous_replicas(observed))), True
+    )
+
+
+def desired_replicas(observed: Observation) -> int:
+    """How many pods the StatefulSet is to have.
+
+    Never a pod less than leads to a member, and one more only when its member was added: the member list leads, the
+    pods follow.
+    """
+    restoring = recovery_replicas(observed)
+    if restoring is not None:
+        return restoring
+    live = observed.stateful_set.replicas if observed.stateful_set is not None else None
+    if observed.has_quorum:
+        needed = max((m.ordinal for m in observed.members), default=-1) + 1
+        return max(needed, min(needed if live is None else live, observed.spec.size), 1)
+    if live is not None:
+        return max(
+            live, *_recorded_replicas(observed), 0
+        )  # a late cache may show it as it was before the last one was added
+    return _previous_replicas(observed) if observed.bootstrapped else len(next_record(observed).initial_cluster)
+
+
+def replicas_to_confirm(observed: Observation, workload: Manifest) -> int | None:
+    """What `replicas` rests on while no member tells the list, to be confirmed live; else None."""
+    if workload["kind"] != "StatefulSet" or observed.stateful_set is None or observed.has_quorum:
+        return None
+    return observed.stateful_set.replicas
+
+
+def holds_removed_member_data(observed: Observation, pod: str) -> bool:
+    """The pod's volume holds data of a member that was taken out of the list; nothing may be started on it."""
+    recorded = observed.record.volumes.get(pod) if observed.record is not None else None
+    member = observed.member_of(pod)
+    if recorded is None or (member is not None and member.id == recorded.id):
+        return False
+    return recorded.volume == observed.volume_uid(pod)
+
+
+def volume_state(
+    record: ClusterRecord | None,
+    pod: str,
+    member_id: int,
+    volume_uid: str,
+    *,
+    started: bool,
+    alive: bool,
+    empty: bool = False,
+) -> VolumeState:
+    """What became of a member's data. A member that has not joined yet has none to lose.
+
+    But one that a restore was over without may have come up on the data from before, and then never joins.
+    Only `empty` proves a loss; see `evidence.volume_is_empty`.
+    """
+    recorded = record.volumes.get(pod) if record is not None else None
+    if alive:
+        return VolumeState.THERE
+    if not started:
+        late = record is not None and pod in record.recovery.leftovers
+        return VolumeState.UNKNOWN if late else VolumeState.THERE
+    if empty:
+        return VolumeState.GONE
+    if recorded is None or recorded.id != member_id:
+        return VolumeState.UNKNOWN
+    return VolumeState.THERE if recorded.volume == volume_uid else VolumeState.REPLACED
+
+
+def _previous_replicas(observed: Observation) -> int:
+    """How many pods the cluster had, by all that is left of it: numbers may be missing in between."""
+    if observed.stateful_set is not None:
+        return max(1, observed.stateful_set.replicas)
+    return max(
+        *(c.ordinal + 1 for c in observed.claims),
+        *(p.ordinal + 1 for p in observed.pods),
+        *_recorded_replicas(observed),
+        1,
+        1,
+    )
+
+
+def _recorded_replicas(observed: Observation) -> list[int]:
+    """How many pods each member needs that is written down."""
+    record = observed.record or ClusterRecord(())
+    written = {*record.volumes, *(pod_of_url(url) for _, url in record.initial_cluster)}
+    return [i + 1 for i in range(MAX_MEMBERS) if observed.pod_name(i) in written]
+
+
+def _initial_cluster(observed: Observation) -> tuple[tuple[str, str], ...]:
+    """Only who has yet to join stands under its pod's name; see `record`."""
+    members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
+    return tuple((m.pod if not m.started and m.pod else f"member-{m.id:x}", m.url) for m in members)
+
+
+def _cluster_minor(observed: Observation) -> MinorVersion | None:
+    if observed.protocol.line is not None:
+        return observed.protocol.line
+    if all(m.alive for m in observed.members):
+        return min((v.line for v in observed.versions()), default=None)
+    return observed.record.line if observed.record is not None else None
+
+
+def _member_volumes(observed: Observation) -> dict[str, MemberVolume]:
+    recorded = {}
+    before = observed.record.volumes if observed.record is not None else {}
+    for pod in {m.pod for m in observed.members if m.pod} | before.keys():
+        member = observed.member_of(pod)
+        current = _member_volume(observed, pod, member, before.get(pod))
+        if current is not None:
+            recorded[pod] = current
+    return recorded
+
+
+def _member_volume(
+    observed: Observation, pod: str, member: Member | None, before: MemberVolume | None
+) -> MemberVolume | None:
+    uid = _bound_volume_uid(observed, pod, before)
+    if member is not None and member.alive and uid:
+        return MemberVolume(member.id, uid, not member.learner)
+    if before is not None and holds_removed_member_data(observed, pod):
+        # Of a member that was taken out, so it counts for no quorum; of one that may hold anything, the list says.
+        return msgspec.structs.replace(before, voter=member is not None and not member.learner, vote_uncertain=False)
+    if member is None:
+        return None
+    if not member.started and uid:
+        return MemberVolume(member.id, uid, not member.learner)
+    if member.volume is VolumeState.UNKNOWN and member.unresponsive and uid:
+        return MemberVolume(UNKNOWN_MEMBER_ID, uid, not member.learner)
+    if before is None or before.id != member.id:
+        return None
+    if member.volume is VolumeState.REPLACED and uid and _is_damaged(observed, pod):
+        return MemberVolume(
+            member.id, uid, not member.learner
+        )  # so that the new PVC is cleared if the member is replaced
+    return msgspec.structs.replace(before, voter=not member.learner, vote_uncertain=False)
+
+
+def _is_damaged(observed: Observation, pod: str) -> bool:
+    found = observed.pod(pod)
+    return found is not None and found.sign not in (DataFault.NONE, DataFault.EMPTY)
+
+
+def _bound_volume_uid(observed: Observation, pod: str, before: MemberVolume | None) -> str:
+    """UID of the volume that the pod is seen to use; empty for a claim that goes, where it was not known before.
+
+    A late cache may still show that one while the pod's member has its data on the next claim of that name, and the
+    volume would then be counted among the lost.
+    """
+    uid, pvc = observed.volume_uid(pod), observed.pvc_of(pod)
+    going = pvc is not None and pvc.terminating and (before is None or before.volume != uid)
+    return "" if going else uid

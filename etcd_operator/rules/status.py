@@ -1,0 +1,283 @@
+"""Conditions and status: how the cluster is, and what it waits for."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from common.control.condition import timestamp
+from common.control.plan import Condition, Plan
+from common.control.pvc_protection import terminating_pvcs_condition
+from common.snapshot.rules import drill_condition, drill_status, snapshot_condition, snapshot_status
+from etcd_operator.api import coreos_v1beta1
+from etcd_operator.api.ports import CLIENT_PORT
+from etcd_operator.api.versions import may_lose_data, parse_version, safe_release
+from etcd_operator.objects.flags import etcd_env, unsupported_settings
+from etcd_operator.objects.names import pod_selector
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.members import Member, ObservedStatefulSet, VolumeState
+from etcd_operator.observation.recovery import MAX_HISTORY
+from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
+from etcd_operator.observation.tls import desired_tls_config, tls_change_blocker
+from etcd_operator.rules.auth import auth_blocker
+
+NEWEST_KNOWN_MINOR = (3, 7)
+_FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
+_BLOCKED_REASONS = frozenset(
+    {
+        "RestoreFailed",
+        "RebuildFailed",
+        "TidyingFailed",
+        "UpgradeRefused",
+        "UpgradeStalled",
+        "RollStalled",
+        "NoSpace",
+        "VolumeFull",
+        "VolumesCannotGrow",
+        "CorruptionUnclear",
+        "LearnerStuck",
+        "ForeignMember",
+        "OperatorDenied",
+    }
+)
+_NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", *_BLOCKED_REASONS, *_FAILED_REASONS})
+"""Reasons for which nothing is under way."""
+
+
+def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
+    """What is said of every cluster, and what only of those that it concerns."""
+    snapshots = snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now)
+    drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
+    optional = tuple(c for c in (snapshots, drills) if c is not None)
+    return (
+        _available(observed, plan),
+        _progressing(plan),
+        _degraded(observed, plan),
+        *optional,
+        *_warnings(observed, plan),
+    )
+
+
+def _available(observed: Observation, plan: Plan) -> Condition:
+    if observed.leader is not None:
+        return Condition("Available", "True", "QuorumAnswers", "a quorum answers")
+    reason = plan.reasons[0].code if plan.reasons else "NoLeader"
+    message = plan.reasons[0].message if plan.reasons else "no leader answers"
+    return Condition("Available", "Unknown" if observed.denying else "False", reason, message)
+
+
+def _progressing(plan: Plan) -> Condition:
+    busy = next((r for r in plan.reasons if r.code not in _NOT_PROGRESSING_REASONS), None)
+    if busy is not None:
+        return Condition("Progressing", "True", busy.code, busy.message)
+    if plan.reasons:
+        return Condition("Progressing", "False", plan.reasons[0].code, plan.reasons[0].message)
+    return Condition("Progressing", "False", "Settled", "all is as wanted")
+
+
+def _degraded(observed: Observation, plan: Plan) -> Condition:
+    """Whether something is wrong. The reason is Healthy only if a quorum answers and no member is down."""
+    for reason in plan.reasons:
+        if reason.code in {"QuorumAtRisk", "RestartWouldLoseData", *_BLOCKED_REASONS, *_FAILED_REASONS}:
+            return Condition("Degraded", "True", reason.code, reason.message)
+    if observed.alarms:
+        names = ", ".join(_alarm_names(observed))
+        return Condition("Degraded", "True", "Alarm", f"etcd raised the alarm {names}; it takes no writes")
+    if observed.foreign:
+        return Condition(
+            "Degraded", "True", "ForeignData", f"{', '.join(observed.foreign)} holds the data of another cluster"
+        )
+    return _member_health(observed) if observed.has_quorum else _outage(observed)
+
+
+def _member_health(observed: Observation) -> Condition:
+    if down := [m.pod for m in observed.members if m.pod and _is_down(m)]:
+        return Condition("Degraded", "True", "MembersDown", f"no answer from {', '.join(down)}")
+    if observed.was_short_of_members and len(observed.voters) < observed.spec.size:
+        return Condition(
+            "Degraded", "True", "MembersDown", f"Only {len(observed.voters)} of {observed.spec.size} members vote"
+        )
+    if starting := [m.pod for m in observed.voters if m.pod and not m.alive]:
+        return Condition("Degraded", "Unknown", "MembersStarting", f"No answer yet from {', '.join(starting)}")
+    return Condition("Degraded", "False", "Healthy", "no member is down")
+
+
+def _outage(observed: Observation) -> Condition:
+    restoring = observed.recovery_state.restoring
+    if not observed.bootstrapped or (restoring is not None and restoring.asked_by == RESTORE_FROM_FIELD):
+        return Condition("Degraded", "False", "Creating", "The cluster has not started yet")
+    cause = "a restore" if restoring is not None else "a rebuild" if observed.recovery_state.rebuild is not None else ""
+    return Condition("Degraded", "True", "MembersDown", f"The members are down for {cause}" if cause else "No quorum")
+
+
+def _alarm_names(observed: Observation) -> list[str]:
+    return sorted({alarm.name for alarm in observed.alarms})
+
+
+def _is_down(member: Member) -> bool:
+    """It answered once, or should have long since. One that starts for the first time is no news for the night."""
+    first_start = member.volume is VolumeState.UNKNOWN and not member.unresponsive
+    return not member.alive and member.started and not first_start
+
+
+def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
+    found = [Condition(r.code, "True", r.code, r.message) for r in plan.reasons if r.code in _FAILED_REASONS]
+    risks = _risks(observed)
+    if risks:
+        found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks)))
+    ignored = (*observed.not_acted_on, *_immutable_field_changes(observed), *_unsupported_settings(observed))
+    if ignored:
+        found.append(
+            Condition("FieldsNotActedOn", "True", "NotSupportedYet", f"nothing is done about {', '.join(ignored)}")
+        )
+    return found
+
+
+def _risks(observed: Observation) -> list[tuple[str, str]]:
+    risks = []
+    if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
+        risks.append((terminating.reason, terminating.message))
+    if observed.ephemeral:
+        risks.append(
+            ("EphemeralStorage", "the data is in emptyDirs: a member loses its data with its pod, and all data is lost "
+             "when a majority of the pods goes at once; ask for volumes to keep it")
+        )  # fmt: skip
+    if observed.spec.size % 2 == 0:
+        risks.append(
+            ("EvenSize", f"{observed.spec.size} members tolerate no more failures than {observed.spec.size - 1}")
+        )
+    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    present = observed.stateful_set is not None and observed.stateful_set.settled
+    settled = present and bool(observed.pods) and not any(p.outdated or not p.ready for p in observed.pods)
+    others = sorted({v for v in observed.versions() if v != deployed}) if settled and deployed is not None else []
+    if others:
+        risks.append(("VersionDiffers", f"the image of {deployed} runs {others[0]}; let spec.version say what it is"))
+    version = parse_version(observed.spec.version)
+    if version is not None and version.line > NEWEST_KNOWN_MINOR:
+        risks.append(("UnknownVersion", f"{version} is newer than any version this operator was tested with"))
+    runs = min(observed.versions(), default=version)
+    if runs is not None and may_lose_data(runs):
+        message = f"{runs} can lose or garble data when a member is killed; ask for {safe_release(runs.line)}"
+        risks.append(("DataAtRisk", message))
+    if observed.tls.expires_soon(observed.now):
+        risks.append(
+            (
+                "CertificateExpires",
+                f"the first of the certificates expires at {timestamp(observed.tls.expires)}; renew it",
+            )
+        )
+    return risks
+
+
+def _endangered_pvcs(observed: Observation) -> list[str]:
+    """Terminating PVCs, except those of members that were removed."""
+    in_use = [pvc for pvc in observed.claims if deletion_releases_data(observed, pvc.pod)]
+    return [c.name for c in in_use if not observed.has_quorum or observed.member_of(c.pod) is not None]
+
+
+def _immutable_field_changes(observed: Observation) -> list[str]:
+    """Fields that were changed after the volumes were made, and take no effect any more."""
+    deployed = observed.stateful_set
+    refused = tls_change_blocker(
+        observed.spec.tls, desired_tls_config(observed.key.name, observed.spec.tls), observed.tls.config
+    )
+    unauthenticated = auth_blocker(observed)
+    message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
+    return [*filter(None, message), *_immutable_storage_changes(observed, deployed)]
+
+
+def _ignored_restore_from(observed: Observation) -> str:
+    """Who makes a broken cluster anew to have a snapshot back gets its old volumes, unless those were deleted too."""
+    requested, known = observed.spec.restore_from, observed.recovery_state
+    if requested is None or not observed.has_quorum or known.in_progress or len(known.finished) >= MAX_HISTORY:
+        return ""
+    if known.is_finished(restore_from_id(observed.meta.uid, requested)):
+        return ""
+    field = "spec.restore" if observed.key.kind == coreos_v1beta1.KIND.key else "spec.restoreFrom"
+    return f"{field} (it counts for a new cluster only, and this one had data; an EtcdRestore puts a snapshot into it)"
+
+
+def _immutable_storage_changes(observed: Observation, deployed: ObservedStatefulSet | None) -> list[str]:
+    if deployed is None:
+        return []
+    desired = observed.spec.storage
+    if desired.ephemeral != (deployed.claim_spec is None):
+        return ["spec.storage (it cannot change between emptyDirs and volumes)"]
+    if deployed.claim_spec is None:
+        return []
+    changed = []
+    if desired.storage_class_name not in (None, deployed.claim_spec.get("storageClassName")):
+        changed.append("spec.storage.storageClassName (the volumes were made with another class)")
+    return changed
+
+
+def _unsupported_settings(observed: Observation) -> list[str]:
+    """What the version that members run or get does not have."""
+    version = parse_version(observed.spec.version)
+    if version is None:
+        return []
+    unknown = unsupported_settings(version, observed.spec.etcd, etcd_env(observed.spec.pod_template))
+    return [f"{name} ({version} does not know it)" for name in unknown]
+
+
+def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
+    """The status in v1's words."""
+    oldest = min(observed.versions(), default=None)
+    desired = parse_version(observed.spec.version)
+    return {
+        "phase": _phase(observed, plan),
+        "size": len(observed.voters),
+        "readyMembers": sum(m.alive for m in observed.members),
+        "alarms": _alarm_names(observed),
+        "members": [_member_status(m) for m in sorted(observed.members, key=lambda m: (m.ordinal, m.id))],
+        "currentVersion": "" if oldest is None else str(oldest),
+        "targetVersion": "" if desired is None or oldest in (None, desired) else str(desired),
+        "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
+        **_recovery_status(observed),
+        **drill_status(observed.restores.drills),
+        "clusterId": f"{observed.cluster_id:x}" if observed.cluster_id else "",
+        **snapshot_status(observed.snapshots),
+        "certificatesExpire": timestamp(observed.tls.expires) if observed.tls.expires else "",
+        "serviceName": f"{observed.key.name}-client",
+        "clientPort": CLIENT_PORT,
+        "selector": ",".join(f"{k}={v}" for k, v in pod_selector(observed).items()),
+    }
+
+
+def _recovery_status(observed: Observation) -> dict[str, Any]:
+    """The last restore or rebuild."""
+    done = next(reversed(observed.recovery_state.finished), None)
+    if done is None:
+        return {}
+    revisions = {"revisionBefore": done.before, "revisionAfter": done.after}
+    return {"recovery": {"time": done.time, "source": done.source, **revisions}}
+
+
+def _phase(observed: Observation, plan: Plan) -> str:
+    codes = {r.code for r in plan.reasons}
+    if observed.spec.paused:
+        return "Paused"
+    if codes & _FAILED_REASONS:
+        return "Failed"
+    return "Running" if observed.bootstrapped else "Creating"
+
+
+def _member_status(member: Member) -> dict[str, Any]:
+    role = "Unreachable"
+    if member.alive:
+        role = "Leader" if member.leader else "Learner" if member.learner else "Follower"
+    version = "" if member.version is None else str(member.version)
+    return {
+        "name": member.pod or member.url,
+        "id": f"{member.id:x}",
+        "role": role,
+        "version": version,
+        "dbSize": _round_size(member.db_size),
+        "dbSizeInUse": _round_size(member.db_size_in_use),
+    }
+
+
+def _round_size(size: int) -> int:
+    """Two digits of it. The exact one changes with every write, and each change would be a write of the status."""
+    coarse: int = 10 ** max(0, len(str(size)) - 2)
+    return size // coarse * coarse

@@ -1,0 +1,169 @@
+"""Expands PVCs, and recreates the StatefulSet or unbound PVCs when immutable fields change."""
+
+from __future__ import annotations
+
+import msgspec
+
+from common.control.plan import Delete, Plan, Reason
+from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size, pvc_spec
+from etcd_operator.observation.calls import ConfirmNoVolume, GrowClaim
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import ObservedStatefulSet
+from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, steps, wait
+from etcd_operator.rules.state import desired_replicas, next_record
+from etcd_operator.rules.upgrade import UPGRADE_REFUSED, target_release
+from etcd_operator.rules.validation import requested_bytes
+
+_RECREATE_PVCS_MESSAGE = "no member ever had a volume: they are asked for anew, as the resource says now"
+
+
+def expand_pvcs(observed: Observation) -> Plan | None:
+    """Ask for more for one claim after the other, each when the one before has what it asked for.
+
+    So a class that promises to grow volumes and does not is found out with one of them. It waits for nothing else: a
+    volume that is full may be what keeps the quorum from answering. A file system grows while its pod runs, or, with
+    some drivers, when the pod is started again; which it is, the claim's conditions say.
+    Source: Kubernetes, "Expanding Persistent Volumes Claims".
+    """
+    desired = requested_bytes(observed)
+    if desired is None or observed.ephemeral:
+        return None
+    growing = [c for c in observed.claims if c.is_expanding_within(desired)]
+    if growing:
+        message = "; ".join(f"{c.name}: {c.complaint}" for c in growing if c.complaint)
+        return wait(
+            "GrowingVolumes",
+            f"{join_names(c.name for c in growing)} grows{'; ' * bool(message)}{message}",
+            REQUEUE_WAIT_SECONDS,
+        )
+    small = min((c for c in observed.claims if c.may_grow(desired)), key=lambda c: c.ordinal, default=None)
+    if small is None or observed.expandable is False:
+        return None
+    size = pvc_spec(observed.spec.storage)["resources"]["requests"]["storage"]
+    return steps("GrowingVolumes", f"{small.name} is to have {size}", GrowClaim(small.name, small.uid, str(size)))
+
+
+def warn_expansion_unsupported(observed: Observation) -> Reason | None:
+    """Their StorageClass does not allow it: only the person who made that can."""
+    desired = requested_bytes(observed)
+    small = [c for c in observed.claims if desired is not None and c.requested < desired]
+    if not small or observed.expandable is not False:
+        return None
+    return Reason(
+        "VolumesCannotGrow",
+        f"spec.storage.size: the StorageClass {small[0].storage_class} does not let volumes grow; set its "
+        "allowVolumeExpansion if the driver can, or set the size back",
+    )
+
+
+def recreate_stateful_set(observed: Observation) -> Plan | None:
+    """Some fields of a StatefulSet can never be changed: it is deleted without its pods, and made anew.
+
+    Only for a claim template that still asks for the size before (or a new member would start on a small volume), and
+    for what an older release had set otherwise; never otherwise. The pods run on and are adopted by the new one. Not
+    while anything else is under way: meanwhile nobody would make a pod anew, and what the template said is forgotten.
+    Source: Kubernetes, "Delete a StatefulSet": --cascade=orphan.
+    """
+    stateful_set = observed.stateful_set
+    if stateful_set is None:
+        return None
+    if stateful_set.terminating:
+        return wait("RenewingStatefulSet", "the StatefulSet is made anew; its pods run on", REQUEUE_SOON_SECONDS)
+    if observed.leader is None or not (
+        immutable_fields_differ(observed) or (_pvc_template_is_smaller(observed) and _is_stable(observed))
+    ):
+        return None
+    return steps(
+        "RenewingStatefulSet", "the StatefulSet is made anew, without its pods", orphan_delete(observed, stateful_set)
+    )
+
+
+def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
+    """Take the StatefulSet away, if the API server would take the one that comes then."""
+    after, release = msgspec.structs.replace(observed, stateful_set=None), target_release(observed)
+    successor = ClusterObjects(
+        after, next_record(after), desired_replicas(after), release.version, release.image
+    ).stateful_set()
+    return Delete(
+        "apps/v1", "StatefulSet", observed.key.namespace, observed.key.name, stateful_set.uid,
+        stateful_set.resource_version, "Orphan", successor,
+    )  # fmt: skip
+
+
+def immutable_fields_differ(observed: Observation) -> bool:
+    """The API server would refuse every change of it until it is made anew."""
+    stateful_set = observed.stateful_set
+    return stateful_set is not None and (
+        stateful_set.service_name not in ("", observed.key.name) or stateful_set.pod_management not in ("", "Parallel")
+    )
+
+
+def _pvc_template_is_smaller(observed: Observation) -> bool:
+    """Its claims are for the size before, and all that were made ask for the present one."""
+    stateful_set, desired = observed.stateful_set, requested_bytes(observed)
+    if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
+        return False
+    before = pvc_size(stateful_set.claim_spec)
+    return before is not None and before < desired and all(c.requested >= desired for c in observed.claims)
+
+
+def _is_stable(observed: Observation) -> bool:
+    """Nothing else is under way, and its template says what is asked for, or what stays while that is refused.
+
+    A refusal lasts until somebody edits the resource, and what the template says is written down in the record as well.
+    """
+    stateful_set, release = observed.stateful_set, target_release(observed)
+    if stateful_set is None or not stateful_set.settled or release.version != stateful_set.version:
+        return False
+    if release.blocked_by is not None and release.blocked_by.code != UPGRADE_REFUSED:
+        return False
+    if any(p.outdated or p.terminating or not p.ready for p in observed.pods):
+        return False
+    return all(m.alive and not m.learner for m in observed.members)
+
+
+def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
+    """Ask for other volumes than a class that nobody knows, or a size that nobody gives.
+
+    Neither a claim that waits can be changed nor the StatefulSet's claim template, so both are made anew. First that
+    one goes, which would make the claims again as they were; then the pods that wait for them, and the claims. Each
+    goes only as it was seen, without a volume: one that has or ever had one is left alone, whatever is on it.
+    Such claims, left by a deleted resource of this name, are no earlier cluster either.
+    Source: Kubernetes, "Persistent Volumes": of a claim only the size can change, and only once it is bound.
+    """
+    if not observed.never_had_volumes:
+        return None
+    stateful_set = observed.stateful_set
+    if stateful_set is not None:
+        if not _pvc_spec_changed(observed, stateful_set):
+            return None
+        if stateful_set.terminating:
+            return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
+        return steps(
+            "Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(stateful_set.uid), orphan_delete(observed, stateful_set)
+        )
+    if not observed.claims:
+        return None
+    pods = [_delete(observed, "Pod", p.name, p.uid, p.resource_version) for p in observed.pods if not p.terminating]
+    pvcs = [
+        _delete(observed, "PersistentVolumeClaim", c.name, c.uid, c.resource_version)
+        for c in observed.claims
+        if not c.terminating
+    ]
+    if not pods and not pvcs:
+        return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
+    return steps("Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(""), *pods, *pvcs)
+
+
+def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) -> bool:
+    """What was asked for then is compared, not what became of it: a webhook may have the last word on that."""
+    if stateful_set.claim_spec is None or stateful_set.asked is None:
+        return False
+    if observed.spec.storage.ephemeral:
+        return True
+    desired = pvc_spec(observed.spec.storage)
+    return not (is_superset(stateful_set.asked, desired) and is_superset(desired, stateful_set.asked))
+
+
+def _delete(observed: Observation, kind: str, name: str, uid: str, resource_version: str) -> Delete:
+    return Delete("v1", kind, observed.key.namespace, name, uid, resource_version or None)

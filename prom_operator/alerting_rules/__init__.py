@@ -1,1 +1,0 @@
-"""PrometheusRules -> rule files. Pure."""

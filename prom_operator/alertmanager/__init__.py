@@ -1,1 +1,0 @@
-"""Alertmanager: the servers, and the configuration that many AlertmanagerConfigs make together."""

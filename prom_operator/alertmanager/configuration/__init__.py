@@ -1,1 +1,0 @@
-"""The configuration file of an Alertmanager. Pure: no client, no clock."""

@@ -1,0 +1,1 @@
+"""Pure generators of configuration files, and the validation that they share."""

@@ -1,0 +1,1 @@
+"""Generate the Alertmanager configuration from a base configuration and AlertmanagerConfigs."""

@@ -1,0 +1,67 @@
+"""The configuration that AlertmanagerConfigs are added to, where it is one of them itself."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+from typing import Any
+
+from prom_operator.api.alertmanager import Global, GlobalConfiguration, HostPort
+from prom_operator.config.alertmanager.context import AlertmanagerContext
+from prom_operator.config.alertmanager.fragment import SelectedConfig, convert_config
+from prom_operator.config.alertmanager.writer import SectionWriter
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.references import Reference, Resolver, Value
+from prom_operator.config.yaml_text import dump_yaml
+
+Section = dict[str, Any]
+
+TEMPLATES_DIR = "/etc/alertmanager/templates"
+_SERVICES_SINCE = {
+    "smtp": (0, 0), "victorops": (0, 0), "wechat": (0, 0), "telegram": (0, 24), "webex": (0, 25), "jira": (0, 28),
+    "rocketchat": (0, 28),
+}  # fmt: skip
+"""Groups of settings whose names begin so, and the releases that brought them."""
+
+
+def base_config(
+    spec: GlobalConfiguration, am_config: SelectedConfig, context: AlertmanagerContext, known: Mapping[Reference, Value]
+) -> tuple[str, Mapping[str, str]]:
+    """The configuration as text, and the TLS files that it names. Raises LeftOut.
+
+    Its routes are not confined to a namespace: it is the administrator's.
+    """
+    values = Resolver(context.namespace, known)
+    settings = (
+        {} if spec.global_ is None else _global_section(spec.global_, SectionWriter(context.version, values), context)
+    )
+    config = convert_config(am_config, context, settings, known)
+    full: Section = {
+        **({"global": settings} if settings else {}),
+        "route": config.route or {},
+        **config.lists,
+        "templates": [f"{TEMPLATES_DIR}/{name}" for name in _templates(spec)],
+    }
+    return dump_yaml(full), {**values.assets, **config.assets}
+
+
+def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerContext) -> Section:
+    path = "alertmanagerConfiguration.global"
+    config = writer.section(spec, path)
+    for service, since in _SERVICES_SINCE.items():
+        group: Section = config.pop(service, {})
+        if group and context.version < since:
+            needed = ".".join(map(str, since))
+            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: needs Alertmanager {needed}")
+        if isinstance(smarthost := group.get("smarthost"), Mapping):
+            group["smarthost"] = _address(HostPort(**smarthost))
+        config |= {f"{service}_{name}": value for name, value in group.items()}
+    return config
+
+
+def _address(spec: HostPort) -> str:
+    return f"[{spec.host}]:{spec.port}" if ":" in spec.host else f"{spec.host}:{spec.port}"
+
+
+def _templates(spec: GlobalConfiguration) -> Iterable[str]:
+    keys = [key.key for item in spec.templates for key in (item.config_map, item.secret) if key is not None]
+    return dict.fromkeys(keys)

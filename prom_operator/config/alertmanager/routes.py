@@ -1,0 +1,129 @@
+"""Convert the routes, inhibition rules and matchers of an AlertmanagerConfig."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Iterable, Iterator
+from typing import Any
+
+import msgspec
+
+from common.resources.decode import format_validation_error
+from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.syntax import duration_ms, regex_error
+
+Section = dict[str, Any]
+QualifyName = Callable[[str], str]
+"""Makes the name of a receiver or an interval unique among those of all resources."""
+
+MAX_ROUTE_DEPTH = 50  # levels of routes
+ALL_LABELS = "..."
+_PLAIN_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
+_ESCAPED = str.maketrans({"\\": r"\\", "\n": r"\n", '"': r"\""})
+_MATCH_TYPES = ("=", "!=", "=~", "!~")
+
+
+class _ChildRoute(Route, frozen=True, forbid_unknown_fields=True):
+    """A route below another. The API server cannot check it: a misspelt `matchers` would let everything through."""
+
+
+def route(spec: Route, naming: QualifyName, path: str, *, utf8_names: bool, depth: int = 0) -> Section:
+    """A route and those below it. Raises LeftOut for what Alertmanager would refuse."""
+    config: Section = {}
+    if spec.receiver:
+        config["receiver"] = naming(spec.receiver)
+    if spec.group_by:
+        config["group_by"] = _group_by(spec.group_by, f"{path}.groupBy", utf8_names=utf8_names)
+    for name, text, location in (
+        ("group_wait", spec.group_wait, "groupWait"),
+        ("group_interval", spec.group_interval, "groupInterval"),
+        ("repeat_interval", spec.repeat_interval, "repeatInterval"),
+    ):
+        if text:
+            config[name] = _duration(text, f"{path}.{location}", may_be_zero=name == "group_wait")
+    if spec.matchers:
+        config["matchers"] = matchers(spec.matchers, f"{path}.matchers", utf8_names=utf8_names)
+    if spec.continue_:
+        config["continue"] = True
+    if spec.routes:
+        config["routes"] = [
+            route(child, naming, location, utf8_names=utf8_names, depth=depth + 1)
+            for child, location in _children(spec, path, depth)
+        ]
+    if spec.mute_time_intervals:
+        config["mute_time_intervals"] = [naming(name) for name in spec.mute_time_intervals]
+    if spec.active_time_intervals:
+        config["active_time_intervals"] = [naming(name) for name in spec.active_time_intervals]
+    return config
+
+
+def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]:
+    if depth >= MAX_ROUTE_DEPTH:
+        raise ConfigError("InvalidRoute", f"{path}: routes are nested more than {MAX_ROUTE_DEPTH} deep")
+    for i, raw in enumerate(spec.routes):
+        location = f"{path}.routes[{i}]"
+        try:
+            yield msgspec.convert(raw, _ChildRoute), location
+        except msgspec.ValidationError as error:
+            raise ConfigError("InvalidRoute", format_validation_error(str(error), location)) from None
+
+
+def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
+    if len(set(spec)) != len(spec):
+        raise ConfigError("InvalidRoute", f"{path}: a label stands there twice")
+    if ALL_LABELS in spec:
+        if len(spec) > 1:
+            raise ConfigError("InvalidRoute", f"{path}: {ALL_LABELS} means all labels, and stands alone")
+        return [ALL_LABELS]
+    return [label_name(name, path, utf8_names=utf8_names) for name in spec]
+
+
+def _duration(text: str, path: str, *, may_be_zero: bool) -> str:
+    length = duration_ms(text)
+    if length is None or not (length or may_be_zero):
+        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 5m")
+    return text
+
+
+def inhibit_rule(spec: InhibitRule, path: str, *, utf8_names: bool, utf8_equal: bool) -> Section:
+    """An inhibition rule. Raises LeftOut for what Alertmanager would refuse."""
+    config: Section = {}
+    if spec.target_match:
+        config["target_matchers"] = matchers(spec.target_match, f"{path}.targetMatch", utf8_names=utf8_names)
+    if spec.source_match:
+        config["source_matchers"] = matchers(spec.source_match, f"{path}.sourceMatch", utf8_names=utf8_names)
+    if spec.equal:
+        config["equal"] = [label_name(name, f"{path}.equal", utf8_names=utf8_equal) for name in spec.equal]
+    return config
+
+
+def matchers(spec: Iterable[Matcher], path: str, *, utf8_names: bool) -> list[str]:
+    """The user's conditions. Raises LeftOut for one that Alertmanager would refuse."""
+    return [_matcher(item, f"{path}[{i}]", utf8_names=utf8_names) for i, item in enumerate(spec)]
+
+
+def equality_matcher(name: str, value: str) -> str:
+    """A label has this value."""
+    return f'{name}="{value.translate(_ESCAPED)}"'
+
+
+def label_name(name: str, path: str, *, utf8_names: bool) -> str:
+    """A label's name. Since 0.27 any text is one (`utf8_names`). Raises LeftOut for another."""
+    if not name or not (utf8_names or _PLAIN_NAME.fullmatch(name)):
+        raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not a label name")
+    return name
+
+
+def _matcher(spec: Matcher, path: str, *, utf8_names: bool) -> str:
+    kind = spec.match_type or ("=~" if spec.regex else "=")
+    if kind not in _MATCH_TYPES:
+        raise ConfigError(
+            "InvalidMatcher", f"{path}.matchType: {spec.match_type!r} is none of {', '.join(_MATCH_TYPES)}"
+        )
+    name = label_name(spec.name, f"{path}.name", utf8_names=utf8_names)
+    if not _PLAIN_NAME.fullmatch(name):
+        name = f'"{name.translate(_ESCAPED)}"'
+    if kind in ("=~", "!~") and (problem := regex_error(spec.value)) is not None:
+        raise ConfigError("InvalidRegex", f"{path}.value: {problem}")
+    return f'{name}{kind}"{spec.value.translate(_ESCAPED)}"'

@@ -1,0 +1,99 @@
+"""Named times at which routes are muted or active.
+
+Alertmanager refuses its whole configuration for one wrong range, so each is read here as it would.
+Source: Alertmanager, timeinterval/timeinterval.go.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
+from prom_operator.config.errors import ConfigError
+
+Section = dict[str, Any]
+
+_TIME = re.compile(r"(?:[01][0-9]|2[0-3]):[0-5][0-9]|24:00")
+_NUMBER = re.compile(r"[0-9]{1,9}")
+_WEEKDAYS = ("sunday", "monday", "tuesday", "wednesday", "thursday", "friday", "saturday")
+_MONTHS = (
+    "", "january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november",
+    "december",
+)  # fmt: skip
+MIN_MONTH_DAYS = 28  # days
+
+
+def time_intervals(spec: TimeInterval, path: str) -> list[Section]:
+    """Its periods. Raises LeftOut for a range that is none."""
+    return [_period(item, f"{path}.timeIntervals[{i}]") for i, item in enumerate(spec.time_intervals)]
+
+
+def _period(spec: TimePeriod, path: str) -> Section:
+    config: Section = {
+        "times": [_times(item, f"{path}.times[{i}]") for i, item in enumerate(spec.times)],
+        "weekdays": [_weekdays(item, f"{path}.weekdays[{i}]") for i, item in enumerate(spec.weekdays)],
+        "days_of_month": [_days(item, f"{path}.daysOfMonth[{i}]") for i, item in enumerate(spec.days_of_month)],
+        "months": [_numeric_range(item, _month, f"{path}.months[{i}]") for i, item in enumerate(spec.months)],
+        "years": [_numeric_range(item, _year, f"{path}.years[{i}]") for i, item in enumerate(spec.years)],
+    }
+    return {name: ranges for name, ranges in config.items() if ranges}
+
+
+def _times(spec: TimeRange, path: str) -> Section:
+    for text in (spec.start_time, spec.end_time):
+        if not _TIME.fullmatch(text):
+            raise _invalid(path, text, "a time such as 08:30")
+    if spec.start_time >= spec.end_time:
+        raise ConfigError("InvalidTimeInterval", f"{path}: {spec.end_time} is not after {spec.start_time}")
+    return {"start_time": spec.start_time, "end_time": spec.end_time}
+
+
+def _weekdays(text: str, path: str) -> str:
+    first, last = _bounds(text, _weekday, path)
+    return _WEEKDAYS[first] if first == last else f"{_WEEKDAYS[first]}:{_WEEKDAYS[last]}"
+
+
+def _days(spec: DayOfMonthRange, path: str) -> str:
+    first, last = spec.start, spec.end
+    if not (0 < abs(first) <= 31 and 0 < abs(last) <= 31) or first < 0 < last:
+        raise _invalid(path, f"{first}:{last}", "a range of days from 1 to 31, or from -31 to -1")
+    if first + MIN_MONTH_DAYS * (first < 0) > last + MIN_MONTH_DAYS * (last < 0):
+        raise ConfigError("InvalidTimeInterval", f"{path}: day {last} is before day {first}")
+    return str(first) if first == last else f"{first}:{last}"
+
+
+def _numeric_range(text: str, read: Any, path: str) -> str:
+    first, last = _bounds(text, read, path)
+    return str(first) if first == last else f"{first}:{last}"
+
+
+def _bounds(text: str, read: Any, path: str) -> tuple[int, int]:
+    words = text.lower().split(":")
+    first, last = read(words[0]), read(words[-1])
+    if len(words) > 2 or first is None or last is None:
+        raise _invalid(path, text, "a range such as monday:friday, january:march or 2026:2028")
+    if first > last:
+        raise ConfigError("InvalidTimeInterval", f"{path}: {words[-1]} is before {words[0]}")
+    return first, last
+
+
+def _weekday(word: str) -> int | None:
+    if word in ("0", "1", "2", "3", "4", "5", "6"):
+        return int(word)
+    return _WEEKDAYS.index(word) if word in _WEEKDAYS else None
+
+
+def _month(word: str) -> int | None:
+    number = _year(word)
+    if number is not None:
+        return number if 1 <= number <= 12 else None
+    return _MONTHS.index(word) if word in _MONTHS[1:] else None
+
+
+def _year(word: str) -> int | None:
+    return int(word) if _NUMBER.fullmatch(word) else None
+
+
+def _invalid(path: str, text: str, desired: str) -> ConfigError:
+    return ConfigError("InvalidTimeInterval", f"{path}: {text!r} is not {desired}")

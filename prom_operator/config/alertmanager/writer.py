@@ -1,0 +1,170 @@
+"""Settings of a resource in Alertmanager's own words.
+
+The types in api/notifiers.py and api/alertmanager.py carry Alertmanager's names as their attributes, so most of it is a
+walk over them. What the installed version does not know yet is left out, as prometheus-operator does: Alertmanager
+refuses its whole configuration for one unknown field.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from msgspec import Struct
+from msgspec.structs import fields
+
+from prom_operator.api import alertmanager, notifiers
+from prom_operator.api.notifiers import HttpConfig, KeyValue, SecretUrl
+from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.references import Resolver, is_reference
+from prom_operator.config.syntax import duration_ms
+from prom_operator.config.version import Version
+
+Section = dict[str, Any]
+
+CERTS_DIR = "/etc/alertmanager/certs"
+_SINCE: Mapping[type[Any], Mapping[str, tuple[int, int]]] = {
+    alertmanager.GlobalSmtp: {"tls_config": (0, 28)},
+    notifiers.Discord: {"content": (0, 28), "username": (0, 28), "avatar_url": (0, 28)},
+    notifiers.MsTeams: {"summary": (0, 27)},
+    notifiers.OpsGenie: {"entity": (0, 24), "actions": (0, 24), "update_alerts": (0, 24)},
+    notifiers.PagerDuty: {"source": (0, 25)},
+    notifiers.Pushover: {"ttl": (0, 27), "device": (0, 26), "user_key_file": (0, 26), "token_file": (0, 26)},
+    notifiers.Telegram: {"message_thread_id": (0, 28), "bot_token_file": (0, 26)},
+    notifiers.Webhook: {"timeout": (0, 28)},
+}
+"""Releases that brought a setting. Source: Alertmanager's CHANGELOG."""
+_GO_DURATIONS = {(notifiers.Webhook, "timeout")} | {(notifiers.Pushover, name) for name in ("ttl", "retry", "expire")}
+"""Durations that Alertmanager reads as Go does: without days."""
+
+_FIELD_ALIASES = {"url_secret": "url"}
+"""Settings that stand there under two names; the later one wins."""
+
+
+class SectionWriter:
+    """Writes the settings of one resource, for one version of Alertmanager."""
+
+    def __init__(self, version: Version, values: Resolver) -> None:
+        self._version = version
+        self._values = values
+
+    def section(self, part: Struct, path: str) -> Section:
+        """A part of a resource as Alertmanager writes it. Raises LeftOut where a reference leads nowhere."""
+        since = _SINCE.get(type(part), {})
+        config: Section = {}
+        for item in fields(part):
+            value = getattr(part, item.name)
+            if value == _default(item) or self._version < since.get(item.name, ()):
+                continue
+            location = f"{path}.{item.encode_name}"
+            if (type(part), item.name) in _GO_DURATIONS:
+                value = _go_duration(value, location)
+            config[_FIELD_ALIASES.get(item.name, item.name.removesuffix("_"))] = self._value(value, location)
+        return config
+
+    def _value(self, value: Any, path: str) -> Any:
+        match value:
+            case SecretUrl():
+                return self._values.secret(value, path).strip()
+            case SecretKey():
+                return self._values.secret(value, path)
+            case HttpConfig():
+                return self.http(value, path)
+            case SafeTlsConfig():
+                return self.tls(value, path)
+            case Struct():
+                return self.section(value, path)
+            case (KeyValue(), *_):
+                return {item.key: item.value for item in value}
+            case tuple():
+                return [self._value(item, f"{path}[{i}]") for i, item in enumerate(value)]
+            case _:
+                return value
+
+    def http(self, spec: HttpConfig, path: str) -> Section:
+        """An http_config."""
+        config: Section = {}
+        if spec.authorization is not None:
+            config |= self._authorization(spec.authorization, f"{path}.authorization")
+        if spec.basic_auth is not None:
+            config |= self._basic_auth(spec.basic_auth, f"{path}.basicAuth")
+        if spec.oauth2 is not None:
+            config["oauth2"] = self._oauth2(spec.oauth2, f"{path}.oauth2")
+        if spec.bearer_token is not None:
+            config["bearer_token"] = self._values.secret(spec.bearer_token, f"{path}.bearerTokenSecret")
+        if spec.tls_config is not None:
+            config["tls_config"] = self.tls(spec.tls_config, f"{path}.tlsConfig")
+        if spec.follow_redirects is not None:
+            config["follow_redirects"] = spec.follow_redirects
+        return config | dict(self._proxy(spec, path))
+
+    def _proxy(self, spec: HttpConfig | OAuth2, path: str) -> Iterator[tuple[str, Any]]:
+        if url := getattr(spec, "proxy_url_before", "") or spec.proxy_url:
+            yield "proxy_url", url
+        if self._version < (0, 26):
+            return
+        if spec.no_proxy:
+            yield "no_proxy", spec.no_proxy
+        if spec.proxy_from_environment:
+            yield "proxy_from_environment", True
+        if spec.proxy_connect_header:
+            location = f"{path}.proxyConnectHeader"
+            yield (
+                "proxy_connect_header",
+                {
+                    name: [self._values.secret(key, f"{location}.{name}") for key in keys]
+                    for name, keys in sorted(spec.proxy_connect_header.items())
+                },
+            )
+
+    def _authorization(self, spec: SafeAuthorization, path: str) -> Section:
+        if spec.credentials is None:
+            raise ConfigError("InvalidAuthorization", f"{path}.credentials: Required, but missing")
+        token = self._values.secret(spec.credentials, f"{path}.credentials")
+        return {"authorization": {"type": spec.type.strip() or "Bearer", "credentials": token}} if token else {}
+
+    def _basic_auth(self, spec: BasicAuth, path: str) -> Section:
+        config = {
+            "username": self._values.secret(spec.username, f"{path}.username") if spec.username else "",
+            "password": self._values.secret(spec.password, f"{path}.password") if spec.password else "",
+        }
+        return {"basic_auth": {k: v for k, v in config.items() if v or k == "username"}} if any(config.values()) else {}
+
+    def _oauth2(self, spec: OAuth2, path: str) -> Section:
+        config: Section = {
+            "client_id": self._values.either(spec.client_id, f"{path}.clientId"),
+            "client_secret": self._values.secret(spec.client_secret, f"{path}.clientSecret"),
+            "token_url": spec.token_url,
+        }
+        if spec.scopes:
+            config["scopes"] = list(spec.scopes)
+        if spec.endpoint_params:
+            config["endpoint_params"] = dict(sorted(spec.endpoint_params.items()))
+        if spec.tls_config is not None and self._version >= (0, 24):
+            config["tls_config"] = self.tls(spec.tls_config, f"{path}.tlsConfig")
+        return config | dict(self._proxy(spec, path)) if self._version >= (0, 25) else config
+
+    def tls(self, spec: SafeTlsConfig, path: str) -> Section:
+        """A tls_config; what comes from Secrets and ConfigMaps becomes files."""
+        config: Section = {}
+        for name, key in (("ca", spec.ca), ("cert", spec.cert), ("key", spec.key_secret)):
+            if key is not None and is_reference(key):
+                config[f"{name}_file"] = f"{CERTS_DIR}/{self._values.file(key, f'{path}.{name}')}"
+        if spec.server_name:
+            config["server_name"] = spec.server_name
+        config["insecure_skip_verify"] = bool(spec.insecure_skip_verify)
+        if self._version >= (0, 25):
+            config |= {n: v for n, v in (("min_version", spec.min_version), ("max_version", spec.max_version)) if v}
+        return config
+
+
+def _default(item: Any) -> Any:
+    return item.default_factory() if callable(item.default_factory) else item.default
+
+
+def _go_duration(text: str, path: str) -> str:
+    length = duration_ms(text)
+    if length is None:
+        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 30s")
+    return text if not set(text) & set("dwy") else f"{length // 1000}s"

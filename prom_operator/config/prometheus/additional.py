@@ -1,0 +1,72 @@
+"""Pieces of raw configuration that a Prometheus takes over from Secrets."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+import yaml
+
+from common.workload.yaml_loader import Loader
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.prometheus.scrape_config import sharding
+from prom_operator.config.references import NOT_READ
+from prom_operator.config.yaml_text import PlainScalar, load_yaml
+
+_STR_TAG = "tag:yaml.org,2002:str"
+_NUMBER_OR_BOOL = re.compile(r"[\w.+:-]+", re.ASCII)
+_GO_NON_STRING = re.compile(r"[yYnN]|[-+]?\.?[0-9][\w.+:-]*", re.ASCII)
+
+
+class _VerbatimLoader(Loader):
+    """Leaves it to Prometheus what a word without quotes means: a number, a switch or a text.
+
+    Python takes `1e3` and `y` for texts; to Go they are a number and a switch.
+    """
+
+    def word(self, node: yaml.ScalarNode) -> str:
+        """Raises YAMLError for what is said to be a number or a switch, and is none."""
+        text = str(self.construct_scalar(node))
+        if node.tag == _STR_TAG:
+            return PlainScalar(text) if not node.style and _GO_NON_STRING.fullmatch(text) else text
+        if not _NUMBER_OR_BOOL.fullmatch(text):
+            raise yaml.constructor.ConstructorError(problem="not what its tag says", problem_mark=node.start_mark)
+        return PlainScalar(text)
+
+
+for _tag in (_STR_TAG, *(f"tag:yaml.org,2002:{kind}" for kind in ("int", "float", "bool", "timestamp"))):
+    _VerbatimLoader.add_constructor(_tag, _VerbatimLoader.word)
+
+
+def load_entries(text: str, path: str) -> list[dict[str, Any]]:
+    """The list of mappings that a text holds; none where it was not read. Raises LeftOut for anything else."""
+    found = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
+    if found is None:
+        return []
+    if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
+        raise ConfigError("InvalidYAML", f"{path}: not a list of mappings")
+    return found
+
+
+def additional_scrape_configs(
+    text: str, taken: frozenset[str], context: PrometheusContext, path: str
+) -> list[dict[str, Any]]:
+    """Additional jobs; with several shards each keeps its share of their targets."""
+    jobs = load_entries(text, path)
+    names = [job.get("job_name") for job in jobs]
+    for i, name in enumerate(names):
+        if not isinstance(name, str) or not name:
+            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has no job_name")
+        if name in taken or name in names[:i]:
+            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has a job_name that is taken")
+    return jobs if context.shards == 1 else [_sharded(job, context, path) for job in jobs]
+
+
+def _sharded(job: dict[str, Any], context: PrometheusContext, path: str) -> dict[str, Any]:
+    steps = job.get("relabel_configs") or []
+    if not isinstance(steps, list) or not all(isinstance(step, dict) for step in steps):
+        raise ConfigError(
+            "InvalidScrapeConfig", f"{path}: relabel_configs of {job['job_name']!r} is not a list of steps"
+        )
+    return {**job, "relabel_configs": [*steps, *sharding(steps, context)]}

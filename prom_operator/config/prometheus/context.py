@@ -1,0 +1,104 @@
+"""The inputs of a scrape job: the settings of its Prometheus, and the resource that defines it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+import msgspec
+
+from prom_operator.api.scraping import ScrapeClass
+from prom_operator.api.shared import RelabelConfig
+from prom_operator.api.v1 import ScrapingSpec
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import relabeling
+from prom_operator.config.references import Resolver
+from prom_operator.config.version import Version
+
+ENDPOINT_SLICES_SINCE = (2, 21)
+_NON_JOB_FIELDS = frozenset(
+    name
+    for name in ScrapingSpec.__struct_fields__
+    if name.endswith("_selector") or name in ("external_labels", "alerting", "remote_write", "remote_read")
+)
+_JOB_FIELDS = tuple(name for name in ScrapingSpec.__struct_fields__ if name not in _NON_JOB_FIELDS)
+
+
+@dataclass(frozen=True, slots=True, eq=False)
+class PrometheusContext:
+    """The Prometheus as its jobs see it. Equal where the jobs come out equal, so that Prometheuses share them."""
+
+    namespace: str
+    version: Version
+    shards: int
+    spec: ScrapingSpec
+    variables: frozenset[str] = frozenset()
+    """Further variables that the config reloader was given."""
+    fingerprint: bytes = field(init=False, default=b"")
+
+    def __post_init__(self) -> None:
+        """Work out what equality rests on, once."""
+        observed = [self.version, self.shards, sorted(self.variables), [getattr(self.spec, n) for n in _JOB_FIELDS]]
+        if self.spec.api_server_config is not None or self.spec.scrape_classes:
+            observed.append(self.namespace)
+        object.__setattr__(self, "fingerprint", msgspec.json.encode(observed, order="sorted"))
+
+    def __eq__(self, other: object) -> bool:
+        return isinstance(other, PrometheusContext) and self.fingerprint == other.fingerprint
+
+    def __hash__(self) -> int:
+        return hash(self.fingerprint)
+
+    def at_least(self, *release: int) -> bool:
+        """True when this Prometheus is of that release or later."""
+        return self.version >= release
+
+    def scrape_class(self, name: str | None) -> ScrapeClass:
+        """The class that a monitor names, or the default one. Raises LeftOut for one that is not there."""
+        for item in self.spec.scrape_classes:
+            if item.name == name or (not name and item.default):
+                return item
+        if name:
+            raise ConfigError("UnknownScrapeClass", f"scrapeClass: the Prometheus has no class {name!r}")
+        return ScrapeClass(name="")
+
+    def discovery_role(self, desired: str | None) -> str:
+        """Endpoints or EndpointSlices."""
+        slices = (desired or self.spec.service_discovery_role) == "EndpointSlice"
+        return "endpointslice" if slices and self.version >= ENDPOINT_SLICES_SINCE else "endpoints"
+
+    def relabelings(self, spec: Sequence[RelabelConfig], path: str) -> list[relabeling.Step]:
+        """The user's relabelings."""
+        return relabeling.steps(spec, self.version, path)
+
+    def enforced_namespace(self, resource: str, namespace: str, name: str) -> str:
+        """The label that must carry the monitor's namespace; empty when there is none for it."""
+        exempt = any(
+            x.resource == resource and x.namespace == namespace and x.name in ("", name)
+            for x in self.spec.excluded_from_enforcement
+        ) or any(
+            resource == "prometheusrules" and (x.rule_namespace, x.rule_name) == (namespace, name)
+            for x in getattr(self.spec, "prometheus_rules_excluded_from_enforce", ())
+        )
+        return "" if exempt else self.spec.enforced_namespace_label
+
+
+class JobSource(NamedTuple):
+    """The resource that a job is made from, and what it may draw upon."""
+
+    resource: str
+    """Its plural, as `excludedFromEnforcement` names it."""
+    namespace: str
+    name: str
+    context: PrometheusContext
+    values: Resolver
+    """Of what it refers to itself."""
+    prometheus_values: Resolver
+    """Of what its scrape class refers to, in the Prometheus's namespace."""
+
+    @property
+    def enforced_namespace(self) -> list[relabeling.Step]:
+        """The step that nobody may undo."""
+        label = self.context.enforced_namespace(self.resource, self.namespace, self.name)
+        return [relabeling.set_label(label, self.namespace)] if label else []

@@ -1,0 +1,213 @@
+"""The whole configuration file, in the order that users know from prometheus-operator."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Sequence
+from typing import Any
+
+from prom_operator.api.shared import SecretKey
+from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import additional, compat, remote
+from prom_operator.config.prometheus.alerting import REPLICA_LABEL, alerting
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.prometheus.fragment import ScrapeFragment
+from prom_operator.config.prometheus.http_client import authorization, tls
+from prom_operator.config.prometheus.limits import NUMERIC_LIMITS, check_int64, protocols
+from prom_operator.config.prometheus.relabeling import LABEL_NAME
+from prom_operator.config.prometheus.scrape_config import name_schemes
+from prom_operator.config.prometheus.telemetry import otlp, tracing
+from prom_operator.config.references import Resolver, check_variables
+from prom_operator.config.yaml_text import dump_items, dump_yaml
+
+LOG_DIR = "/var/log/prometheus"
+RUNTIME_SINCE = (2, 53)
+"""The first release whose file has a section for Go's runtime."""
+
+
+def server_config(
+    name: str,
+    spec: PrometheusSpec,
+    context: PrometheusContext,
+    fragments: Sequence[ScrapeFragment],
+    rule_files: Sequence[str],
+    values: Resolver,
+    retention: dict[str, Any] | None = None,
+) -> str:
+    """A server's file as text. Raises LeftOut for what is wrong with the Prometheus itself."""
+    check_scrape_classes(context, values)
+    before = _header(name, context)
+    server_globals = {
+        "evaluation_interval": spec.evaluation_interval or "30s",
+        "rule_query_offset": spec.rule_query_offset,
+        "query_log_file": log_file(spec.query_log_file),
+    }
+    before["global"] |= compat.supported(server_globals, compat.GLOBAL, context.version)
+    if spec.rule_selector is not None:
+        before["rule_files"] = list(rule_files)
+    after: dict[str, Any] = {
+        "storage": _storage(spec, context, retention),
+        "alerting": alerting(
+            spec.alerting,
+            context,
+            values,
+            _additional_entries(spec.additional_alert_relabel_configs, "additionalAlertRelabelConfigs", values),
+            _additional_entries(spec.additional_alert_manager_configs, "additionalAlertManagerConfigs", values),
+        ),
+        "remote_write": _remote_write(context, values),
+    }
+    if spec.remote_read:
+        remote.check_names(spec.remote_read, "remoteRead")
+        after["remote_read"] = [remote.read_config(item, i, context, values) for i, item in enumerate(spec.remote_read)]
+    jobs = "".join(f.text for f in fragments) + _additional_jobs(context, fragments, values)
+    return _render(before, jobs, after | _telemetry(context, values), context)
+
+
+def agent_config(name: str, context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
+    """An agent's file as text: it has no rules, no alerts and nothing to read.
+
+    Its jobs stand in prometheus-operator's order all the same: pods first, then those that the user wrote.
+    """
+    check_scrape_classes(context, values)
+    after = {
+        "storage": _out_of_order(context) if context.at_least(2, 54) else None,
+        "remote_write": _remote_write(context, values),
+        **_telemetry(context, values),
+    }
+    from_pods = [f for f in fragments if f.from_pods]
+    rest = "".join(f.text for f in fragments if not f.from_pods)
+    jobs = "".join(f.text for f in from_pods) + _additional_jobs(context, fragments, values) + rest
+    return _render(_header(name, context), jobs, after, context)
+
+
+def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
+    """Raises LeftOut for a wrong scrape class: else all the monitors that it is for would be left out, one by one."""
+    classes = context.spec.scrape_classes
+    if sum(bool(item.default) for item in classes) > 1:
+        raise ConfigError("InvalidScrapeClass", "scrapeClasses: several are the default one")
+    for item in classes:
+        path = f"scrapeClasses[{item.name}]"
+        context.relabelings(item.relabelings, f"{path}.relabelings")
+        context.relabelings(item.metric_relabelings, f"{path}.metricRelabelings")
+        if item.tls_config is not None:
+            tls(item.tls_config, context, values, f"{path}.tlsConfig")
+        if item.authorization is not None:
+            authorization(item.authorization, values)
+
+
+def _render(before: dict[str, Any], jobs: str, after: dict[str, Any], context: PrometheusContext) -> str:
+    scrape = f"scrape_configs:\n{jobs}" if jobs else "scrape_configs: []\n"
+    config = {section: content for section, content in after.items() if content is not None}
+    text = dump_yaml(before) + scrape + (dump_yaml(config) if config else "")
+    check_variables(text, context.variables)
+    return text
+
+
+def _header(name: str, context: PrometheusContext) -> dict[str, Any]:
+    config: dict[str, Any] = {"global": _global(name, context)}
+    runtime = context.spec.runtime
+    if runtime is not None and context.at_least(*RUNTIME_SINCE):
+        config["runtime"] = {} if runtime.go_gc is None else {"gogc": check_int64(runtime.go_gc, "runtime.goGC")}
+    return config
+
+
+def _global(name: str, context: PrometheusContext) -> dict[str, Any]:
+    spec = context.spec
+    config: dict[str, Any] = {
+        "scrape_interval": spec.scrape_interval or "30s",
+        "scrape_timeout": spec.scrape_timeout or None,
+        "scrape_protocols": protocols(spec.scrape_protocols, context) or None,
+        "external_labels": _external_labels(name, context),
+        "body_size_limit": spec.body_size_limit or spec.enforced_body_size_limit or None,
+        **{limit: _limit(spec, limit) for limit in NUMERIC_LIMITS},
+        "scrape_failure_log_file": log_file(spec.scrape_failure_log_file),
+        **name_schemes(spec, context),
+        "convert_classic_histograms_to_nhcb": spec.convert_classic_histograms_to_nhcb,
+        "always_scrape_classic_histograms": spec.scrape_classic_histograms,
+    }
+    return compat.supported(config, compat.GLOBAL, context.version)
+
+
+def _limit(spec: ScrapingSpec, name: str) -> int | None:
+    """For jobs that say nothing; it can not be above the enforced one."""
+    own, enforced = getattr(spec, name), getattr(spec, f"enforced_{name}")
+    return min((number for number in (own, enforced) if number), default=None)
+
+
+def log_file(path: str | None) -> str | None:
+    """Where a log goes; a bare name stands for a file of the volume that is there for logs."""
+    if not path:
+        return None
+    return path if posixpath.dirname(path) not in ("", ".") else posixpath.join(LOG_DIR, posixpath.basename(path))
+
+
+def _external_labels(name: str, context: PrometheusContext) -> dict[str, str]:
+    """The user's labels, and two by which the servers can be told apart; an empty name turns one off."""
+    spec = context.spec
+    own = spec.prometheus_external_label_name
+    replica = spec.replica_external_label_name
+    labels = dict(spec.external_labels)
+    if own is None or own:
+        labels["prometheus" if own is None else own] = f"{context.namespace}/{name}"
+    if replica is None or replica:
+        labels[REPLICA_LABEL if replica is None else replica] = "$(POD_NAME)"
+    for label in labels:
+        if not label or (not context.at_least(3, 0) and not LABEL_NAME.fullmatch(label)):
+            raise ConfigError("InvalidLabelName", f"externalLabels: {label!r} is not a label name")
+    return dict(sorted(labels.items()))
+
+
+def _additional_jobs(context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
+    path = "additionalScrapeConfigs"
+    text = _secret(context.spec.additional_scrape_configs, path, values)
+    if text is None:
+        return ""
+    taken = frozenset(job for f in fragments for job in f.jobs)
+    return dump_items(additional.additional_scrape_configs(text, taken, context, path))
+
+
+def _secret(key: SecretKey | None, path: str, values: Resolver) -> str | None:
+    """The text of a key; None where it is not asked for, or missing and optional."""
+    if key is None or (key.optional and (not key.name or values.text(key) is None)):
+        return None
+    return values.secret(key, path)
+
+
+def _additional_entries(key: SecretKey | None, path: str, values: Resolver) -> list[dict[str, Any]] | None:
+    text = _secret(key, path, values)
+    return None if text is None else additional.load_entries(text, path)
+
+
+def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str, Any]] | None:
+    endpoints = context.spec.remote_write
+    remote.check_names(endpoints, "remoteWrite")
+    return [remote.write_config(item, i, context, values) for i, item in enumerate(endpoints)] or None
+
+
+def _storage(
+    spec: PrometheusSpec, context: PrometheusContext, retention: dict[str, Any] | None
+) -> dict[str, Any] | None:
+    most = spec.exemplars.max_size if spec.exemplars is not None else None
+    config = {
+        "exemplars": None if most is None else {"max_exemplars": check_int64(most, "exemplars.maxSize")},
+        **(_out_of_order(context) or {}),
+    }
+    storage = compat.supported(config, compat.STORAGE, context.version)
+    if retention is not None:
+        storage["tsdb"] = {**storage.get("tsdb", {}), "retention": retention}
+    return storage or None
+
+
+def _out_of_order(context: PrometheusContext) -> dict[str, Any] | None:
+    window = context.spec.tsdb.out_of_order_time_window if context.spec.tsdb is not None else None
+    return {"tsdb": {"out_of_order_time_window": window}} if window else None
+
+
+def _telemetry(context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    spec = context.spec
+    config = {
+        "otlp": None if spec.otlp is None else otlp(spec.otlp, context),
+        "tracing": None if spec.tracing_config is None else tracing(spec.tracing_config, context, values),
+    }
+    return compat.supported(config, compat.SECTIONS, context.version)

@@ -1,0 +1,272 @@
+"""HTTP client settings of Prometheus: proxy, TLS, credentials and AWS SigV4.
+
+Prometheus refuses its whole configuration for two kinds of credentials at once, so that is checked here.
+Source: prometheus/common, config/http_config.go, HTTPClientConfig.Validate.
+"""
+
+from __future__ import annotations
+
+import re
+import ssl
+from functools import lru_cache
+from typing import Any
+
+from msgspec import Struct
+
+from prom_operator.api.monitors import ServiceEndpoint
+from prom_operator.api.scraping import Sigv4
+from prom_operator.api.shared import (
+    Authorization,
+    BasicAuth,
+    OAuth2,
+    SafeAuthorization,
+    SafeTlsConfig,
+    SecretKey,
+    TlsConfig,
+)
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import compat
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.references import Resolver, is_reference
+from prom_operator.config.syntax import parse_url
+
+CERTS_DIR = "/etc/prometheus/certs"
+_TLS_ORDER = ("TLS10", "TLS11", "TLS12", "TLS13")
+CREDENTIAL_FIELDS = (
+    "basic_auth", "authorization", "oauth2", "bearer_token", "bearer_token_file", "bearer_token_secret", "sigv4",
+    "azure_ad",
+)  # fmt: skip
+"""Of these, one request can have one."""
+CERT_CACHE_SIZE = 256  # certificates whose verdict is remembered
+_CERTIFICATE = re.compile(r"(?am)^-----BEGIN CERTIFICATE-----\s[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----")
+
+
+def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    """What a part of a specification says of its requests; it may know some of these fields only."""
+    tls_, authorization_ = getattr(spec, "tls_config", None), getattr(spec, "authorization", None)
+    if not _is_set(authorization_) and credential_fields(spec):
+        authorization_ = None  # an empty one would stand beside those as a second kind
+    return compat.supported(
+        {
+            **request_config(spec, context, values),
+            "tls_config": None if tls_ is None else tls(tls_, context, values),
+            "authorization": None if authorization_ is None else authorization(authorization_, values),
+        },
+        compat.CLIENT,
+        context.version,
+    )
+
+
+def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    """The same without TLS and authorization, which may come from elsewhere too."""
+    check_credentials(spec)
+
+    def config(name: str) -> Any:
+        return getattr(spec, name, None)
+
+    basic, oauth2_, token = config("basic_auth"), config("oauth2"), config("bearer_token_secret")
+    fields: dict[str, Any] = {
+        "basic_auth": basic and basic_auth(basic, values),
+        "oauth2": oauth2_ and _oauth2(oauth2_, context, values),
+        "bearer_token": values.secret(token, "bearerTokenSecret") if _is_set(token) else config("bearer_token") or None,
+        "bearer_token_file": config("bearer_token_file") or None,
+        "follow_redirects": config("follow_redirects"),
+        "enable_http2": config("enable_http2"),
+    }
+    if hasattr(spec, "proxy_url"):
+        fields |= proxy(spec, context, values)
+    return compat.supported(fields, compat.CLIENT, context.version)
+
+
+def proxy(spec: Any, context: PrometheusContext, values: Resolver, path: str = "") -> dict[str, Any]:
+    """The way to the server."""
+    from_environment, proxy_url = spec.proxy_from_environment, spec.proxy_url
+    if from_environment and (proxy_url or spec.no_proxy):
+        raise ConfigError("InvalidProxy", f"{path}proxyFromEnvironment excludes proxyUrl and noProxy")
+    if not proxy_url and spec.no_proxy:
+        raise ConfigError("InvalidProxy", f"{path}noProxy needs a proxyUrl")
+    if spec.proxy_connect_header and not (from_environment or proxy_url):
+        raise ConfigError("InvalidProxy", f"{path}proxyConnectHeader needs a proxyUrl or proxyFromEnvironment")
+    headers = {
+        name: [values.secret(key, f"{path}proxyConnectHeader") for key in keys]
+        for name, keys in sorted(spec.proxy_connect_header.items())
+    }
+    fields = {
+        "proxy_url": check_url(proxy_url, f"{path}proxyUrl") if proxy_url else None,
+        "no_proxy": spec.no_proxy,
+        "proxy_from_environment": from_environment,
+        "proxy_connect_header": headers or None,
+    }
+    return compat.supported(fields, compat.CLIENT, context.version)
+
+
+def check_credentials(spec: Struct) -> None:
+    """Raises LeftOut where there are several."""
+    named = credential_fields(spec)
+    if len(named) > 1:
+        raise ConfigError("ConflictingCredentials", f"{' and '.join(map(_camel, named))} are set: keep one of them")
+
+
+def credential_fields(spec: Struct) -> list[str]:
+    """The fields by which it says who asks."""
+    return [name for name in CREDENTIAL_FIELDS if _is_set(getattr(spec, name, None))]
+
+
+def deny_files(spec: ServiceEndpoint, path: str) -> None:
+    """Raises LeftOut for an endpoint that names files: with them a monitor could read the Prometheus's own token."""
+    tls_ = spec.tls_config
+    if spec.bearer_token_file or (tls_ is not None and (tls_.ca_file or tls_.cert_file or tls_.key_file)):
+        raise ConfigError(
+            "FileAccessDenied", f"{path}: arbitraryFSAccessThroughSMs.deny is set; refer to a Secret instead"
+        )
+
+
+def _is_set(credentials: Any) -> bool:
+    """A reference without a name is none, and neither is an empty section: templates of charts leave such behind."""
+    if isinstance(credentials, SecretKey):
+        return bool(credentials.name)
+    return credentials not in (None, "", SafeAuthorization())
+
+
+def _camel(name: str) -> str:
+    first, *rest = name.split("_")
+    return first + "".join(word.capitalize() for word in rest)
+
+
+def basic_auth(spec: BasicAuth, values: Resolver) -> dict[str, str]:
+    """User name and password, inline: the configuration is kept in a Secret."""
+    if spec.username is None or spec.password is None:
+        raise ConfigError("InvalidReference", "basicAuth: username and password both name a key of a Secret")
+    return {
+        "username": values.secret(spec.username, "basicAuth.username"),
+        "password": values.secret(spec.password, "basicAuth.password"),
+    }
+
+
+def authorization(spec: SafeAuthorization, values: Resolver) -> dict[str, str]:
+    """The Authorization header."""
+    kind = spec.type.strip() or "Bearer"
+    if kind.lower() == "basic":
+        raise ConfigError("InvalidAuthorization", "authorization.type: Basic is not possible here, use basicAuth")
+    path = spec.credentials_file if isinstance(spec, Authorization) else None
+    if spec.credentials is not None and path:
+        raise ConfigError("ConflictingCredentials", "authorization: credentials and credentialsFile are set: keep one")
+    config = {"type": kind}
+    if spec.credentials is not None:
+        config["credentials"] = values.secret(spec.credentials, "authorization.credentials")
+    if path:
+        config["credentials_file"] = path
+    return config
+
+
+def tls(
+    spec: SafeTlsConfig, context: PrometheusContext, values: Resolver, field_path: str = "tlsConfig"
+) -> dict[str, Any]:
+    """A tls_config; what comes from Secrets and ConfigMaps becomes files."""
+    files = spec if isinstance(spec, TlsConfig) else TlsConfig()
+    config: dict[str, Any] = {}
+    for name, key, path in (
+        ("ca", spec.ca, files.ca_file),
+        ("cert", spec.cert, files.cert_file),
+        ("key", spec.key_secret, files.key_file),
+    ):
+        if key is not None and is_reference(key):
+            if path:
+                raise ConfigError(
+                    "InvalidTLS", f"{field_path}: {name} comes from a file and from a reference: keep one"
+                )
+            config[f"{name}_file"] = f"{CERTS_DIR}/{values.file(key, f'{field_path}.{name}')}"
+        elif path:
+            config[f"{name}_file"] = path
+    if ("cert_file" in config) != ("key_file" in config):
+        raise ConfigError("InvalidTLS", f"{field_path}: a client certificate needs its key, and the other way round")
+    _check_certificates(spec, values, field_path)
+    low, high = spec.min_version, spec.max_version
+    if low and high and _TLS_ORDER.index(low) > _TLS_ORDER.index(high):
+        raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is above maxVersion {high}")
+    config |= {
+        "insecure_skip_verify": spec.insecure_skip_verify,
+        "server_name": spec.server_name or None,
+        "min_version": low,
+        "max_version": high,
+    }
+    return compat.supported(config, compat.TLS, context.version)
+
+
+def _check_certificates(spec: SafeTlsConfig, values: Resolver, path: str) -> None:
+    ca, certificate, key = (
+        values.text(item) if item is not None and is_reference(item) else None
+        for item in (spec.ca, spec.cert, spec.key_secret)
+    )
+    problem = ca_error(ca) if ca is not None else None
+    if problem is not None:
+        raise ConfigError("InvalidTLS", f"{path}.ca: {problem}")
+    problem = key_pair_error(certificate, key) if certificate is not None and key is not None else None
+    if problem is not None:
+        raise ConfigError("InvalidTLS", f"{path}.cert: {problem}")
+
+
+def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    config: dict[str, Any] = {
+        "client_id": values.either(spec.client_id, "oauth2.clientId"),
+        "client_secret": values.secret(spec.client_secret, "oauth2.clientSecret"),
+        "token_url": check_url(spec.token_url, "oauth2.tokenUrl"),
+        "scopes": list(spec.scopes) or None,
+        "endpoint_params": dict(sorted(spec.endpoint_params.items())) or None,
+        "tls_config": None if spec.tls_config is None else tls(spec.tls_config, context, values, "oauth2.tlsConfig"),
+        **proxy(spec, context, values, "oauth2."),
+    }
+    return compat.supported(config, compat.OAUTH2, context.version)
+
+
+def check_url(text: str, path: str) -> str:
+    """A URL that Prometheus will take. Raises LeftOut for another."""
+    parts = parse_url(text)
+    if parts is None or not (parts.scheme and parts.netloc):
+        raise ConfigError("InvalidURL", f"{path}: {text!r} is not a URL such as http://host/path")
+    return text
+
+
+def sigv4(spec: Sigv4, values: Resolver, path: str) -> dict[str, str]:
+    """A sigv4 section; without keys, Prometheus takes those of its environment."""
+    if (spec.access_key is None) != (spec.secret_key is None):
+        raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey go together")
+    config = {"region": spec.region, "profile": spec.profile, "role_arn": spec.role_arn}
+    if spec.access_key is not None and spec.secret_key is not None:
+        config["access_key"] = values.secret(spec.access_key, f"{path}.accessKey")
+        config["secret_key"] = values.secret(spec.secret_key, f"{path}.secretKey")
+    return {name: value for name, value in config.items() if value}
+
+
+@lru_cache(maxsize=CERT_CACHE_SIZE)
+def ca_error(text: str) -> str | None:
+    """What is wrong with an authority's certificates; None when nothing is.
+
+    One that can be read is enough for Prometheus, whatever stands beside it.
+    """
+    return None if any(map(_is_valid_certificate, _CERTIFICATE.findall(text))) else "it holds no certificate (PEM)"
+
+
+def _is_valid_certificate(certificate: str) -> bool:
+    try:
+        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=certificate)
+    except (ssl.SSLError, ValueError):
+        return False
+    return True
+
+
+@lru_cache(maxsize=CERT_CACHE_SIZE)
+def key_pair_error(certificate: str, key: str) -> str | None:
+    """Why a certificate and a key do not go together; None when they do."""
+    from cryptography import x509
+    from cryptography.hazmat.primitives.serialization import load_pem_private_key
+
+    try:
+        certified = x509.load_pem_x509_certificate(certificate.encode()).public_key()
+    except ValueError:
+        return "the certificate cannot be read (PEM)"
+    try:
+        private = load_pem_private_key(key.encode(), None)
+    except (ValueError, TypeError):
+        return "the key cannot be read (PEM, without a password)"
+    return None if private.public_key() == certified else "the key is not the certificate's"

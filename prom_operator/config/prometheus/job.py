@@ -1,0 +1,140 @@
+"""What scrape jobs have in common, whatever kind they come from."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+from prom_operator.api.monitors import Endpoint, ScrapeSpec
+from prom_operator.api.scraping import ScrapeClass
+from prom_operator.api.shared import RelabelConfig, SafeAuthorization, SafeTlsConfig, TlsConfig
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import compat, http_client, relabeling
+from prom_operator.config.prometheus.context import JobSource, PrometheusContext
+from prom_operator.config.prometheus.limits import body_size, limits
+from prom_operator.config.syntax import duration_ms
+
+DROP_FINISHED_PODS = relabeling.drop(["__meta_kubernetes_pod_phase"], "(Failed|Succeeded)")
+SAVE_JOB_NAME = relabeling.copy("job", "__tmp_prometheus_job_name")
+
+__all__ = ["body_size"]
+
+
+def honor_settings(labels: bool | None, timestamps: bool | None, context: PrometheusContext) -> dict[str, Any]:
+    """Whose labels and timestamps win, where something is said of it."""
+    spec = context.spec
+    return {
+        "honor_labels": None if labels is None else labels and not spec.override_honor_labels,
+        "honor_timestamps": None if timestamps is None else timestamps and not spec.override_honor_timestamps,
+    }
+
+
+def intervals(interval: str | None, timeout: str | None, context: PrometheusContext) -> dict[str, Any]:
+    """How often and how long. Prometheus refuses its whole file for a scrape that takes longer than until the next."""
+    shown = interval or context.spec.scrape_interval or "30s"
+    length = _milliseconds(shown, "interval")
+    if timeout and _milliseconds(timeout, "scrapeTimeout") > length:
+        raise ConfigError("InvalidTimeout", f"scrapeTimeout {timeout} is longer than the interval {shown}")
+    return {"scrape_interval": interval or None, "scrape_timeout": timeout or None}
+
+
+def _milliseconds(text: str, path: str) -> int:
+    length = duration_ms(text)
+    if not length:
+        raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 30s")
+    return length
+
+
+def scheme(spec: str | None) -> str | None:
+    """http or https."""
+    if spec and spec.lower() not in ("http", "https"):
+        raise ConfigError("InvalidScheme", f"scheme: {spec!r} is neither http nor https")
+    return spec.lower() if spec else None
+
+
+def endpoint_settings(endpoint: Endpoint, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
+    """What ServiceMonitors and PodMonitors say of a port alike."""
+    timestamps = endpoint.honor_timestamps
+    if timestamps is None and source.context.spec.override_honor_timestamps:
+        timestamps = False
+    return {
+        **honor_settings(endpoint.honor_labels, timestamps, source.context),
+        "track_timestamps_staleness": endpoint.track_timestamps_staleness,
+        **intervals(endpoint.interval, endpoint.scrape_timeout, source.context),
+        "metrics_path": endpoint.path or None,
+        "params": {name: list(values) for name, values in sorted(endpoint.params.items())} or None,
+        "scheme": scheme(endpoint.scheme),
+        **client_config(endpoint, source, scrape_class),
+    }
+
+
+def container_port(port: int | str | None) -> list[relabeling.Step]:
+    """Keep the targets of a container's port, by number or name."""
+    if not port:
+        return []
+    by = "number" if isinstance(port, int) else "name"
+    return [relabeling.keep([f"__meta_kubernetes_pod_container_port_{by}"], port)]
+
+
+def endpoint_label(endpoint: Endpoint) -> list[relabeling.Step]:
+    """The label that tells the ports of one target apart."""
+    shown = endpoint.port or ("" if endpoint.target_port is None else str(endpoint.target_port))
+    return [relabeling.set_label("endpoint", shown)] if shown else []
+
+
+def client_config(spec: Any, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
+    """How the target is asked: as the monitor says, and where it says nothing, as its scrape class does."""
+    config = http_client.request_config(spec, source.context, source.values)
+    config["tls_config"] = _tls(spec.tls_config, scrape_class.tls_config, source)
+    own, inherited = spec.authorization, scrape_class.authorization
+    if own not in (None, SafeAuthorization()):
+        config["authorization"] = http_client.authorization(own, source.values)
+        if own.credentials is None and inherited is not None:
+            class_auth = http_client.authorization(inherited, source.prometheus_values)
+            config["authorization"] = {**class_auth, "type": config["authorization"]["type"]}
+    elif inherited is not None and not http_client.credential_fields(spec):
+        config["authorization"] = http_client.authorization(inherited, source.prometheus_values)
+    return compat.supported(config, compat.CLIENT, source.context.version)
+
+
+def _tls(own: SafeTlsConfig | None, scrape_class: TlsConfig | None, source: JobSource) -> dict[str, Any] | None:
+    """Files that a monitor does not name come from its scrape class."""
+    if own is None or own == SafeTlsConfig():
+        if scrape_class is None:
+            return None
+        return http_client.tls(scrape_class, source.context, source.prometheus_values, "scrapeClass.tlsConfig")
+    if scrape_class is None:
+        return http_client.tls(own, source.context, source.values)
+    fields = {name: getattr(own, name) for name in own.__struct_fields__}
+    for name, key in (("ca_file", own.ca), ("cert_file", own.cert), ("key_file", own.key_secret)):
+        if key is None and not fields.get(name):
+            fields[name] = getattr(scrape_class, name)
+    return http_client.tls(TlsConfig(**fields), source.context, source.values)
+
+
+def final_steps(
+    spec: Sequence[RelabelConfig], source: JobSource, scrape_class: ScrapeClass, path: str
+) -> list[relabeling.Step]:
+    """The last steps for targets: the class's, the user's, and the one that nobody may undo."""
+    class_steps = source.context.relabelings(scrape_class.relabelings, "scrapeClass.relabelings")
+    return [*class_steps, *source.context.relabelings(spec, path), *source.enforced_namespace]
+
+
+def complete_job(
+    config: dict[str, Any],
+    spec: ScrapeSpec,
+    source: JobSource,
+    scrape_class: ScrapeClass,
+    targets: Sequence[relabeling.Step],
+    series: Sequence[RelabelConfig],
+    path: str,
+) -> dict[str, Any]:
+    """A job with its limits and its relabelings; fields that its Prometheus does not know are dropped."""
+    context = source.context
+    relabeling.check_generated(targets, context.version)
+    metric_steps = context.relabelings(scrape_class.metric_relabelings, "scrapeClass.metricRelabelings")
+    metric_steps += context.relabelings(series, path)
+    config |= limits(spec, context, scrape_class.fallback_scrape_protocol)
+    config["relabel_configs"] = list(targets)
+    config["metric_relabel_configs"] = [*metric_steps, *source.enforced_namespace] or None
+    return compat.supported(config, compat.JOB, context.version)

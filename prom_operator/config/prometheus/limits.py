@@ -1,0 +1,109 @@
+"""Limits of a scrape: the lower one of what the monitor says and what the Prometheus enforces."""
+
+from __future__ import annotations
+
+import math
+from typing import Any
+
+from common.kube.quantity import QuantityError, parse
+from prom_operator.api.monitors import Histograms, ScrapeSpec
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.syntax import size_bytes
+
+NUMERIC_LIMITS = (
+    "sample_limit", "target_limit", "label_limit", "label_name_length_limit", "label_value_length_limit",
+    "keep_dropped_targets",
+)  # fmt: skip
+MAX_INT64 = 2**63 - 1
+GLOBAL_LIMITS_SINCE = (2, 45)
+"""From here on the global section holds for jobs that say nothing."""
+_PROTOCOLS = {
+    "PrometheusProto": (2, 49),
+    "OpenMetricsText0.0.1": (2, 49),
+    "OpenMetricsText1.0.0": (2, 49),
+    "PrometheusText0.0.4": (2, 49),
+    "PrometheusText1.0.0": (3, 0),
+}
+
+
+def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -> dict[str, Any]:
+    """The limits of one job, what it speaks, and what becomes of its histograms."""
+    config: dict[str, Any] = {name: _limit(spec, name, context) for name in NUMERIC_LIMITS}
+    config["scrape_protocols"] = protocols(spec.scrape_protocols, context) or None
+    fallback = spec.fallback_scrape_protocol or fallback
+    if fallback is not None and context.at_least(3, 0):
+        config["fallback_scrape_protocol"] = protocols((fallback,), context)[0]
+    return config | _histograms(spec, context)
+
+
+def _limit(spec: ScrapeSpec, name: str, context: PrometheusContext) -> int | None:
+    number = _effective(getattr(spec, name), getattr(context.spec, f"enforced_{name}"), context)
+    if number is not None and not 0 <= number <= MAX_INT64:
+        raise ConfigError("InvalidLimit", f"{name}: {number} is out of range")
+    return number
+
+
+def _effective(own: int | None, enforced: int | None, context: PrometheusContext) -> int | None:
+    if not enforced:
+        return own
+    if not own:
+        return None if context.version >= GLOBAL_LIMITS_SINCE else enforced
+    return min(own, enforced)
+
+
+def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, Any]:
+    buckets = spec.native_histogram_bucket_limit
+    if buckets is not None and not 0 <= buckets <= MAX_INT64:
+        raise ConfigError("InvalidLimit", "nativeHistogramBucketLimit is out of range")
+    classic = "always_scrape_classic_histograms" if context.at_least(3, 0) else "scrape_classic_histograms"
+    return {
+        "native_histogram_bucket_limit": buckets,
+        "native_histogram_min_bucket_factor": parse_number(
+            spec.native_histogram_min_bucket_factor, "nativeHistogramMinBucketFactor"
+        ),
+        classic: spec.scrape_classic_histograms,
+        "convert_classic_histograms_to_nhcb": spec.convert_classic_histograms_to_nhcb,
+    }
+
+
+def check_int64(value: int | None, path: str) -> int | None:
+    """A whole number that Prometheus has room for."""
+    if value is not None and not -MAX_INT64 <= value <= MAX_INT64:
+        raise ConfigError("InvalidNumber", f"{path}: {value} is out of range")
+    return value
+
+
+def parse_number(quantity: int | str | None, path: str) -> float | None:
+    """A number that Kubernetes writes as a quantity, so that it needs no fractions in JSON."""
+    if quantity is None:
+        return None
+    try:
+        value = float(parse(quantity))
+    except QuantityError as error:
+        raise ConfigError("InvalidNumber", f"{path}: {error}") from None
+    if math.isinf(value):
+        raise ConfigError("InvalidNumber", f"{path}: {quantity} is out of range")
+    return value
+
+
+def protocols(spec: tuple[str, ...], context: PrometheusContext) -> list[str]:
+    """Those that this Prometheus speaks. Raises LeftOut for one that none does, or that stands twice."""
+    for name in spec:
+        if name not in _PROTOCOLS:
+            raise ConfigError("InvalidScrapeProtocol", f"scrapeProtocols: there is no {name!r}")
+    if len(set(spec)) != len(spec):
+        raise ConfigError("InvalidScrapeProtocol", "scrapeProtocols: one stands there twice")
+    return [name for name in spec if context.version >= _PROTOCOLS[name]]
+
+
+def body_size(own: str | None, context: PrometheusContext) -> str | None:
+    """The largest answer that is taken; the enforced one where nothing is said, whatever the global section has."""
+    enforced = context.spec.enforced_body_size_limit
+    own_bytes = size_bytes(own) if own else None
+    if own and own_bytes is None:
+        raise ConfigError("InvalidLimit", f"bodySizeLimit: {own!r} is not a size such as 10MB")
+    if not enforced or own_bytes is None:
+        return own or enforced or None
+    enforced_bytes = size_bytes(enforced)
+    return enforced if enforced_bytes is not None and own_bytes > enforced_bytes else own

@@ -1,0 +1,104 @@
+"""Probe -> a scrape job that asks a prober about targets."""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+
+from prom_operator.api.monitors import IngressTargets, Prober, ProbeSpec, StaticTargets
+from prom_operator.api.scraping import ScrapeClass
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import http_client, job, kubernetes_sd, relabeling
+from prom_operator.config.prometheus.context import JobSource
+
+RESOURCE = "probes"
+_PROBER = re.compile(r"[a-zA-Z0-9_](?:[-a-zA-Z0-9_.]{0,252}[a-zA-Z0-9_.])?(?::\d{1,5})?")
+_SET_INSTANCE = relabeling.copy("__param_target", "instance")
+
+
+def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
+    """The one job of a Probe. Raises LeftOut where Prometheus would not take it."""
+    context = source.context
+    scrape_class = context.scrape_class(spec.scrape_class)
+    prober = _check_prober(spec.prober)
+    config: dict[str, Any] = {
+        "job_name": f"probe/{source.namespace}/{source.name}",
+        **job.honor_settings(None, True, context),
+        "metrics_path": prober.path,
+        **job.intervals(spec.interval, spec.scrape_timeout, context),
+        "scheme": job.scheme(prober.scheme),
+        "params": _parameters(spec) or None,
+        "body_size_limit": context.spec.enforced_body_size_limit or None,
+        **job.client_config(spec, source, scrape_class),
+        **http_client.proxy(prober, context, source.values, "prober."),
+    }
+    targets = [job.SAVE_JOB_NAME]
+    if spec.job_name:
+        targets.append(relabeling.set_label("job", spec.job_name))
+    static, ingress = spec.targets.static_config, spec.targets.ingress
+    if static is not None:
+        config["static_configs"] = [_static(static, source.namespace)]
+        targets += _static_steps(static, prober.url, source, scrape_class)
+    elif ingress is not None:
+        names = kubernetes_sd.namespaces(ingress.namespace_selector, source.namespace, context)
+        config["kubernetes_sd_configs"] = kubernetes_sd.kubernetes_sd_configs(
+            "ingress", names, context, source.prometheus_values
+        )
+        targets += _ingress_steps(ingress, prober.url, source, scrape_class)
+    else:
+        raise ConfigError("NoTargets", "targets: neither staticConfig nor ingress is set")
+    targets += relabeling.sharding(context.shards, "__param_target")
+    return [job.complete_job(config, spec, source, scrape_class, targets, spec.metric_relabelings, "metricRelabelings")]
+
+
+def _check_prober(prober: Prober | None) -> Prober:
+    """The prober's address becomes that of each target: a URL there would break every scrape."""
+    if prober is None or not _PROBER.fullmatch(prober.url):
+        shown = prober.url if prober is not None else ""
+        raise ConfigError("InvalidProber", f"prober.url: {shown!r} is not a host, or a host with a port")
+    return prober
+
+
+def _parameters(spec: ProbeSpec) -> dict[str, list[str]]:
+    """The module wins over a parameter of that name."""
+    config = {"module": [spec.module]} if spec.module else {}
+    return config | {item.name: list(item.values) for item in spec.params if item.name not in config}
+
+
+def _static(spec: StaticTargets, namespace: str) -> dict[str, Any]:
+    labels = {"namespace": namespace, **spec.labels}
+    relabeling.check_labels(labels, "targets.staticConfig.labels")
+    return {"targets": list(spec.static), "labels": dict(sorted(labels.items()))}
+
+
+def _static_steps(
+    spec: StaticTargets, prober: str, source: JobSource, scrape_class: ScrapeClass
+) -> list[relabeling.Step]:
+    return [
+        relabeling.copy("__address__", "__param_target"),
+        _SET_INSTANCE,
+        relabeling.set_label("__address__", prober),
+        *job.final_steps(spec.relabeling_configs, source, scrape_class, "targets.staticConfig.relabelingConfigs"),
+    ]
+
+
+def _ingress_steps(
+    spec: IngressTargets, prober: str, source: JobSource, scrape_class: ScrapeClass
+) -> list[relabeling.Step]:
+    return [
+        *kubernetes_sd.label_selector_steps(spec.selector, "ingress"),
+        {
+            "source_labels": ["__meta_kubernetes_ingress_scheme", "__address__", "__meta_kubernetes_ingress_path"],
+            "separator": ";", "regex": "(.+);(.+);(.+)", "target_label": "__param_target",
+            "replacement": "${1}://${2}${3}", "action": "replace",
+        },
+        relabeling.copy("__meta_kubernetes_namespace", "namespace"),
+        relabeling.copy("__meta_kubernetes_ingress_name", "ingress"),
+        {
+            "source_labels": ["__address__"], "separator": ";", "regex": "(.*)",
+            "target_label": "__tmp_ingress_address", "replacement": "$1", "action": "replace",
+        },
+        _SET_INSTANCE,
+        relabeling.set_label("__address__", prober),
+        *job.final_steps(spec.relabeling_configs, source, scrape_class, "targets.ingress.relabelingConfigs"),
+    ]  # fmt: skip

@@ -1,0 +1,193 @@
+"""Relabeling steps: the user's, checked, and those that are generated.
+
+Prometheus refuses its whole configuration for one wrong step, so every step is checked here as Prometheus would.
+Source: prometheus/prometheus, model/relabel/relabel.go, Validate.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+import re2
+
+from prom_operator.api.shared import RelabelConfig
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.syntax import regex_error
+from prom_operator.config.version import Version
+
+Step = dict[str, Any]
+
+LABEL_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
+_TARGET_TEMPLATE = re2.compile(r"(?:(?:[a-zA-Z_]|\$(?:\{\w+\}|\w+))+\w*)+")
+"""By RE2, as Prometheus: Python's own `re` needs years for a name of thirty letters with a hyphen at its end."""
+_WITH_TARGET = frozenset({"replace", "keepequal", "dropequal", "hashmod", "lowercase", "uppercase"})
+_SINCE = {"lowercase": (2, 36), "uppercase": (2, 36), "keepequal": (2, 41), "dropequal": (2, 41)}
+_ACTIONS = _WITH_TARGET | {"keep", "drop", "labelmap", "labeldrop", "labelkeep"}
+_INVALID = re.compile(r"[^a-zA-Z0-9_]")
+UTF8_NAMES_SINCE = (3, 0)
+"""From here on any text is a label name."""
+UTF8_TEMPLATES_SINCE = (3, 2)
+"""And from here on beside a variable too. Source: Prometheus #15851."""
+
+
+def sanitize(name: str) -> str:
+    """A Kubernetes label's name as it stands in a meta label."""
+    return _INVALID.sub("_", name)
+
+
+def keep(source: Sequence[str], regex: str | int) -> Step:
+    """Keep targets that match."""
+    return {"action": "keep", "source_labels": list(source), "regex": regex}
+
+
+def drop(source: Sequence[str], regex: str) -> Step:
+    """Drop targets that match."""
+    return {"action": "drop", "source_labels": list(source), "regex": regex}
+
+
+def copy(source: str, target: str) -> Step:
+    """Copy a label."""
+    return {"source_labels": [source], "target_label": target}
+
+
+def copy_if_set(source: str, target: str) -> Step:
+    """Copy a label, but never an empty one over another."""
+    return {"source_labels": [source], "target_label": target, "regex": "(.+)", "replacement": "${1}"}
+
+
+def copy_labels(what: str, names: Iterable[str]) -> list[Step]:
+    """Put labels of a Service or pod on its series."""
+    return [copy_if_set(f"__meta_kubernetes_{what}_label_{part}", part) for part in map(sanitize, names)]
+
+
+def set_label(target: str, value: str) -> Step:
+    """Set a label."""
+    return {"target_label": target, "replacement": value}
+
+
+def sharding(shards: int, source: str = "__address__") -> list[Step]:
+    """Keep the share of this shard.
+
+    A target that brings its own __tmp_hash is placed by that; one with __tmp_disable_sharding is on every shard.
+    """
+    return [
+        {"source_labels": [source, "__tmp_hash"], "target_label": "__tmp_hash", "regex": "(.+);",
+         "replacement": "$1", "action": "replace"},
+        {"source_labels": ["__tmp_hash"], "target_label": "__tmp_hash", "modulus": shards, "action": "hashmod"},
+        {"source_labels": ["__tmp_hash", "__tmp_disable_sharding"], "regex": "$(SHARD);|.+;.+", "action": "keep"},
+    ]  # fmt: skip
+
+
+def check_generated(generated: Iterable[Step], version: Version) -> None:
+    """Names and patterns of the monitor (ports, labels, selector values) become part of steps: check those too.
+
+    Raises LeftOut. A port named `(` would otherwise keep Prometheus from loading anything at all.
+    """
+    for step in generated:
+        regex, target = step.get("regex"), step.get("target_label")
+        if isinstance(regex, str) and (problem := regex_error(regex)) is not None:
+            raise ConfigError("InvalidRelabeling", f"generated from a port, label or selector: {problem}")
+        if target is not None and (
+            not target or (version < UTF8_NAMES_SINCE and not _TARGET_TEMPLATE.fullmatch(target))
+        ):
+            raise ConfigError("InvalidLabelName", f"{target!r} is not a label name")
+
+
+def check_labels(names: Iterable[str], path: str) -> None:
+    """Raises LeftOut for a name that no Prometheus takes for a target's label."""
+    bad = next((name for name in names if not LABEL_NAME.fullmatch(name)), None)
+    if bad is not None:
+        raise ConfigError("InvalidLabelName", f"{path}: {bad!r} is not a label name")
+
+
+def steps(spec: Iterable[RelabelConfig], version: Version, path: str) -> list[Step]:
+    """The user's steps in Prometheus' own words. Raises LeftOut for one that Prometheus would refuse."""
+    return [_step(item, version, f"{path}[{i}]") for i, item in enumerate(spec)]
+
+
+def _step(spec: RelabelConfig, version: Version, path: str) -> Step:
+    action = spec.action.lower()
+    _check(spec, action or "replace", version, path)
+    step: Step = {}
+    if spec.source_labels:
+        step["source_labels"] = list(spec.source_labels)
+    if spec.separator is not None:
+        step["separator"] = spec.separator
+    if spec.target_label:
+        step["target_label"] = spec.target_label
+    if spec.regex:
+        step["regex"] = spec.regex
+    if spec.modulus:
+        step["modulus"] = spec.modulus
+    if spec.replacement is not None:
+        step["replacement"] = spec.replacement
+    if action:
+        step["action"] = action
+    return step
+
+
+def _check(spec: RelabelConfig, action: str, version: Version, path: str) -> None:
+    problem = (
+        _action_error(spec, action, version)
+        or _label_name_error(spec, action, version)
+        or _unused_field_error(spec, action)
+    )
+    if problem is None and spec.regex:
+        problem = regex_error(spec.regex)
+    if problem is not None:
+        raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
+
+
+def _action_error(spec: RelabelConfig, action: str, version: Version) -> str | None:
+    if action not in _ACTIONS:
+        return f"unknown action {spec.action!r}"
+    if version < _SINCE.get(action, ()):
+        return f"action {action} needs Prometheus {'.'.join(map(str, _SINCE[action]))}"
+    if action == "hashmod" and spec.modulus <= 0:
+        return "hashmod needs a modulus above 0"
+    if not 0 <= spec.modulus < 2**64:
+        return "modulus is out of range"
+    if action in _WITH_TARGET and not spec.target_label:
+        return f"{action} needs a targetLabel"
+    return None
+
+
+def _label_name_error(spec: RelabelConfig, action: str, version: Version) -> str | None:
+    if "" in spec.source_labels:
+        return "an empty source label"
+    if version >= UTF8_NAMES_SINCE:
+        return _template_error(spec, action) if version < UTF8_TEMPLATES_SINCE else None
+    bad = next((name for name in spec.source_labels if not LABEL_NAME.fullmatch(name)), None)
+    if bad is not None:
+        return f"{bad!r} is not a label name for Prometheus {version}"
+    pattern = _TARGET_TEMPLATE if action == "replace" else LABEL_NAME
+    if action in _WITH_TARGET and not pattern.fullmatch(spec.target_label):
+        return f"{spec.target_label!r} is not a label name for Prometheus {version}"
+    if action == "labelmap" and not _TARGET_TEMPLATE.fullmatch(spec.replacement or "$1"):
+        return f"{spec.replacement!r} is not a label name for Prometheus {version}"
+    return None
+
+
+def _template_error(spec: RelabelConfig, action: str) -> str | None:
+    generated = {"replace": spec.target_label, "labelmap": spec.replacement or "$1"}.get(action, "")
+    if (action == "labelmap" or "$" in generated) and not _TARGET_TEMPLATE.fullmatch(generated):
+        return f"{generated!r} makes no label name for Prometheus before 3.2"
+    return None
+
+
+def _unused_field_error(spec: RelabelConfig, action: str) -> str | None:
+    """Settings that an action has no use for; Prometheus refuses them unless they are its defaults."""
+    unset_replacement = spec.replacement in (None, "$1")
+    unset_regex = spec.regex in ("", "(.*)")
+    unset_separator = spec.separator in (None, ";")
+    if action in ("lowercase", "uppercase", "keepequal", "dropequal") and not unset_replacement:
+        return f"{action} takes no replacement"
+    if action in ("keepequal", "dropequal") and not (unset_regex and unset_separator and not spec.modulus):
+        return f"{action} takes sourceLabels and targetLabel only"
+    if action in ("labeldrop", "labelkeep") and not (
+        unset_replacement and unset_separator and not spec.modulus and not spec.source_labels and not spec.target_label
+    ):
+        return f"{action} takes a regex only"
+    return None

@@ -1,0 +1,133 @@
+"""Remote write and remote read."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Sequence
+from typing import Any
+
+from prom_operator.api.scraping import AzureAd, MetadataConfig, QueueConfig, RemoteEndpoint, RemoteRead, RemoteWrite
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import compat
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.prometheus.http_client import check_url, client_config, sigv4
+from prom_operator.config.prometheus.limits import check_int64
+from prom_operator.config.references import Resolver
+
+_PROTOBUF_MESSAGES = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
+_QUEUE_FIELDS = (
+    "capacity", "min_shards", "max_shards", "max_samples_per_send", "batch_send_deadline", "min_backoff", "max_backoff",
+)  # fmt: skip
+
+UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+RESERVED_HEADERS = frozenset({
+    "authorization", "host", "content-encoding", "content-length", "content-type", "user-agent", "connection",
+    "keep-alive", "proxy-authenticate", "proxy-authorization", "www-authenticate", "accept-encoding",
+    "x-prometheus-remote-write-version", "x-prometheus-remote-read-version", "x-amz-date", "x-amz-security-token",
+    "x-amz-content-sha256",
+})  # fmt: skip
+"""Source: prometheus/prometheus, config/config.go, reservedHeaders."""
+
+
+def check_names(endpoints: Sequence[RemoteEndpoint], path: str) -> None:
+    """Raises LeftOut where two have one name: Prometheus refuses that, for its metrics could not tell them apart."""
+    names = [endpoint.name for endpoint in endpoints if endpoint.name]
+    twice = next((name for i, name in enumerate(names) if name in names[:i]), None)
+    if twice is not None:
+        raise ConfigError("InvalidRemote", f"{path}: the name {twice!r} stands there twice")
+
+
+def check_headers(headers: Iterable[str], path: str) -> None:
+    """Raises LeftOut for one that is Prometheus' own."""
+    reserved = next((name for name in headers if name.lower() in RESERVED_HEADERS), None)
+    if reserved is not None:
+        raise ConfigError("InvalidHeader", f"{path}.headers: {reserved} is set by Prometheus itself")
+
+
+def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    """An entry of remote_write."""
+    path = f"remoteWrite[{i}]"
+    config = {
+        **_endpoint(spec, path, context, values),
+        "protobuf_message": _PROTOBUF_MESSAGES.get(spec.message_version or ""),
+        "send_exemplars": spec.send_exemplars,
+        "send_native_histograms": spec.send_native_histograms,
+        "write_relabel_configs": context.relabelings(spec.write_relabel_configs, f"{path}.writeRelabelConfigs") or None,
+        "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, values, f"{path}.sigv4"),
+        "azuread": None if spec.azure_ad is None else _azure(spec.azure_ad, context, values),
+        "queue_config": None if spec.queue_config is None else _queue(spec.queue_config, context),
+        "metadata_config": None if spec.metadata_config is None else _metadata(spec.metadata_config, context),
+        "round_robin_dns": spec.round_robin_dns,
+    }
+    return compat.supported(config, compat.REMOTE_WRITE, context.version)
+
+
+def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    """An entry of remote_read."""
+    config = {
+        **_endpoint(spec, f"remoteRead[{i}]", context, values),
+        "required_matchers": dict(sorted(spec.required_matchers.items())) or None,
+        "read_recent": spec.read_recent or None,
+        "filter_external_labels": spec.filter_external_labels,
+    }
+    return compat.supported(config, compat.REMOTE_READ, context.version)
+
+
+def _endpoint(spec: RemoteEndpoint, path: str, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    check_headers(spec.headers, path)
+    return {
+        "url": check_url(spec.url, f"{path}.url"),
+        "remote_timeout": spec.remote_timeout or None,
+        "headers": dict(sorted(spec.headers.items())) or None,
+        "name": spec.name or None,
+        **client_config(spec, context, values),
+    }
+
+
+def _queue(spec: QueueConfig, context: PrometheusContext) -> dict[str, Any]:
+    config: dict[str, Any] = {
+        name: _check_range(getattr(spec, name), f"queueConfig.{name}") or None for name in _QUEUE_FIELDS
+    }
+    config["retry_on_http_429"] = spec.retry_on_rate_limit or None
+    config["sample_age_limit"] = spec.sample_age_limit
+    if not context.at_least(2, 11):
+        config["max_retries"] = spec.max_retries or None
+    return compat.supported(config, compat.QUEUE, context.version)
+
+
+def _metadata(spec: MetadataConfig, context: PrometheusContext) -> dict[str, Any]:
+    config = {
+        "send": spec.send,
+        "send_interval": spec.send_interval or None,
+        "max_samples_per_send": check_int64(spec.max_samples_per_send, "metadataConfig.maxSamplesPerSend"),
+    }
+    return compat.supported(config, {"max_samples_per_send": (2, 29)}, context.version)
+
+
+def _check_range(value: Any, path: str) -> Any:
+    return check_int64(value, path) if isinstance(value, int) else value
+
+
+def _azure(spec: AzureAd, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    oauth, identity, sdk = spec.oauth, spec.managed_identity, spec.sdk
+    if sum(item is not None for item in (oauth, identity, sdk)) != 1:
+        raise ConfigError("ConflictingCredentials", "azureAd: one of managedIdentity, oauth and sdk says who asks")
+    if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
+        raise ConfigError("InvalidRemote", f"azureAd.cloud: there is no {spec.cloud!r}")
+    client = (oauth and oauth.client_id) or (identity and identity.client_id)
+    if client and not UUID.fullmatch(client):
+        raise ConfigError("InvalidRemote", f"azureAd: clientId {client!r} is no UUID")
+    if identity is not None and not identity.client_id and not context.at_least(3, 5):
+        path = "azureAd.managedIdentity.clientId"
+        raise ConfigError("InvalidRemote", f"{path}: is missing, which needs Prometheus 3.5")
+    config = {
+        "cloud": spec.cloud,
+        "managed_identity": None if identity is None else {"client_id": identity.client_id or ""},
+        "oauth": None if oauth is None else {
+            "client_id": oauth.client_id,
+            "client_secret": values.secret(oauth.client_secret, "azureAd.oauth.clientSecret"),
+            "tenant_id": oauth.tenant_id,
+        },
+        "sdk": None if sdk is None else {"tenant_id": sdk.tenant_id or ""},
+    }  # fmt: skip
+    return compat.supported(config, compat.AZURE, context.version)

@@ -1,0 +1,131 @@
+"""Sections of Prometheus' service discoveries, from a ScrapeConfig's.
+
+The types in api/discoveries.py name their fields as Prometheus does, so most of a section is taken over as it stands.
+What Prometheus would refuse, or would take for something else, is found here.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Callable, Mapping
+from typing import Any
+
+from msgspec import Struct
+
+from prom_operator.api import discoveries as sd
+from prom_operator.api.shared import SecretKey
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import relabeling, sd_validation
+from prom_operator.config.prometheus.context import JobSource
+from prom_operator.config.prometheus.http_client import client_config
+from prom_operator.config.references import NOT_READ
+
+SD_SINCE: Mapping[str, tuple[int, int]] = {
+    "http_sd_configs": (2, 28), "digitalocean_sd_configs": (2, 20), "docker_sd_configs": (2, 20),
+    "dockerswarm_sd_configs": (2, 20), "linode_sd_configs": (2, 28), "kuma_sd_configs": (2, 30),
+    "eureka_sd_configs": (2, 21), "hetzner_sd_configs": (2, 21), "nomad_sd_configs": (2, 37),
+    "puppetdb_sd_configs": (2, 31), "lightsail_sd_configs": (2, 27), "ovhcloud_sd_configs": (2, 40),
+    "scaleway_sd_configs": (2, 26), "ionos_sd_configs": (2, 36),
+}  # fmt: skip
+"""Since when there is a discovery."""
+FIELDS_SINCE: Mapping[tuple[str, str], tuple[int, ...]] = {
+    ("kubernetes_sd_configs", "selectors"): (2, 17),
+    ("docker_sd_configs", "match_first_network"): (2, 54, 1),
+    ("hetzner_sd_configs", "label_selector"): (3, 5),
+    ("kuma_sd_configs", "client_id"): (2, 50),
+    ("ec2_sd_configs", "follow_redirects"): (2, 41),
+    ("ec2_sd_configs", "enable_http2"): (2, 41),
+    ("ec2_sd_configs", "tls_config"): (2, 41),
+}
+"""Fields that came later, and that a discovery can do without."""
+_CLIENT_FIELDS = frozenset(sd.SdClient.__struct_fields__)
+_LOWERCASE_FIELDS = frozenset({"role", "scheme", "availability"})
+MAX_PORT = 65535  # the only whole numbers in discoveries are ports
+_SCALEWAY_KEY = re.compile(r"SCW[A-Z0-9]{17}")
+_UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+_OVH_SERVICES = {"VPS": "vps", "DedicatedServer": "dedicated_server"}
+
+
+def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str, Any]:
+    """An entry of a discovery's list."""
+    version = source.context.version
+    if version < SD_SINCE.get(name, ()):
+        raise ConfigError("InvalidDiscovery", f"{path}: Prometheus {version} does not have this discovery")
+    check: Callable[..., None] | None = getattr(sd_validation, name, None)
+    if check is not None:
+        check(spec, path, version)
+    config = client_config(spec, source.context, source.values)
+    for field in spec.__struct_fields__:
+        if field not in _CLIENT_FIELDS:
+            value = _plain(getattr(spec, field), f"{path}.{field}", source)
+            if value not in (None, "", [], {}):
+                config[field] = value.lower() if field in _LOWERCASE_FIELDS else value
+    config = {field: value for field, value in config.items() if version >= FIELDS_SINCE.get((name, field), ())}
+    return _ADJUSTMENTS[name](spec, config, source) if name in _ADJUSTMENTS else config
+
+
+def _plain(value: Any, path: str, source: JobSource) -> Any:
+    """A value as YAML has it."""
+    if isinstance(value, SecretKey):
+        return source.values.secret(value, path)
+    if isinstance(value, Struct):
+        config = {field: _plain(getattr(value, field), path, source) for field in value.__struct_fields__}
+        return {
+            field: item.lower() if field in _LOWERCASE_FIELDS else item
+            for field, item in config.items()
+            if item is not None
+        }
+    if isinstance(value, tuple):
+        return [_plain(item, path, source) for item in value]
+    if isinstance(value, int) and not isinstance(value, bool) and not 0 <= value <= MAX_PORT:
+        raise ConfigError("InvalidDiscovery", f"{path}: {value} is no port")
+    return dict(sorted(value.items())) if isinstance(value, dict) else value
+
+
+def _static(spec: sd.StaticConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+    relabeling.check_labels(spec.labels, "staticConfigs.labels")
+    return {"targets": list(spec.targets), "labels": dict(sorted(spec.labels.items()))}
+
+
+def _kubernetes(spec: sd.KubernetesSdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+    """Nodes can be attached to pods, and to what leads to them."""
+    needed = {"pod": (2, 35), "endpoints": (2, 37), "endpointslice": (2, 37)}.get(config["role"])
+    if spec.attach_metadata is not None:
+        config.pop("attach_metadata", None)
+        if needed is not None and source.context.version >= needed:
+            config["attach_metadata"] = {"node": spec.attach_metadata.node}
+    return config
+
+
+def _sort_filters(spec: Any, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+    """The order of filters says nothing, so that it is always the same."""
+    if spec.filters:
+        config["filters"] = sorted(config["filters"], key=lambda item: str(item["name"]))
+    return config
+
+
+def _scaleway(spec: sd.ScalewaySdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+    """Its library looks at keys before it uses them."""
+    secret = config["secret_key"]
+    if not _SCALEWAY_KEY.fullmatch(spec.access_key) or not all(
+        _UUID.fullmatch(item) for item in (spec.project_id, secret) if item != NOT_READ
+    ):
+        raise ConfigError(
+            "InvalidDiscovery", "scaleway: accessKey is as SCW…, the project's ID and the secret key are UUIDs"
+        )
+    return config
+
+
+def _ovhcloud(spec: sd.OvhCloudSdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
+    return {**config, "service": _OVH_SERVICES.get(spec.service, spec.service)}
+
+
+_ADJUSTMENTS: Mapping[str, Callable[..., dict[str, Any]]] = {
+    "static_configs": _static,
+    "kubernetes_sd_configs": _kubernetes,
+    "ec2_sd_configs": _sort_filters,
+    "docker_sd_configs": _sort_filters,
+    "dockerswarm_sd_configs": _sort_filters,
+    "ovhcloud_sd_configs": _ovhcloud,
+    "scaleway_sd_configs": _scaleway,
+}

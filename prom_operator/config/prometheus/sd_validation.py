@@ -1,0 +1,236 @@
+"""What Prometheus refuses in a discovery's section: with it, it would refuse the whole file.
+
+A function has the name of the section that it looks into. Each raises LeftOut.
+Source: prometheus/prometheus, discovery/*, UnmarshalYAML.
+"""
+
+from __future__ import annotations
+
+import re
+from typing import Any
+from urllib.parse import urlsplit
+
+from prom_operator.api import discoveries as sd
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus.http_client import check_url
+from prom_operator.config.prometheus.kubernetes_sd import LABEL_KEY, LABEL_VALUE
+from prom_operator.config.version import Version
+
+_FILE = re.compile(r"[^*]*(\*[^/]*)?\.(json|yml|yaml|JSON|YML|YAML)")
+_TERM = (
+    rf"\s*(?:!\s*{LABEL_KEY}|{LABEL_KEY}\s*(?:(?:==|!=|=)\s*{LABEL_VALUE}|[<>]\s*\d+"
+    rf"|\s(?:in|notin)\s*\(\s*{LABEL_VALUE}\s*(?:,\s*{LABEL_VALUE}\s*)*\))?)\s*"
+)
+_LABELS = re.compile(rf"(?:{_TERM}(?:,{_TERM})*)?")
+_FIELDS = re.compile(r"(?:[^=!,\\]+(?:==|!=|=)(?:[^=,\\]|\\[\\,=])*(?:,|$))*")
+_ROLES = {
+    "kubernetes": ("pod", "service", "endpoints", "endpointslice", "node", "ingress"),
+    "hetzner": ("hcloud", "robot"),
+    "dockerswarm": ("services", "tasks", "nodes"),
+    "openstack": ("instance", "hypervisor", "loadbalancer"),
+    "scaleway": ("instance", "baremetal"),
+}
+_ENDPOINT_ROLES = ("endpoints", "endpointslice")
+
+
+def _invalid(path: str, what: str) -> ConfigError:
+    return ConfigError("InvalidDiscovery", f"{path}: {what}")
+
+
+def _check_role(spec: Any, path: str, of: str) -> str:
+    role = str(spec.role).lower()
+    if role not in _ROLES[of]:
+        raise _invalid(f"{path}.role", f"{spec.role!r} is none of {', '.join(_ROLES[of])}")
+    return role
+
+
+def _require_fields(spec: Any, path: str, *names: str) -> None:
+    for name in names:
+        if not str(getattr(spec, name) or "").strip():
+            raise _invalid(path, f"{name} is missing")
+
+
+def _require_version(version: Version, release: tuple[int, int], path: str, what: str) -> None:
+    if version < release:
+        raise _invalid(path, f"{what} needs Prometheus {release[0]}.{release[1]}")
+
+
+def _check_http_url(text: str, path: str) -> None:
+    if urlsplit(check_url(text, path)).scheme.lower() not in ("http", "https"):
+        raise _invalid(path, f"{text!r} is no address of the web")
+
+
+def file_sd_configs(spec: sd.FileSdConfig, path: str, version: Version) -> None:
+    """Files are told by their endings."""
+    if not spec.files or not all(_FILE.fullmatch(name) for name in spec.files):
+        raise _invalid(f"{path}.files", "paths end with .json, .yml or .yaml, and have * in their last part only")
+
+
+def http_sd_configs(spec: sd.HttpSdConfig, path: str, version: Version) -> None:
+    """Asked by HTTP."""
+    _check_http_url(spec.url, f"{path}.url")
+
+
+def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Version) -> None:
+    """Selectors are of the role itself, or of what leads to it."""
+    role = _check_role(spec, path, "kubernetes")
+    own = None if spec.namespaces is None else spec.namespaces.own_namespace
+    if own is not None:
+        _require_version(version, (2, 33), path, "namespaces.ownNamespace")
+    if spec.api_server is not None:
+        check_url(spec.api_server, f"{path}.apiServer")
+        if own:
+            raise _invalid(path, "apiServer and namespaces.ownNamespace exclude each other")
+    elif _has_client_settings(spec):
+        raise _invalid(path, "credentials, tlsConfig, proxies and other settings of requests need an apiServer")
+    allowed = {role, "pod", "service"} if role in _ENDPOINT_ROLES else {role}
+    requested = [selector.role.lower() for selector in spec.selectors]
+    if len(set(requested)) != len(requested) or not allowed.issuperset(requested):
+        raise _invalid(f"{path}.selectors", f"one for each of {', '.join(sorted(allowed))} is possible")
+    for selector in spec.selectors:
+        if not _LABELS.fullmatch(selector.label or "") or not _FIELDS.fullmatch(selector.field or ""):
+            raise _invalid(f"{path}.selectors", "one cannot be read; write labels as a=b and fields as spec.nodeName=x")
+
+
+def _has_client_settings(spec: sd.SdClient) -> bool:
+    """Whether requests are to be made in any way but the usual one."""
+    own = (spec.tls_config, spec.basic_auth, spec.authorization, spec.oauth2)
+    proxied = spec.proxy_url or spec.proxy_from_environment
+    return any(item is not None for item in own) or bool(proxied) or False in (spec.follow_redirects, spec.enable_http2)
+
+
+def consul_sd_configs(spec: sd.ConsulSdConfig, path: str, version: Version) -> None:
+    """A token is a credential, too."""
+    _require_fields(spec, path, "server")
+    for name, release in (("path_prefix", (2, 45)), ("namespace", (2, 28)), ("partition", (2, 40)), ("filter", (3, 0))):
+        if getattr(spec, name) is not None:
+            _require_version(version, release, path, name)
+    if spec.token is not None and (spec.authorization is not None or spec.oauth2 is not None):
+        raise _invalid(path, "tokenRef, authorization and oauth2 exclude each other")
+
+
+def dns_sd_configs(spec: sd.DnsSdConfig, path: str, version: Version) -> None:
+    """Only SRV records tell the port."""
+    kind = (spec.type or "SRV").upper()
+    if kind not in ("SRV", "A", "AAAA", "MX", "NS"):
+        raise _invalid(f"{path}.type", f"{spec.type!r} is no type of record that can be asked for")
+    if not spec.names:
+        raise _invalid(path, "names is missing")
+    if kind != "SRV" and not spec.port:
+        raise _invalid(path, f"records of type {kind} need a port")
+    _require_version(version, {"NS": (2, 49), "MX": (2, 38)}.get(kind, (2, 0)), path, f"type {kind}")
+
+
+def ec2_sd_configs(spec: sd.Ec2SdConfig, path: str, version: Version) -> None:
+    """A filter has values."""
+    _require_region(spec, path)
+    if any(not item.values for item in spec.filters):
+        raise _invalid(f"{path}.filters", "one has no values")
+
+
+def _require_region(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str) -> None:
+    """Without one Prometheus asks its machine, and refuses the whole file where that does not answer a pod."""
+    if not spec.region:
+        raise _invalid(path, "region is missing; Prometheus may not find out by itself")
+
+
+def lightsail_sd_configs(spec: sd.LightSailSdConfig, path: str, version: Version) -> None:
+    """The same."""
+    _require_region(spec, path)
+
+
+def azure_sd_configs(spec: sd.AzureSdConfig, path: str, version: Version) -> None:
+    """An application needs all of its three parts."""
+    method = spec.authentication_method or "OAuth"
+    if method not in ("OAuth", "ManagedIdentity", "SDK"):
+        raise _invalid(f"{path}.authenticationMethod", f"{method!r} is none of OAuth, ManagedIdentity, SDK")
+    if method == "SDK":
+        _require_version(version, (2, 52), path, "authenticationMethod SDK")
+    if spec.resource_group is not None:
+        _require_version(version, (2, 35), path, "resourceGroup")
+    _require_fields(spec, path, "subscription_id")
+    if method == "OAuth":
+        _require_fields(spec, path, "tenant_id", "client_id", "client_secret")
+
+
+def gce_sd_configs(spec: sd.GceSdConfig, path: str, version: Version) -> None:
+    """A project and a zone."""
+    _require_fields(spec, path, "project", "zone")
+
+
+def openstack_sd_configs(spec: sd.OpenStackSdConfig, path: str, version: Version) -> None:
+    """Load balancers came late."""
+    if _check_role(spec, path, "openstack") == "loadbalancer":
+        _require_version(version, (3, 2), path, "role LoadBalancer")
+    _require_fields(spec, path, "region")
+    if spec.availability is not None and spec.availability.lower() not in ("public", "internal", "admin"):
+        raise _invalid(f"{path}.availability", f"{spec.availability!r} is none of public, internal, admin")
+
+
+def eureka_sd_configs(spec: sd.EurekaSdConfig, path: str, version: Version) -> None:
+    """A URL."""
+    check_url(spec.server, f"{path}.server")
+
+
+kuma_sd_configs = eureka_sd_configs
+
+
+def nomad_sd_configs(spec: sd.NomadSdConfig, path: str, version: Version) -> None:
+    """A server."""
+    _require_fields(spec, path, "server")
+
+
+def docker_sd_configs(spec: sd.DockerSdConfig, path: str, version: Version) -> None:
+    """A daemon's address, which may be a socket's."""
+    try:
+        parts = urlsplit(spec.host)
+        valid = bool(parts.scheme and (parts.netloc or parts.path))
+    except ValueError:
+        valid = False
+    if not valid or re.search(r"[\s\x00-\x1f\x7f]", spec.host):
+        raise _invalid(f"{path}.host", f"{spec.host!r} is no address such as unix:///var/run/docker.sock")
+
+
+def dockerswarm_sd_configs(spec: sd.DockerSwarmSdConfig, path: str, version: Version) -> None:
+    """The same, and what is asked for."""
+    docker_sd_configs(spec, path, version)  # type: ignore[arg-type]
+    _check_role(spec, path, "dockerswarm")
+
+
+def linode_sd_configs(spec: sd.LinodeSdConfig, path: str, version: Version) -> None:
+    """Without its filter it would find machines of all regions."""
+    if spec.region is not None:
+        _require_version(version, (2, 52), path, "region")
+
+
+def hetzner_sd_configs(spec: sd.HetznerSdConfig, path: str, version: Version) -> None:
+    """Cloud or dedicated."""
+    _check_role(spec, path, "hetzner")
+
+
+def puppetdb_sd_configs(spec: sd.PuppetDbSdConfig, path: str, version: Version) -> None:
+    """A query."""
+    _check_http_url(spec.url, f"{path}.url")
+    _require_fields(spec, path, "query")
+
+
+def ovhcloud_sd_configs(spec: sd.OvhCloudSdConfig, path: str, version: Version) -> None:
+    """Virtual or dedicated."""
+    _require_fields(spec, path, "application_key")
+    if spec.service not in ("VPS", "DedicatedServer"):
+        raise _invalid(f"{path}.service", f"{spec.service!r} is neither VPS nor DedicatedServer")
+
+
+def scaleway_sd_configs(spec: sd.ScalewaySdConfig, path: str, version: Version) -> None:
+    """Virtual or dedicated."""
+    _check_role(spec, path, "scaleway")
+    _require_fields(spec, path, "access_key", "project_id")
+    if spec.zone and not re.fullmatch(r"[a-z]{2}-[a-z]{3}-[1-9]", spec.zone):
+        raise _invalid(f"{path}.zone", f"{spec.zone!r} is not a zone such as fr-par-1")
+    if spec.api_url:
+        _check_http_url(spec.api_url, f"{path}.apiURL")
+
+
+def ionos_sd_configs(spec: sd.IonosSdConfig, path: str, version: Version) -> None:
+    """A datacenter."""
+    _require_fields(spec, path, "datacenter_id")

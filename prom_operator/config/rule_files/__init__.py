@@ -1,0 +1,1 @@
+"""Validate PrometheusRules and generate rule files from them."""

@@ -1,0 +1,149 @@
+"""Labels and annotations of alerts are Go templates; Prometheus refuses a whole rule file for one that it cannot parse.
+
+This checks what people get wrong: actions that do not end, blocks that are not closed, functions that are not there.
+Source: Go, text/template/parse; prometheus/prometheus, template/template.go.
+"""
+
+from __future__ import annotations
+
+import re
+from itertools import pairwise
+
+from prom_operator.config.version import Version
+
+_TEXT = r'"(?:[^"\\\n]|\\.)*+"|`[^`]*+`'
+_COMMENT = re.compile(r"\{\{(?:-[ \t\r\n])?(?>/\*.*?\*/)(?:[ \t\r\n]-)?\}\}", re.DOTALL)
+_ACTION = re.compile(
+    rf"""\{{\{{(?:-[ \t\r\n])?((?:[^"`'}}]|\}}(?!\}})|{_TEXT}|'(?:[^'\\\n]|\\.)*+')*+)\}}\}}""", re.DOTALL
+)
+"""Up to the first braces that are not within quotes."""
+_TRIMMED = re.compile(r"[ \t\r\n]-\Z")
+_CHARACTER = r"'(?:[^'\\\n]|\\(?:[abfnrtv\\']|[0-3][0-7]{2}|x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}))'"
+_TERMINATOR = r"(?=[\s.,|:()]|$)"
+"""What has to follow a word or a number."""
+_NUMBER = rf"[-+]?(?:0[xX][0-9a-fA-F_]+|(?:[0-9][0-9_]*\.?[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+]?[0-9_]+)?){_TERMINATOR}"
+_TOKEN = re.compile(
+    rf"\s+|{_TEXT}|{_CHARACTER}|{_NUMBER}|:=|[|(),=]|\$?\.?[^\W\d][\w.]*{_TERMINATOR}|\${_TERMINATOR}|\.(?=[\s|)]|$)"
+)
+_PREDECLARED = frozenset({"$", "$labels", "$externalLabels", "$externalURL", "$value"})
+"""Variables that Prometheus declares before each text."""
+_BLOCK_KEYWORDS = frozenset({"if", "range", "with", "define", "block"})
+_LEADING_KEYWORDS = _BLOCK_KEYWORDS | {"else", "end", "template", "break", "continue"}
+"""Words that an action can only begin with."""
+_KEYWORDS = _LEADING_KEYWORDS | {"nil", "true", "false"}
+_GO_FUNCTIONS = "and or not len index slice print printf println html js urlquery call eq ne lt le gt ge"
+_PROMETHEUS_FUNCTIONS = (
+    "query first label value strvalue args reReplaceAll safeHtml match title toUpper toLower graphLink tableLink "
+    "sortByLabel humanize humanize1024 humanizeDuration humanizePercentage humanizeTimestamp pathPrefix externalURL"
+)
+FUNCTIONS = frozenset(f"{_GO_FUNCTIONS} {_PROMETHEUS_FUNCTIONS}".split())
+_SINCE = {
+    "parseDuration": (2, 32), "stripPort": (2, 33), "stripDomain": (2, 36), "toTime": (2, 38), "now": (3, 6),
+    "toDuration": (3, 6), "urlQueryEscape": (3, 8),
+}  # fmt: skip
+"""Further ones, and the releases that brought them. Source: Prometheus, CHANGELOG.md."""
+UNCLOSED = "an action is opened with {{ and not closed"
+_MISSING_OPERAND = frozenset({("(", "|"), ("|", "|"), (":=", "|"), ("=", "|"), ("(", ")"), (":=", ")"), ("=", ")")})
+"""Between which a value is missing. After the last `|` none has to stand."""
+_VARIABLE = re.compile(r"\$\w+")
+_IDENTIFIER = re.compile(r"[^\W\d]\w*")
+
+
+def template_error(text: str, version: Version) -> str | None:
+    """What is wrong with a template for this Prometheus; None when nothing is."""
+    blocks, at = _Blocks(), text.find("{{")
+    while at >= 0:
+        comment = _COMMENT.match(text, at)
+        action = comment or _ACTION.match(text, at)
+        if action is None:
+            return UNCLOSED
+        problem = None if comment else _action_error(_TRIMMED.sub("", action[1]), blocks, version)
+        if problem is not None:
+            return problem
+        at = text.find("{{", action.end())
+    return f"{{{{ {blocks.opened[-1][0]} }}}} has no {{{{ end }}}}" if blocks.opened else None
+
+
+class _Blocks:
+    """Those that are open, and the variables that there are."""
+
+    def __init__(self) -> None:
+        self.opened: list[tuple[str, frozenset[str]]] = []
+        """With the variables from before."""
+        self.declared = _PREDECLARED
+
+    def advance(self, word: str, more: bool) -> str | None:
+        """Open or close one by the first word of an action; what is wrong with that. `more`: a condition follows."""
+        if word in _BLOCK_KEYWORDS:
+            self.opened.append((word, self.declared))
+            if word == "define":  # what a block is given is read outside of it, and more than `$` is let pass within
+                self.declared = frozenset({"$"})
+            return None if more else f"{{{{ {word} }}}} lacks its condition"
+        if word not in ("end", "else"):
+            return None
+        if not self.opened:
+            return f"{{{{ {word} }}}} without a beginning"
+        opened, before = self.opened[-1]
+        if word == "end":
+            self.opened.pop()
+            self.declared = before
+        elif opened == "else":
+            return "a second {{ else }}"
+        elif not more:
+            self.opened[-1] = ("else", before)
+        return None
+
+
+def _action_error(inner: str, blocks: _Blocks, version: Version) -> str | None:
+    tokens = _tokens(inner)
+    if tokens is None:
+        return f"cannot read {{{{{inner}}}}}"
+    if not tokens:
+        return "an empty action {{ }}"
+    problem = blocks.advance(tokens[0], len(tokens) > 1)
+    if problem is not None:
+        return problem
+    if tokens.count("(") != tokens.count(")"):
+        return f"parentheses do not match in {{{{{inner}}}}}"
+    if _is_misordered(tokens):
+        return f"cannot read {{{{{inner}}}}}"
+    for name in (t for t in tokens if _IDENTIFIER.fullmatch(t) and t not in FUNCTIONS and t not in _KEYWORDS):
+        if name not in _SINCE:
+            return f"unknown function {name}"
+        if version < _SINCE[name]:
+            return f"{name} needs Prometheus {'.'.join(map(str, _SINCE[name]))}"
+    return _variable_error(tokens, inner, blocks)
+
+
+def _is_misordered(tokens: list[str]) -> bool:
+    """Whether a value is missing, or a word stands where it cannot."""
+    value = tokens[1:] if tokens[0] in _LEADING_KEYWORDS else tokens
+    if tokens[0] == "else" and value[:1] in (["if"], ["with"]):
+        value = value[1:]
+    return not _LEADING_KEYWORDS.isdisjoint(value) or (
+        bool(value) and not _MISSING_OPERAND.isdisjoint(pairwise(["(", *value, ")"]))
+    )
+
+
+def _variable_error(tokens: list[str], inner: str, blocks: _Blocks) -> str | None:
+    """A variable has to be declared before, in the same block or around it."""
+    if any(sign in ("=", ":=", ",") and not _VARIABLE.fullmatch(before) for before, sign in pairwise(["", *tokens])):
+        return f"cannot read {{{{{inner}}}}}"
+    sign = next((i for i, token in enumerate(tokens) if token in (":=", "=")), 0)
+    blocks.declared |= {token for token in tokens[:sign] if _VARIABLE.fullmatch(token)}
+    used = (t.partition(".")[0] for t in tokens if t.startswith("$"))
+    unknown = next((name for name in used if name not in blocks.declared), None)
+    return None if unknown is None else f"undefined variable {unknown}"
+
+
+def _tokens(inner: str) -> list[str] | None:
+    tokens: list[str] = []
+    at = 0
+    while at < len(inner):
+        token = _TOKEN.match(inner, at)
+        if token is None:
+            return None
+        if token[0].strip():
+            tokens.append(token[0])
+        at = token.end()
+    return tokens

@@ -1,0 +1,125 @@
+"""The files of one Alertmanager, made from what was observed, and what is left out of them."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from msgspec import Struct
+
+from common.control.plan import Refused
+from prom_operator.config.alertmanager.base import base_config
+from prom_operator.config.alertmanager.fragment import ConfigFragment, config_fragment
+from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config, validate_config
+from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
+from prom_operator.config.errors import ConfigError, Skipped, as_config_error
+from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files
+from prom_operator.config.references import NOT_READ, references_in
+from prom_operator.config.yaml_text import dump_yaml
+from prom_operator.controllers.alertmanager.observation import Observation
+from prom_operator.server.objects import web
+from prom_operator.server.objects.web import WebConfig
+
+
+class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
+    """The files as they are wanted now."""
+
+    configuration: bytes
+    """gzip of the text."""
+    assets: tuple[dict[str, str], ...]
+    """TLS files, one mapping for each Secret."""
+    web_config: WebConfig
+    """How the web server answers."""
+    gossip: WebConfig | None
+    """How members talk to each other, where that is by TLS."""
+    skipped: tuple[Skipped, ...]
+    merged: int
+    """AlertmanagerConfigs that are part of the configuration."""
+    digest: str
+    """Of everything that pods mount and reload."""
+
+
+def build_files(observed: Observation) -> AlertmanagerFiles:
+    """Make the files. Raises Refused for what is wrong with the Alertmanager itself; a wrong AlertmanagerConfig is left
+    out.
+    """
+    skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
+    try:
+        text, assets = _base_config(observed)
+        settings = (
+            UNREAD_GLOBALS
+            if observed.user_config == NOT_READ
+            else validate_config(text, observed.context, _config_location(observed))
+        )
+        parts = list(_fragments(observed, settings, skipped))
+        if parts:
+            text = merge_config(text, parts)
+        web_config, gossip = web.web_config(observed), _cluster_tls(observed)
+    except ConfigError as problem:
+        raise Refused(problem.code, problem.message) from None
+    zipped = compress(text)
+    if len(zipped) > MAX_SECRET_BYTES:
+        raise Refused(
+            "ConfigurationTooLarge",
+            f"the configuration has {len(zipped)} bytes, compressed, and a Secret holds {MAX_SECRET_BYTES}: "
+            "select fewer AlertmanagerConfigs, and others by another Alertmanager",
+        )
+    files = dict(assets)
+    for part in parts:
+        files.update(part.assets)
+    chunks = tuple(pack_files(files.items()))
+    return AlertmanagerFiles(
+        configuration=zipped,
+        assets=chunks,
+        web_config=web_config,
+        gossip=gossip,
+        skipped=tuple(skipped),
+        merged=len(parts),
+        digest=_digest(observed, text, files),
+    )
+
+
+def _config_location(observed: Observation) -> str:
+    if observed.spec.alertmanager_configuration is not None:
+        return f"AlertmanagerConfig {observed.meta.namespace}/{observed.spec.alertmanager_configuration.name}"
+    return f"Secret {observed.meta.namespace}/{observed.configuration.name}, {observed.configuration.key}"
+
+
+def _base_config(observed: Observation) -> tuple[str, Mapping[str, str]]:
+    """What the user wrote."""
+    configured = observed.spec.alertmanager_configuration
+    if configured is not None:
+        if isinstance(observed.base, ConfigError) or observed.base is None:
+            why = observed.base or ConfigError("ReferenceMissing", "it is not there")
+            raise ConfigError(why.code, f"spec.alertmanagerConfiguration: {why.message}")
+        web.require_references(observed, configured.templates, "spec.alertmanagerConfiguration.templates: ")
+        return base_config(configured, observed.base, observed.context, observed.values)
+    return (NULL_RECEIVER_CONFIG if observed.user_config in ("", NOT_READ) else observed.user_config), {}
+
+
+def _fragments(observed: Observation, settings: Any, skipped: list[Skipped]) -> Iterator[ConfigFragment]:
+    for am_config in observed.am_configs:
+        try:
+            yield config_fragment(am_config, observed.context, settings, observed.values)
+        except Exception as error:
+            problem = as_config_error(error)
+            skipped.append(Skipped(am_config.ref, problem.code, problem.message))
+
+
+def _cluster_tls(observed: Observation) -> WebConfig | None:
+    configured = observed.spec.cluster_tls
+    if configured is None:
+        return None
+    web.require_references(observed, configured)
+    server = web.server_tls(configured.server, "server_", "spec.clusterTLS.server")
+    client = web.client_tls(configured.client, "client_", "spec.clusterTLS.client")
+    content = {"tls_server_config": server.content, "tls_client_config": client.content}
+    return WebConfig(content, (*server.sources, *client.sources))
+
+
+def _digest(observed: Observation, text: str, assets: Mapping[str, str]) -> str:
+    digest = hashlib.sha256(f"{observed.mounted}\0{dump_yaml(assets)}\0{text}".encode())
+    for reference in references_in(observed.spec.alertmanager_configuration, observed.meta.namespace):
+        digest.update(f"\0{observed.values.get(reference)}".encode())
+    return digest.hexdigest()[:16]

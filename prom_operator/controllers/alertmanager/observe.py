@@ -1,0 +1,99 @@
+"""Observe one Alertmanager: what it selects, what that refers to, and what runs. Reads caches only."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.resource import NAMESPACE
+from common.resources.kind import CustomResource
+from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.config.alertmanager.fragment import SelectedConfig
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.references import Reference, references_in
+from prom_operator.controllers.alertmanager import names
+from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
+from prom_operator.server.observation.selectors import Labels, matches, select_namespaces
+from prom_operator.server.observe import workload
+from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.views import AlertmanagerConfigView, find_referenced
+
+ALERTMANAGER_CONFIG = V1ALPHA1.resource
+
+
+async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+    """Look at one Alertmanager."""
+    spec: AlertmanagerSpec = resource.hub.spec
+    am_configs: list[SelectedConfig] = []
+    unreadable: list[tuple[ResourceRef, ConfigError]] = []
+    for item in _selected(key, spec, world):
+        if isinstance(item.am_config, ConfigError):
+            unreadable.append(
+                (ResourceRef(ALERTMANAGER_CONFIG.kind, item.metadata.namespace, item.metadata.name), item.am_config)
+            )
+        else:
+            am_configs.append(item.am_config)
+    base = _base_config(key, spec, world)
+    references = set(_references(key, spec))
+    references.update(
+        r for am_config in (*am_configs, base) if isinstance(am_config, SelectedConfig) for r in am_config.references
+    )
+    observed = Observation(
+        **workload.observe_workload(key, resource, world, cache, references, names.GOVERNING_SERVICE),
+        spec=spec,
+        am_configs=tuple(am_configs),
+        unreadable=tuple(unreadable),
+        base=base,
+        mounted=_secret_revision(key, spec, world),
+    )
+    return await workload.observe_pvcs(observed, world)
+
+
+def _selected(key: Key, spec: AlertmanagerSpec, world: World) -> Iterator[AlertmanagerConfigView]:
+    """What the selector takes, in the order in which prometheus-operator has their routes."""
+    if spec.alertmanager_config_selector is None:
+        return
+    store = world.store(ALERTMANAGER_CONFIG)
+    within = select_namespaces(spec.alertmanager_config_namespace_selector, key.namespace, _namespace_labels(world))
+    found = [item for namespace in within for item in store.of(namespace)]
+    base = spec.alertmanager_configuration
+    for item in sorted(found, key=lambda o: f"{o.metadata.namespace}/{o.metadata.name}"):
+        meta = item.metadata
+        is_base = base is not None and (meta.namespace, meta.name) == (key.namespace, base.name)
+        if not is_base and meta.deletion_timestamp is None and matches(spec.alertmanager_config_selector, meta.labels):
+            yield item
+
+
+def _namespace_labels(world: World) -> Mapping[str, Labels]:
+    """All namespaces with their labels; of files, those that something is in."""
+    known = {n.metadata.name: n.metadata.labels for n in world.store(NAMESPACE).all()}
+    if world.offline:
+        for item in world.store(ALERTMANAGER_CONFIG).all():
+            name = item.metadata.namespace
+            known.setdefault(name, {"kubernetes.io/metadata.name": name})
+    return known
+
+
+def _base_config(key: Key, spec: AlertmanagerSpec, world: World) -> SelectedConfig | ConfigError | None:
+    if spec.alertmanager_configuration is None:
+        return None
+    name = spec.alertmanager_configuration.name
+    found: AlertmanagerConfigView | None = world.store(ALERTMANAGER_CONFIG).get(key.namespace, name)
+    if found is None:
+        return ConfigError("ReferenceMissing", f"there is no AlertmanagerConfig {key.namespace}/{name}")
+    return found.am_config
+
+
+def _references(key: Key, spec: AlertmanagerSpec) -> Iterator[Reference]:
+    """What the Alertmanager itself refers to."""
+    if spec.alertmanager_configuration is None:
+        yield from references_in(config_secret_key(key.name, spec), key.namespace)
+    yield from references_in((spec.alertmanager_configuration, spec.web, spec.cluster_tls), key.namespace)
+
+
+def _secret_revision(key: Key, spec: AlertmanagerSpec, world: World) -> str:
+    """A changed state of it makes the pods' kubelets fetch it."""
+    found = find_referenced("Secret", key.namespace, config_secret_key(key.name, spec).name, world)
+    return "" if found is None else f"{found.metadata.uid} {found.metadata.resource_version}"

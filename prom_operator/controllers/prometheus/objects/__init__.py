@@ -1,0 +1,1 @@
+"""Builders of the objects that a Prometheus or PrometheusAgent owns."""

@@ -1,0 +1,162 @@
+"""The command line of Prometheus, by version and by what the resource asks for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from prom_operator.api.thanos import ThanosSidecar
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
+from prom_operator.config.version import Version
+from prom_operator.server.objects.pod import command_line
+from prom_operator.server.objects.web import WEB_CONFIG_FILE
+
+CONFIG_FILE = "/etc/prometheus/config_out/prometheus.env.yaml"
+DATA_DIR = "/prometheus"
+WEB_DIR = "/etc/prometheus/web_config"
+METADATA_FEATURE = "metadata-wal-records"
+"""Feature without which Prometheus refuses a remote write of message version 2.0."""
+
+
+def arguments(
+    spec: PrometheusSpec, version: Version, *, agent: bool = False, web_config_file: bool = False
+) -> list[str]:
+    """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
+
+    `web_config_file`: a file says how the web server answers.
+    """
+    return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args)
+
+
+def route_prefix(spec: PrometheusSpec) -> str:
+    """The path that everything is served under, without a slash at its end."""
+    prefix = spec.route_prefix.strip("/")
+    return f"/{prefix}" if prefix else ""
+
+
+def reloads_by_signal(spec: PrometheusSpec) -> bool:
+    """Whether it is made to reload by SIGHUP, for those who want nobody to be able to by HTTP."""
+    return spec.reload_strategy == "ProcessSignal"
+
+
+def _generated(
+    spec: PrometheusSpec, version: Version, agent: bool, web_config_file: bool
+) -> Iterator[tuple[str, str | None]]:
+    yield "config.file", CONFIG_FILE
+    yield from _agent_storage(spec) if agent else _storage(spec, version)
+    yield from _web(spec, version, web_config_file)
+    yield from _evaluation(spec, version)
+    features = list(spec.enable_features)
+    if agent and version >= (3, 0):
+        yield "agent", None
+    elif agent and "agent" not in features:
+        features.append("agent")
+    if _otlp_enabled(spec) and (2, 47) <= version < (3, 0):
+        features.append("otlp-write-receiver")
+    if (
+        version >= (2, 54)
+        and METADATA_FEATURE not in features
+        and any(e.message_version == "V2.0" for e in spec.remote_write)
+    ):
+        features.append(METADATA_FEATURE)
+    if features:
+        yield "enable-feature", ",".join(features)
+    if spec.log_level and spec.log_level != "info":
+        yield "log.level", spec.log_level
+    if spec.log_format and spec.log_format != "logfmt":
+        yield "log.format", spec.log_format
+
+
+def _otlp_enabled(spec: PrometheusSpec) -> bool:
+    """Whether it takes OpenTelemetry's metrics: where nothing is said, an otlp section is the wish for it."""
+    return spec.otlp is not None if spec.enable_otlp_receiver is None else spec.enable_otlp_receiver
+
+
+def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+    yield "storage.tsdb.path", DATA_DIR
+    retention = spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION)
+    if retention:
+        yield "storage.tsdb.retention.time", retention
+    if spec.retention_size:
+        yield "storage.tsdb.retention.size", spec.retention_size
+    if spec.wal_compression is not None:
+        yield f"{'' if spec.wal_compression else 'no-'}storage.tsdb.wal-compression", None
+    if spec.allow_overlapping_blocks and version < (2, 39):
+        yield "storage.tsdb.allow-overlapping-blocks", None
+    if duration := fixed_block_duration(spec):
+        yield "storage.tsdb.max-block-duration", duration
+        yield "storage.tsdb.min-block-duration", duration
+        if spec.tsdb is not None and spec.tsdb.out_of_order_time_window and version >= (2, 55):
+            # Blocks of late samples would be compacted all the same (prometheus-operator #6829).
+            yield "no-storage.tsdb.allow-overlapping-compaction", None
+
+
+def fixed_block_duration(spec: PrometheusSpec) -> str:
+    """How long a block is and stays where the server must not compact them; empty where it may.
+
+    Thanos uploads what a block is at first, and would upload a compacted one as well.
+    Source: Thanos, "Sidecar": compaction has to be off for uploads.
+    """
+    if spec.thanos is not None and (spec.disable_compaction or uploads_blocks(spec.thanos)):
+        return spec.thanos.block_duration or "2h"
+    return "2h" if spec.disable_compaction else ""
+
+
+def uploads_blocks(sidecar: ThanosSidecar) -> bool:
+    """Whether it sends blocks anywhere."""
+    return sidecar.object_storage_config is not None or bool(sidecar.object_storage_config_file)
+
+
+def _agent_storage(spec: PrometheusSpec) -> Iterator[tuple[str, str | None]]:
+    yield "storage.agent.path", DATA_DIR
+    if spec.wal_compression is not None:
+        yield f"{'' if spec.wal_compression else 'no-'}storage.agent.wal-compression", None
+
+
+def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Iterator[tuple[str, str | None]]:
+    if not reloads_by_signal(spec):
+        yield "web.enable-lifecycle", None
+    if version < (3, 0):
+        yield "web.console.templates", "/etc/prometheus/consoles"
+        yield "web.console.libraries", "/etc/prometheus/console_libraries"
+    if spec.listen_local:
+        yield "web.listen-address", "127.0.0.1:9090"
+    if spec.external_url:
+        yield "web.external-url", spec.external_url
+    yield "web.route-prefix", route_prefix(spec) or "/"
+    if spec.web is not None and spec.web.page_title is not None and version >= (2, 6):
+        yield "web.page-title", spec.web.page_title
+    if spec.web is not None and spec.web.max_connections is not None:
+        yield "web.max-connections", str(spec.web.max_connections)
+    if web_config_file:
+        yield "web.config.file", f"{WEB_DIR}/{WEB_CONFIG_FILE}"
+    if spec.enable_admin_api:
+        yield "web.enable-admin-api", None
+    if spec.enable_remote_write_receiver and version >= (2, 33):
+        yield "web.enable-remote-write-receiver", None
+    if spec.remote_write_receiver_message_versions and version >= (2, 54):
+        known = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
+        content = [known.get(v, v) for v in spec.remote_write_receiver_message_versions]
+        yield "web.remote-write-receiver.accepted-protobuf-messages", ",".join(content)
+    if _otlp_enabled(spec) and version >= (3, 0):
+        yield "web.enable-otlp-receiver", None
+
+
+def _evaluation(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+    query = spec.query
+    if query is not None:
+        if query.lookback_delta is not None:
+            yield "query.lookback-delta", query.lookback_delta
+        if query.max_concurrency is not None:
+            yield "query.max-concurrency", str(max(1, query.max_concurrency))
+        if query.max_samples:  # by 0, no query would be answered
+            yield "query.max-samples", str(query.max_samples)
+        if query.timeout:
+            yield "query.timeout", query.timeout
+    alert = spec.rules.alert
+    if alert.for_outage_tolerance is not None:
+        yield "rules.alert.for-outage-tolerance", alert.for_outage_tolerance
+    if alert.for_grace_period is not None:
+        yield "rules.alert.for-grace-period", alert.for_grace_period
+    if alert.resend_delay is not None:
+        yield "rules.alert.resend-delay", alert.resend_delay

@@ -1,0 +1,114 @@
+"""The files of one Prometheus, made from what was observed, and what is left out of them."""
+
+from __future__ import annotations
+
+import hashlib
+from collections.abc import Iterator, Sequence
+from functools import partial
+
+from msgspec import Struct
+
+from common.control.plan import Refused
+from prom_operator.config.errors import ConfigError, Skipped
+from prom_operator.config.packing import pack_files
+from prom_operator.config.prometheus.fragment import Monitor, ReferenceValues, ScrapeFragment, scrape_fragment
+from prom_operator.config.prometheus.generate import agent_config, server_config
+from prom_operator.config.prometheus.split import split_config
+from prom_operator.config.references import Reference, Resolver, references_in
+from prom_operator.config.rule_files.generate import rule_files
+from prom_operator.controllers.prometheus.objects.pod import RULES_DIR
+from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.server.objects import web
+from prom_operator.server.objects.web import WebConfig
+from prom_operator.server.observation.selectors import is_config_unmanaged
+
+
+class PrometheusFiles(Struct, frozen=True):
+    """The files as they are wanted now."""
+
+    configuration: tuple[bytes, ...]
+    """gzip of the text, and of further files with jobs where it is large; empty where the user writes it."""
+    rules: tuple[dict[str, str], ...]
+    """Rule files, one mapping for each ConfigMap; empty where no rules are selected at all."""
+    assets: tuple[dict[str, str], ...]
+    """TLS files, one mapping for each Secret."""
+    web_config: WebConfig
+    """How the web server answers."""
+    skipped: tuple[Skipped, ...]
+    jobs: int
+    rule_files: int
+    digest: str
+    """Of everything that pods mount."""
+
+
+def build_files(observed: Observation) -> PrometheusFiles:
+    """Make the files. Raises Refused for what is wrong with the Prometheus itself; a wrong monitor is left out."""
+    skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
+    fragments = list(scrape_fragments(observed, skipped))
+    rules = () if observed.spec.rule_selector is None else rule_files(observed.rule_sets, observed.context, skipped)
+    values = Resolver(observed.meta.namespace, observed.values)
+    directories = [f"{RULES_DIR}/{observed.names.rules_config_map(observed.name, n)}/*.yaml" for n in range(len(rules))]
+    web_config = _web_config(observed)
+    # Made in any case: what is wrong with the Prometheus is told before the user turns a selector on.
+    compressed = split_config(
+        partial(_render_config, observed, directories, values), fragments, observed.context.version, observed.job_files
+    )
+    files = dict(values.assets)
+    for item in fragments:
+        files.update(item.assets)
+    assets = tuple(pack_files(files.items()))
+    web_files = [{web.WEB_CONFIG_FILE: web_config.text}] if web_config.content else []
+    return PrometheusFiles(
+        configuration=() if is_config_unmanaged(observed.spec) else compressed,
+        rules=rules,
+        assets=assets,
+        web_config=web_config,
+        skipped=tuple(skipped),
+        jobs=sum(len(f.jobs) for f in fragments),
+        rule_files=sum(map(len, rules)),
+        digest=_digest(compressed, (*rules, *assets, *web_files)),
+    )
+
+
+def _web_config(observed: Observation) -> WebConfig:
+    try:
+        return web.web_config(observed)
+    except ConfigError as problem:
+        raise Refused(problem.code, f"spec: {problem.message}") from None
+
+
+def _render_config(
+    observed: Observation, directories: list[str], values: Resolver, fragments: Sequence[ScrapeFragment]
+) -> str:
+    try:
+        if observed.is_agent:
+            return agent_config(observed.name, observed.context, fragments, values)
+        return server_config(
+            observed.name, observed.spec, observed.context, fragments, directories, values, observed.retention
+        )
+    except ConfigError as problem:
+        raise Refused(problem.code, f"spec.{problem.message}") from None
+
+
+def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[ScrapeFragment]:
+    """The jobs of each monitor that can be taken; the others are added to `skipped`."""
+    inherited = (observed.spec.api_server_config, observed.spec.scrape_classes)
+    shared = tuple(sorted(set(references_in(inherited, observed.meta.namespace))))
+    for monitor in observed.monitors:
+        outcome = scrape_fragment(monitor, observed.context, _reference_values(monitor, shared, observed))
+        if isinstance(outcome, ConfigError):
+            skipped.append(Skipped(monitor.ref, outcome.code, outcome.message))
+        else:
+            yield outcome
+
+
+def _reference_values(monitor: Monitor, shared: tuple[Reference, ...], observed: Observation) -> ReferenceValues:
+    return tuple((reference, observed.values.get(reference)) for reference in (*monitor.references, *shared))
+
+
+def _digest(compressed: Sequence[bytes], files: tuple[dict[str, str], ...]) -> str:
+    digest = hashlib.sha256(b"".join(compressed))
+    for chunk in files:
+        for name, text in sorted(chunk.items()):
+            digest.update(f"\0{name}\0{text}".encode())
+    return digest.hexdigest()[:16]

@@ -1,0 +1,235 @@
+"""The pods of a Prometheus: containers, volumes, probes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any
+
+from msgspec.structs import replace
+
+from common.workload.manifests import container_security, pod_security
+from common.workload.pod_template import merge_pod_template
+from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
+from prom_operator.config.prometheus.generate import LOG_DIR, RUNTIME_SINCE, log_file
+from prom_operator.config.prometheus.http_client import CERTS_DIR
+from prom_operator.config.prometheus.split import job_file
+from prom_operator.config.version import Version
+from prom_operator.controllers.prometheus.objects.arguments import (
+    CONFIG_FILE,
+    DATA_DIR,
+    WEB_DIR,
+    arguments,
+    reloads_by_signal,
+    route_prefix,
+)
+from prom_operator.controllers.prometheus.objects.sidecar import sidecars
+from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.server.names import SHARD
+from prom_operator.server.objects import web
+from prom_operator.server.objects.manifests import TEMPLATES
+from prom_operator.server.objects.pod import GROUP, USER, data_mount, data_volumes, extra_volumes, image, pod_overrides
+from prom_operator.server.objects.reloader import Reloader
+from prom_operator.server.objects.web import WebConfig
+
+REPOSITORY = "quay.io/prometheus/prometheus"
+RULES_DIR = "/etc/prometheus/rules"
+GRACE_SECONDS = 600  # seconds; prometheus-operator's figure
+STARTUP_PERIOD_SECONDS = 3  # seconds between looks at a server that starts
+MAX_STARTUP_SECONDS = 900  # seconds for the replay of the write-ahead log, where nothing is said
+RUNTIME_INFO = "api/v1/status/runtimeinfo"
+LOG_VOLUME = "log-file"
+"""prometheus-operator's name: users' containers mount it to read the logs."""
+
+
+def pod_template(
+    observed: Observation,
+    shard: int,
+    parts: Sequence[str],
+    rule_maps: Sequence[str],
+    assets: Sequence[str],
+    web_config: WebConfig,
+) -> dict[str, Any]:
+    """The pod template of a shard, with what the user wants changed in it.
+
+    `parts` are the Secrets with the configuration, `web_config` is how the web server does.
+    """
+    assert observed.version is not None  # noqa: S101 - refused before
+    spec, version = observed.spec, observed.version
+    directories = [f"{RULES_DIR}/{m}" for m in rule_maps]
+    rule_mounts = [{"name": m, "mountPath": f} for m, f in zip(rule_maps, directories, strict=True)]
+    web_file, web_mounts = web_config.for_reloader(WEB_DIR)
+    reload_path = RUNTIME_INFO if reloads_by_signal(spec) else "-/reload"
+    reloader = Reloader(
+        config_file="/etc/prometheus/config/prometheus.yaml.gz",
+        output_file=CONFIG_FILE,
+        url=f"{web_config.scheme}://localhost:9090{route_prefix(spec)}/{reload_path}",
+        by_signal=reloads_by_signal(spec),
+        watched=directories,
+        mounts=[*_RELOADER_MOUNTS, *web_mounts, *rule_mounts],
+        pull_policy=spec.image_pull_policy or "IfNotPresent",
+        log_level=spec.log_level,
+        log_format=spec.log_format,
+        listen_local=spec.listen_local,
+        shard=shard,
+        web=web_file,
+    )
+    generated = TEMPLATES.render(
+        "pod",
+        labels=_labels(observed, shard),
+        annotations={"kubectl.kubernetes.io/default-container": "prometheus"},
+        service_account=spec.service_account_name,
+        share_process_namespace=reloads_by_signal(spec),
+        automount=spec.automount_service_account_token is not False,
+        pod_security=spec.security_context or pod_security(USER, GROUP),
+        container_security=container_security(),
+        grace=GRACE_SECONDS if spec.termination_grace_period_seconds is None else spec.termination_grace_period_seconds,
+        init_reloader=reloader.init_container(),
+        reloader=reloader.container(),
+        image=image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
+        pull_policy=spec.image_pull_policy or "IfNotPresent",
+        arguments=arguments(spec, version, agent=observed.is_agent, web_config_file=bool(web_config.content)),
+        environment=list(_environment(spec, version)),
+        port=spec.port_name or "web",
+        listen_local=spec.listen_local,
+        resources=spec.resources or {},
+        **_probes(spec, version, web_config.scheme),
+        mounts=[*_mounts(observed), *([web.web_mount(WEB_DIR)] if web_config.content else []), *rule_mounts],
+        volumes=[*_volumes(observed, parts[0], rule_maps, assets), *_web_volumes(observed, web_config)],
+        sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed))),
+    )
+    spread = [
+        _spread_constraint(item, observed.names.pod_selector(observed.name, shard))
+        for item in spec.topology_spread_constraints
+    ]
+    pod = merge_pod_template(generated, pod_overrides(replace(spec, topology_spread_constraints=spread)))
+    for number, secret in enumerate(parts[1:], start=1):
+        pod = {**pod, "spec": _with_job_file(pod["spec"], reloader, number, secret)}
+    return pod
+
+
+def _with_job_file(pod: Mapping[str, Any], first: Reloader, number: int, secret: str) -> dict[str, Any]:
+    """A config reloader unpacks one file, so each part has its own: with the image and variables of the first."""
+    volume = f"config-{number}"
+    config_file, output_file = _RELOADER_MOUNTS
+    mounts = [{**config_file, "name": volume}, output_file]
+    its = replace(first, output_file=job_file(number), watched=(), mounts=mounts, web="", listens=False)
+    content = {**pod, "volumes": [*pod["volumes"], {"name": volume, "secret": {"secretName": secret}}]}
+    for field_path, own in (("initContainers", its.init_container()), ("containers", its.container())):
+        configured = {
+            k: c[k] for c in pod[field_path] if c["name"] == own["name"] for k in _SHARED_RELOADER_FIELDS if k in c
+        }
+        content[field_path] = [*pod[field_path], {**own, **configured, "name": f"{own['name']}-{number}"}]
+    return content
+
+
+def _spread_constraint(constraint: Mapping[str, Any], own: Mapping[str, str]) -> dict[str, Any]:
+    """A constraint with the labels of the pods that it counts: `additionalLabelSelectors` is not Kubernetes' own field.
+
+    OnResource means those of all shards, OnShard those of the same one.
+    """
+    content = dict(constraint)
+    if (which := content.pop("additionalLabelSelectors", None)) is None:
+        return content
+    configured = content.get("labelSelector") or {}
+    labels = {name: value for name, value in own.items() if which != "OnResource" or name != SHARD}
+    return {
+        **content,
+        "labelSelector": {**configured, "matchLabels": {**(configured.get("matchLabels") or {}), **labels}},
+    }
+
+
+_SHARED_RELOADER_FIELDS = ("image", "imagePullPolicy", "command", "env", "envFrom", "resources", "securityContext")
+_RELOADER_MOUNTS = (
+    {"name": "config", "mountPath": "/etc/prometheus/config"},
+    {"name": "config-out", "mountPath": "/etc/prometheus/config_out"},
+)
+
+
+def _labels(observed: Observation, shard: int) -> dict[str, str]:
+    return {
+        **observed.names.owned_labels(observed.name),
+        **observed.names.pod_selector(observed.name, shard),
+        "app.kubernetes.io/version": str(observed.version),
+    }
+
+
+def _environment(spec: PrometheusSpec, version: Version) -> Iterator[dict[str, str]]:
+    """The configuration file says it to later releases."""
+    if spec.runtime is not None and spec.runtime.go_gc is not None and version < RUNTIME_SINCE:
+        yield {"name": "GOGC", "value": str(spec.runtime.go_gc)}
+
+
+def _probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
+    ready, healthy = (_probe_handler(path, spec, version, scheme) for path in ("ready", "healthy"))
+    longest = spec.maximum_startup_duration_seconds or MAX_STARTUP_SECONDS
+    return {
+        "startup_probe": {
+            **ready, "timeoutSeconds": 3, "periodSeconds": STARTUP_PERIOD_SECONDS,
+            "failureThreshold": -(-longest // STARTUP_PERIOD_SECONDS),
+        },
+        "liveness_probe": {**healthy, "timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 6},
+        "readiness_probe": {**ready, "timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3},
+    }  # fmt: skip
+
+
+def _probe_handler(what: str, spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
+    if not spec.listen_local:
+        port = spec.port_name or "web"
+        return {"httpGet": {"path": f"{route_prefix(spec)}/-/{what}", "port": port, "scheme": scheme.upper()}}
+    # Nothing outside the pod reaches it then; both tools are in upstream's image.
+    url = f"{scheme}://localhost:9090{route_prefix(spec)}"
+    if scheme == "https":
+        return {"exec": {"command": ["wget", "-q", "--no-check-certificate", "-O", "/dev/null", f"{url}/-/{what}"]}}
+    if version >= (2, 44):
+        return {"exec": {"command": ["/bin/promtool", "check", what, f"--url={url}"]}}
+    return {"exec": {"command": ["wget", "-q", "-O", "/dev/null", f"{url}/-/{what}"]}}
+
+
+def _data_mount(observed: Observation) -> dict[str, Any]:
+    return data_mount(observed.spec.storage, observed.names.database_volume(observed.name), DATA_DIR, "prometheus-db")
+
+
+def _web_volumes(observed: Observation, web_config: WebConfig) -> list[Mapping[str, Any]]:
+    return (
+        [web.web_volume("web-config", observed.names.web_secret(observed.name), web_config)]
+        if web_config.content
+        else []
+    )
+
+
+def _mounts(observed: Observation) -> list[dict[str, Any]]:
+    spec = observed.spec
+    mounts = [
+        {"name": "config-out", "mountPath": "/etc/prometheus/config_out", "readOnly": True},
+        {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True},
+        _data_mount(observed),
+        *spec.volume_mounts,
+    ]
+    mounts += extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
+    if _needs_log_volume(spec):
+        mounts.append({"name": LOG_VOLUME, "mountPath": LOG_DIR})
+    return mounts
+
+
+def _volumes(
+    observed: Observation, config: str, rule_maps: Sequence[str], assets: Sequence[str]
+) -> list[dict[str, Any]]:
+    spec = observed.spec
+    volumes: list[dict[str, Any]] = [
+        {"name": "config", "secret": {"secretName": config}},
+        # Optional, so that it is there before the first monitor with TLS: that one restarts nothing.
+        {"name": "tls-assets", "projected": {"sources": [{"secret": {"name": a, "optional": True}} for a in assets]}},
+        # In memory: the file holds credentials.
+        {"name": "config-out", "emptyDir": {"medium": "Memory"}},
+        *({"name": m, "configMap": {"name": m}} for m in rule_maps),
+        *extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
+    ]
+    volumes += data_volumes(spec.storage, observed.names.database_volume(observed.name))
+    if _needs_log_volume(spec):
+        volumes.append({"name": LOG_VOLUME, "emptyDir": {}})
+    return volumes
+
+
+def _needs_log_volume(spec: PrometheusSpec) -> bool:
+    """Whether a log is a bare name. Prometheus refuses its configuration for one whose folder is not there."""
+    return any(path and log_file(path) != path for path in (spec.query_log_file, spec.scrape_failure_log_file))

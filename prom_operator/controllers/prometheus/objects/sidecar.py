@@ -1,0 +1,88 @@
+"""The Thanos sidecar of a server, with prometheus-operator's names and ports."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping
+from typing import Any
+
+from common.control.plan import Refused
+from common.workload.manifests import container_security
+from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.version import parse
+from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR, route_prefix, uploads_blocks
+from prom_operator.server.objects.pod import THANOS_REPOSITORY, Arguments, command_line, grpc_tls_flags, image
+
+GRPC_PORT, HTTP_PORT = 10901, 10902
+
+
+def sidecars(spec: PrometheusSpec, scheme: str, database: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+    """The container, where one is asked for. `scheme` is how the server answers, `database` the mount of its data.
+
+    Raises Refused where it refers to a Secret without saying which.
+    """
+    desired = spec.thanos
+    if desired is None:
+        return
+    storage = None if desired.object_storage_config_file else desired.object_storage_config
+    tracing = None if desired.tracing_config_file else desired.tracing_config
+    yield {
+        "name": "thanos-sidecar",
+        "image": image(desired, desired.version or DEFAULT_VERSION, THANOS_REPOSITORY),
+        "imagePullPolicy": spec.image_pull_policy or "IfNotPresent",
+        "args": ["sidecar", *command_line(list(_arguments(desired, spec, scheme)), desired.additional_args)],
+        "env": [
+            *_secret_env("OBJSTORE_CONFIG", storage, "objectStorageConfig"),
+            *_secret_env("TRACING_CONFIG", tracing, "tracingConfig"),
+        ],
+        "ports": [{"name": "http", "containerPort": HTTP_PORT}, {"name": "grpc", "containerPort": GRPC_PORT}],
+        "resources": desired.resources or {},
+        "securityContext": container_security(),
+        "terminationMessagePolicy": "FallbackToLogsOnError",
+        "volumeMounts": [*desired.volume_mounts, *([dict(database)] if uploads_blocks(desired) else [])],
+    }
+
+
+def _secret_env(name: str, configured: Mapping[str, Any] | None, field: str) -> Iterator[dict[str, Any]]:
+    """A key of a Secret, which the operator itself never reads. The Helm chart's values have it one level deeper."""
+    if configured is None:
+        return
+    key = configured.get("existingSecret") or configured
+    if not isinstance(key, Mapping) or not key.get("name") or not key.get("key"):
+        raise Refused("InvalidSpec", f"spec.thanos.{field}: needs the name and the key of a Secret")
+    yield {"name": name, "valueFrom": {"secretKeyRef": {k: key[k] for k in ("name", "key", "optional") if k in key}}}
+
+
+def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> Arguments:
+    yield "prometheus.url", f"{scheme}://localhost:9090{route_prefix(spec) or '/'}"
+    if scheme == "https":
+        # Within the pod; the certificate is made for other names than localhost.
+        yield "prometheus.http-client", '{"tls_config": {"insecure_skip_verify":true}}'
+    yield "grpc-address", f"{'127.0.0.1' if desired.listen_local or desired.grpc_listen_local else ''}:{GRPC_PORT}"
+    yield "http-address", f"{'127.0.0.1' if desired.listen_local or desired.http_listen_local else ''}:{HTTP_PORT}"
+    if uploads_blocks(desired):
+        yield "tsdb.path", DATA_DIR
+    yield from _files(desired)
+    version = parse(desired.version or DEFAULT_VERSION)
+    for since, name, value in (
+        ((0, 0), "log.level", desired.log_level or spec.log_level),
+        ((0, 0), "log.format", desired.log_format or spec.log_format),
+        ((0, 0), "min-time", desired.min_time),
+        ((0, 0), "prometheus.ready_timeout", desired.ready_timeout),
+        ((0, 29), "prometheus.get_config_interval", desired.get_config_interval),
+        ((0, 29), "prometheus.get_config_timeout", desired.get_config_timeout),
+    ):
+        if value and (version is None or version >= since):
+            yield name, value
+
+
+def _files(desired: ThanosSidecar) -> Arguments:
+    if desired.object_storage_config_file:
+        yield "objstore.config-file", desired.object_storage_config_file
+    elif desired.object_storage_config is not None:
+        yield "objstore.config", "$(OBJSTORE_CONFIG)"
+    if desired.tracing_config_file:
+        yield "tracing.config-file", desired.tracing_config_file
+    elif desired.tracing_config is not None:
+        yield "tracing.config", "$(TRACING_CONFIG)"
+    yield from grpc_tls_flags(desired.grpc_server_tls_config)

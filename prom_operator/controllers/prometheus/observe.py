@@ -1,0 +1,82 @@
+"""Observe a Prometheus from the caches: what it selects, what it references, and what runs."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Object
+from common.kube.resource import PVC, SECRET, Resource
+from common.resources.kind import CustomResource
+from prom_operator.api.agent import PrometheusAgentSpec, as_server
+from prom_operator.api.v1 import CommonSpec, PrometheusSpec
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.prometheus.fragment import Monitor
+from prom_operator.config.references import Reference, references_in
+from prom_operator.controllers.prometheus.observation import Observation
+from prom_operator.server.names import BY_KIND, PrometheusNames
+from prom_operator.server.observation.selectors import is_config_unmanaged
+from prom_operator.server.observe import selection, workload
+from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.views import effective_resources, find_referenced
+
+
+async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+    """Look at one Prometheus, be it a server or an agent."""
+    names, desired = BY_KIND[key.kind], resource.hub.spec
+    spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
+    known = selection.namespace_labels(spec, world)
+    unreadable: list[tuple[ResourceRef, ConfigError]] = []
+    monitors = selection.selected_monitors(key, spec, world, known, unreadable)
+    rule_sets = selection.selected_rules(key, spec, world, known, unreadable)
+    observed = Observation(
+        **workload.observe_workload(
+            key, resource, world, cache, _references(key, spec, monitors), names.governing_service
+        ),
+        names=names,
+        spec=spec,
+        mode=(desired.mode or "") if isinstance(desired, PrometheusAgentSpec) else "",
+        monitors=monitors,
+        rule_sets=rule_sets,
+        unreadable=tuple(unreadable),
+        told=selection.reported_bindings(key, world, cache),
+        configured=_has_config_secret(key, names, world),
+        sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
+    )
+    return await workload.observe_pvcs(observed, world)
+
+
+def _references(key: Key, spec: PrometheusSpec, monitors: Iterable[Monitor]) -> frozenset[Reference]:
+    own = (
+        spec.scrape_classes, spec.api_server_config, spec.alerting, spec.remote_write, spec.remote_read,
+        spec.additional_scrape_configs, spec.additional_alert_relabel_configs, spec.additional_alert_manager_configs,
+        spec.tracing_config, spec.web,
+    )  # fmt: skip
+    found = set(references_in(own, key.namespace))
+    for monitor in monitors:
+        found.update(monitor.references)
+    return frozenset(found)
+
+
+def _is_sibling(key: Key, item: CustomResource) -> bool:
+    return item.metadata.namespace == key.namespace and item.metadata.deletion_timestamp is None
+
+
+def _has_sidecar(item: CustomResource) -> bool:
+    return getattr(item.spec, "thanos", None) is not None
+
+
+def _has_config_secret(key: Key, names: PrometheusNames, world: World) -> bool:
+    return find_referenced("Secret", key.namespace, names.config_secret(key.name), world) is not None
+
+
+def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]]:
+    """Its PVCs, and the configuration Secret if the user writes it."""
+    for pvc in world.owned(key, PVC):
+        yield PVC, pvc
+    resource = world.resource(key)
+    if resource is not None and isinstance(resource.spec, CommonSpec) and is_config_unmanaged(resource.spec):
+        secret = world.store(SECRET).get(key.namespace, BY_KIND[key.kind].config_secret(key.name))
+        if secret is not None:
+            yield SECRET, secret

@@ -1,0 +1,248 @@
+"""Rules for a Prometheus: validate the spec, report the status, and apply its files and StatefulSets."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+from typing import Any
+
+from common.control.plan import Condition, Plan, Refused, Step, apply_all
+from common.kube.quantity import QuantityError
+from common.kube.quantity import parse as parse_quantity
+from common.kube.resource import SECRET
+from prom_operator.config.packing import compress
+from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE
+from prom_operator.config.syntax import duration_ms, size_bytes
+from prom_operator.config.version import Version, parse
+from prom_operator.controllers.prometheus.objects import manifests
+from prom_operator.controllers.prometheus.objects.files import PrometheusFiles, build_files
+from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
+from prom_operator.server import names
+from prom_operator.server.objects import manifests as service
+from prom_operator.server.observation.calls import CreateConfiguration
+from prom_operator.server.rules import status
+from prom_operator.server.rules.adoption import drop_stale_keys, plan_adoption, replace_adopted
+from prom_operator.server.rules.files import delete_unused, refresh_pods
+from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
+from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
+from prom_operator.server.rules.storage import refuse_shrinking
+from prom_operator.server.rules.validation import refuse_headers, refuse_name
+
+MIN_VERSION = Version(2, 0, 0)
+WEB_CONFIG_SINCE = Version(2, 24, 0)
+HEADERS_SINCE = Version(2, 31, 0)
+AGENT_SINCE = Version(2, 32, 0)
+MAX_MAJOR = 3
+MIN_DOWNGRADE_FROM_V3 = Version(2, 55, 0)
+"""The first release that is promised to read what 3.x writes. Source: Prometheus, "Prometheus 3.0 migration guide"."""
+
+
+def refuse_invalid(observed: Observation) -> None:
+    """Raises Refused for the first thing that is wrong."""
+    for check in (
+        _check_shards,
+        _check_name,
+        _check_version,
+        _check_agent,
+        _check_web,
+        _check_downgrade,
+        _check_durations,
+        _check_sizes,
+        refuse_shrinking,
+    ):
+        check(observed)
+    refuse_invalid_percentage(observed)
+
+
+def _check_shards(observed: Observation) -> None:
+    if observed.spec.shards > MAX_SHARDS:
+        raise Refused(
+            "InvalidSpec", f"spec.shards: {observed.spec.shards} are more than the {MAX_SHARDS} that are possible"
+        )
+
+
+def _check_name(observed: Observation) -> None:
+    refuse_name(observed, observed.names.stateful_set(observed.name, observed.shard_count - 1))
+
+
+def _check_version(observed: Observation) -> None:
+    version = observed.version
+    if version is None:
+        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v3.5.0")
+    if version < MIN_VERSION or version.major > MAX_MAJOR:
+        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; ask for 2.x or 3.x")
+
+
+def _check_agent(observed: Observation) -> None:
+    assert observed.version is not None  # noqa: S101 - checked before
+    if observed.is_agent and observed.version < AGENT_SINCE:
+        raise Refused(
+            "UnsupportedVersion", f"spec.version: {observed.version} has no agent; ask for {AGENT_SINCE} or later"
+        )
+    if observed.mode not in ("", "StatefulSet"):
+        raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; leave it out for StatefulSets")
+
+
+def _check_web(observed: Observation) -> None:
+    """An older release would answer by HTTP, and say nothing."""
+    assert observed.version is not None  # noqa: S101 - checked before
+    web = observed.spec.web
+    if web is not None and (web.tls_config or web.http_config) and observed.version < WEB_CONFIG_SINCE:
+        raise Refused(
+            "UnsupportedVersion",
+            f"spec.version: {observed.version} knows neither web.tlsConfig nor web.httpConfig; "
+            f"ask for {WEB_CONFIG_SINCE}",
+        )
+    refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
+
+
+def _check_downgrade(observed: Observation) -> None:
+    """3.x may write an index that a release before 2.55 cannot read: it would not start, with all its data there.
+
+    None up to 3.16 does so yet, and 2.53 was seen to read all of 3.5's; which later one will, nobody has said.
+    """
+    assert observed.version is not None  # noqa: S101 - checked before
+    runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
+    if runs is not None and runs.major >= 3 and observed.version < MIN_DOWNGRADE_FROM_V3:
+        raise Refused(
+            "DowngradeNotPossible",
+            f"spec.version: {observed.version} cannot read what {runs} wrote; go back to {MIN_DOWNGRADE_FROM_V3} first",
+        )
+
+
+def _check_durations(observed: Observation) -> None:
+    spec = observed.spec
+    intervals = (("scrapeInterval", spec.scrape_interval), ("evaluationInterval", spec.evaluation_interval))
+    for path, text in intervals:
+        if text and not duration_ms(text):
+            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 30s")
+    timeout = duration_ms(spec.scrape_timeout) if spec.scrape_timeout else None
+    interval = duration_ms(spec.scrape_interval or "30s")
+    if timeout is not None and interval is not None and timeout > interval:
+        raise Refused(
+            "InvalidSpec",
+            f"spec.scrapeTimeout {spec.scrape_timeout} is longer than spec.scrapeInterval {spec.scrape_interval}",
+        )
+
+
+def _check_sizes(observed: Observation) -> None:
+    spec = observed.spec
+    for path, text in (
+        ("retentionSize", spec.retention_size),
+        ("bodySizeLimit", spec.body_size_limit),
+        ("enforcedBodySizeLimit", spec.enforced_body_size_limit),
+    ):
+        if text and size_bytes(text) is None:
+            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a size such as 10GB")
+
+
+def refuse_invalid_percentage(observed: Observation) -> None:
+    """Raise Refused for a percentage with which Prometheus would reject the whole configuration."""
+    configured = observed.spec.retention_percentage
+    try:
+        valid = 0 <= parse_quantity(configured or 0) <= 100
+    except QuantityError:
+        valid = False
+    if not valid:
+        raise Refused(
+            "InvalidSpec", f"spec.retentionPercentage: {configured!r} is not a number from 0 to 100, such as 80"
+        )
+
+
+def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None:
+    """Raise Refused if pods before 3.11 would share the configuration file with pods that have no retention flags.
+
+    The former do not start if the file sets the retention. The latter delete all but 15 days if it does not.
+    `kept` are the StatefulSets whose pods stay as prometheus-operator made them.
+    """
+    adopted = observed.version_without_retention_flags
+    if (
+        adopted is None
+        or observed.version is None
+        or observed.version >= RETENTION_IN_FILE_SINCE
+        or set(observed.stateful_sets) <= set(kept)
+    ):
+        return
+    raise Refused(
+        "DowngradeNotPossible",
+        f"spec.version: starting {observed.version} would reset the retention of the {adopted} pods that "
+        f"prometheus-operator created to 15 days. Set spec.version to v{adopted} and add an annotation to "
+        "spec.podMetadata.annotations. Lower the version after all pods have restarted",
+    )
+
+
+def prometheus_status(observed: Observation) -> dict[str, Any]:
+    """The status without conditions."""
+    selector = {k: v for k, v in observed.names.pod_selector(observed.name, 0).items() if k != names.SHARD}
+    shards = [{"shardID": str(n), **status.shard_counts(observed, n)} for n in range(observed.shard_count)]
+    return {**status.workload_status(observed, selector), "shards": observed.shard_count, "shardStatuses": shards}
+
+
+def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> Iterator[Condition]:
+    """How it is, then what a person should know."""
+    yield available_condition(observed)
+    if not rendered.configuration:
+        secret = observed.names.config_secret(observed.name)
+        message = f"no selector for monitors is set, so Secret {secret} is yours to write"
+        yield Condition("Reconciled", "True", "ConfigurationUnmanaged", message)
+    else:
+        yield Condition(
+            "Reconciled", "True", "Applied", f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"
+        )
+    yield config_complete(rendered.skipped, "monitor and rule")
+    yield from ignored_field_conditions(observed)
+
+
+def ignored_field_conditions(observed: Observation) -> Iterator[Condition]:
+    """Fields that are set and that nothing is done with."""
+    ignored = ignored_fields(observed)
+    if ignored:
+        message = f"set, and not acted on by this release: {', '.join(ignored)}"
+        yield Condition("FieldsNotActedOn", "True", "NotActedOn", message)
+
+
+def ignored_fields(observed: Observation) -> tuple[str, ...]:
+    """Their paths."""
+    return ("spec.shardRetentionPolicy.retain",) if (observed.spec.shard_retention_policy or {}).get("retain") else ()
+
+
+def apply(observed: Observation) -> Plan:
+    """Apply every object; where nothing differs nothing is written."""
+    rendered = build_files(observed)
+    files, web_files = list(manifests.files(observed, rendered)), list(manifests.web_files(observed, rendered))
+    desired = list(manifests.stateful_sets(observed, rendered))
+    # A shard more would be ours, and could not share that file with theirs.
+    adoption = plan_adoption(observed, desired, files, [*web_files, observed.shard_count] if web_files else [])
+    refuse_mixed_retention(observed, adoption.kept)
+    if (plan := replace_adopted(observed, adoption)) is not None:
+        return plan
+    if not adoption.kept:
+        files += web_files
+    now, waiting = one_shard_at_a_time(observed, [m for m in desired if m["metadata"]["name"] not in adoption.kept])
+    recreated = {*immutable_changes(observed), *adoption.replaced}
+    servers = [*(m for m in now if m["metadata"]["name"] not in recreated), *manifests.governing_service(observed)]
+    mounted = {(f["kind"], f["metadata"]["name"]) for f in files}
+    mounted.update((SECRET.kind, name) for name in manifests.config_secrets(observed, rendered))
+    refresh, requeue_after = refresh_pods(observed, rendered.digest)
+    selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
+    return Plan(
+        steps=(
+            *_create_empty_config(observed, rendered),
+            *apply_all(files, "write configuration and rules" if observed.shards else "create the servers"),
+            *apply_all(servers, "as the resource says" if observed.shards else "create the servers"),
+            *adoption.steps,
+            *drop_stale_keys(observed, files),
+            *delete_unused(observed, mounted, desired),
+            *refresh,
+            *update_bindings(observed.told, rendered.skipped, selected),
+        ),
+        conditions=tuple(prometheus_conditions(observed, rendered)),
+        reasons=(*([waiting] if waiting else []), *adoption.reasons),
+        requeue_after=service.requeue_for_ownership(observed, requeue_after),
+    )
+
+
+def _create_empty_config(observed: Observation, rendered: PrometheusFiles) -> Iterator[Step]:
+    """Where nothing is selected the user writes the configuration; the pods need it to be there all the same."""
+    if not rendered.configuration and not observed.configured:
+        empty = manifests.config_secret(observed, observed.names.config_secret(observed.name), compress(""))
+        yield Step(CreateConfiguration(empty), "make room for a configuration of yours")

@@ -1,0 +1,27 @@
+"""Carry out the calls of a restore. Each can be cut off anywhere and made again."""
+
+from __future__ import annotations
+
+from contextlib import suppress
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Call
+from common.kube.client import Client
+from common.kube.errors import Conflict
+from common.snapshot.act import create_restored_cluster
+from common.snapshot.restore import CreateCluster
+from prom_operator.api.v1 import PROMETHEUS
+from prom_operator.controllers.restore.observation import CreateClaim
+
+
+async def act(call: Call, key: Key, world: World, client: Client) -> None:
+    """Make a claim, or the Prometheus."""
+    match call:
+        case CreateClaim(claim=pvc):
+            with suppress(Conflict):
+                await client.create(pvc)
+        case CreateCluster():
+            await create_restored_cluster(call, PROMETHEUS, client)
+        case _:
+            raise TypeError(f"{key.kind} has no call {type(call).__name__}")

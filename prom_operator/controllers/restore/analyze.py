@@ -1,0 +1,120 @@
+"""PrometheusRestore: fill the volumes first, and only then make the Prometheus that takes them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from common.control.condition import timestamp
+from common.control.plan import Apply, Condition, Plan, Reason, Step
+from common.resources.kind import MAX_LABEL_LENGTH
+from common.snapshot.jobs import build_job, on_demand_job_name
+from common.snapshot.on_demand import FINAL_PHASES, final_condition, in_progress_plan, status_with_start_time
+from common.snapshot.restore import create_cluster_call
+from common.workload.names import MAX_NAME_LENGTH
+from prom_operator.api.v1 import PROMETHEUS
+from prom_operator.controllers.restore.objects import restore_pvc, restore_task
+from prom_operator.controllers.restore.observation import (
+    MAX_VOLUMES,
+    CreateClaim,
+    RestoreObservation,
+    RestoreRun,
+    SnapshotLocation,
+)
+from prom_operator.controllers.snapshot.replica import volume_blocker
+from prom_operator.server import names
+
+POLL_SECONDS, RETRY_SECONDS = (
+    3.0,
+    10.0,
+)  # seconds between looks: while something happens, and for what no watch tells of
+
+
+def analyze_restore(observed: RestoreObservation) -> Plan:
+    """The next steps for one PrometheusRestore.
+
+    The Prometheus knows nothing of the restore: no init container stays in its pods, which would need the bucket at
+    each start of a new volume, for ever.
+    """
+    if observed.status.get("phase") in FINAL_PHASES:
+        return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
+    if observed.created_by == observed.meta.uid:
+        return _finished(observed)
+    if (problem := _permanent_failure(observed)) is not None:
+        return _finished(observed, problem)
+    if isinstance(observed.location, str):
+        return _in_progress(observed, Reason("SourceMissing", observed.location))
+    if observed.secret_missing:
+        secret = observed.location.destination.secret_name
+        return _in_progress(observed, Reason("SecretMissing", f"the Secret {secret} is not there; create it"))
+    return _restore(observed, observed.location)
+
+
+def _permanent_failure(observed: RestoreObservation) -> Reason | None:
+    """What no waiting mends."""
+    name, template = observed.spec.prometheus_name, observed.template
+    if len(observed.key.name) > MAX_LABEL_LENGTH:
+        return Reason("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    if observed.created_by is not None:
+        return Reason("PrometheusExists", f"there is a Prometheus {name}; a restore makes a new one: name another")
+    if isinstance(template, str):
+        return Reason("InvalidTemplate", template.replace("spec", "spec.template", 1))
+    if (reason := volume_blocker(name, template)) is not None:
+        return reason
+    if len(names.SERVER.stateful_set(name, max(1, template.shards) - 1)) > MAX_NAME_LENGTH:
+        return Reason("NameTooLong", f"spec.prometheusName: {name} leaves no room for a revision in its pods' labels")
+    if not observed.replicas:
+        return Reason("InvalidTemplate", f"spec.template: more than {MAX_VOLUMES} replicas in all shards")
+    return next((Reason(r.result.reason, r.result.message) for r in observed.runs if r.ended and not r.succeeded), None)
+
+
+def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
+    """A claim and a Job for each replica; when all are filled, the Prometheus."""
+    runs = {run.name: run for run in observed.runs}
+    desired = {on_demand_job_name(observed.meta, f"promrestore-{r.shard}-{r.number}"): r for r in observed.replicas}
+    filled = {name for name, run in runs.items() if run.succeeded}  # a claim without labels of ours is not seen
+    missing = (r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in filled)
+    steps = [Step(CreateClaim(restore_pvc(replica, observed.meta)), "a volume for the data") for replica in missing]
+    steps += [
+        Step(
+            Apply(build_job(name, restore_task(replica, location, observed.meta, observed.spec, observed.image))),
+            "a snapshot is put back",
+        )
+        for name, replica in desired.items()
+        if name not in runs
+    ]
+    if steps:
+        return _in_progress(observed, Reason("Restoring", "volumes are filled"), *steps)
+    pending = [run for run in runs.values() if not run.ended]
+    if pending:
+        return _in_progress(observed, _waiting_for(pending))
+    name = observed.spec.prometheus_name
+    call = create_cluster_call(PROMETHEUS, observed.key.namespace, name, observed.meta.uid, observed.spec.template)
+    return _in_progress(observed, Reason("Restoring", f"{name} is made"), Step(call, "its data is there"))
+
+
+def _waiting_for(pending: list[RestoreRun]) -> Reason:
+    stuck = next((run for run in pending if run.problem), None)
+    if stuck is not None:
+        return Reason("DoesNotStart", f"{stuck.name}: {stuck.problem}")
+    return Reason("Restoring", f"volumes are filled: {len(pending)} to go")
+
+
+def _in_progress(observed: RestoreObservation, reason: Reason, *steps: Step) -> Plan:
+    started = bool(steps or observed.runs)
+    status = status_with_start_time(
+        observed.status, observed.now, "Restoring" if started else "Pending", reason.message
+    )
+    return in_progress_plan(reason.code, status, steps, POLL_SECONDS if started else RETRY_SECONDS)
+
+
+def _finished(observed: RestoreObservation, problem: Reason | None = None) -> Plan:
+    phase, message = ("Succeeded", "") if problem is None else ("Failed", f"{problem.code}: {problem.message}")
+    status = status_with_start_time(observed.status, observed.now, phase, message)
+    keys = sorted({run.result.key for run in observed.runs if run.result.key})
+    status |= {"completionTime": timestamp(observed.now), "keys": keys}
+    return Plan(status=status, conditions=(_final_condition(status),))
+
+
+def _final_condition(status: dict[str, Any]) -> Condition:
+    """The condition of one that is over, from its status."""
+    return final_condition(status, "Restored", ", ".join(status.get("keys") or ())[:1000])

@@ -1,0 +1,97 @@
+"""Observe a PrometheusRestore from the caches: its source snapshot, its Jobs and the new Prometheus."""
+
+from __future__ import annotations
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Job, Pod
+from common.kube.resource import PVC
+from common.resources.decode import decode
+from common.resources.kind import CustomResource
+from common.snapshot.observe import job_image, jobs_with_pods, pod_start_error, termination_result
+from common.snapshot.restore import CREATED_BY_RESTORE
+from prom_operator.api import v1_snapshot
+from prom_operator.api.v1 import KIND as PROMETHEUS
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.api.v1_restore import PrometheusRestoreSpec
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
+from prom_operator.controllers.restore.objects import APPLICATION
+from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, RestoreRun, SnapshotLocation
+from prom_operator.controllers.snapshot.objects import key_prefix
+from prom_operator.controllers.snapshot.observe import secret_missing
+from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
+from prom_operator.server.observation.job_results import RestoreResult, decode_restore_result
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
+    """See how far it is."""
+    spec: PrometheusRestoreSpec = resource.spec
+    name, namespace = spec.prometheus_name, key.namespace
+    found = world.custom[PROMETHEUS.key].get(namespace, name)
+    decoded = decode(PROMETHEUS, {"metadata": {"name": name, "namespace": namespace}, "spec": spec.template})
+    location = resolve_location(spec, namespace, world)
+    replicas = _replicas(name, decoded.spec) if decoded.spec is not None else ()
+    return RestoreObservation(
+        key=key,
+        meta=resource.metadata,
+        spec=spec,
+        status=resource.status,
+        now=world.now,
+        created_by=None if found is None else found.metadata.annotations.get(CREATED_BY_RESTORE, ""),
+        template=decoded.problem.message if decoded.problem is not None else decoded.spec,
+        location=location,
+        secret_missing=isinstance(location, SnapshotLocation)
+        and secret_missing(namespace, location.destination, world),
+        replicas=replicas,
+        claims=frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None),
+        runs=tuple(_observe_run(job, pods) for job, pods in jobs_with_pods(key, world, APPLICATION)),
+        image=job_image(),
+    )
+
+
+def _replicas(name: str, spec: PrometheusSpec) -> tuple[Replica, ...]:
+    if volume_blocker(name, spec) is not None or spec.shards * spec.replicas > MAX_VOLUMES:
+        return ()
+    each = range(max(1, spec.replicas))
+    return tuple(Replica(name, spec, shard, number) for shard in range(max(1, spec.shards)) for number in each)
+
+
+def _observe_run(job: Job, pods: list[Pod]) -> RestoreRun:
+    end = job.end
+    result = termination_result(pods, decode_restore_result) or RestoreResult()
+    if end is not None and end.type != "Complete" and not result.reason:
+        result = RestoreResult(reason=end.reason or "Failed", message=end.message)
+    return RestoreRun(
+        name=job.metadata.name,
+        ended=end is not None,
+        succeeded=end is not None and end.type == "Complete",
+        result=result,
+        problem="" if end is not None else pod_start_error(pods),
+    )
+
+
+def resolve_location(spec: PrometheusRestoreSpec, namespace: str, world: World) -> SnapshotLocation | str:
+    """Where to look, or what has to be said for that to be known."""
+    source = spec.source
+    if source.snapshot_name is not None:
+        return _location_of_snapshot(source.snapshot_name, namespace, world)
+    if source.destination is None:
+        return "say which snapshot: in spec.source.snapshotName, or where it is in spec.source.destination"
+    return SnapshotLocation(
+        destination=source.destination, prefix=key_prefix(source.destination, namespace, spec.prometheus_name)
+    )
+
+
+def _location_of_snapshot(name: str, namespace: str, world: World) -> SnapshotLocation | str:
+    found = world.custom[v1_snapshot.KIND.key].get(namespace, name)
+    if found is None or found.spec is None:
+        return f"there is no PrometheusSnapshot {name} in this namespace"
+    spec: PrometheusSnapshotSpec = found.spec
+    prefix = key_prefix(spec.destination, namespace, spec.prometheus_name)
+    if spec.schedule is not None:
+        return SnapshotLocation(destination=spec.destination, prefix=prefix, schedule=name)
+    used = found.status.get("snapshots") or ()
+    if found.status.get("phase") != "Succeeded" or not used:
+        return f"PrometheusSnapshot {name} has not succeeded"
+    keys = {int(item.get("shard", 0)): str(item["key"]) for item in used}
+    return SnapshotLocation(destination=spec.destination, prefix=prefix, keys=keys)

@@ -1,0 +1,186 @@
+"""PrometheusSnapshot: what stands in the way of it, its Jobs, and what is said of them."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import Any
+
+import msgspec
+
+from common.control.condition import timestamp
+from common.control.plan import Apply, Condition, Event, Plan, Reason, Step
+from common.resources.kind import MAX_LABEL_LENGTH
+from common.snapshot.api import SnapshotSchedule
+from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
+from common.snapshot.on_demand import FINAL_PHASES, final_condition
+from common.snapshot.on_demand import POLL_SECONDS as PATIENCE
+from common.snapshot.rules import (
+    delete_obsolete_cron_jobs,
+    snapshot_condition,
+    snapshot_events,
+    snapshot_metrics,
+    snapshot_status,
+)
+from common.snapshot.schedule import schedule_error
+from prom_operator.api.v1_snapshot import SnapshotInfo, shard_name
+from prom_operator.controllers.snapshot.objects import snapshot_task
+from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotRun, SnapshotSource
+from prom_operator.controllers.snapshot.replica import volume_blocker
+
+POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
+POLL_SECONDS = 3.0  # seconds between looks at pods, of which only their Prometheus hears
+
+
+def analyze_snapshot(observed: SnapshotObservation) -> Plan:
+    """The next steps for one PrometheusSnapshot."""
+    return _on_demand(observed) if observed.spec.schedule is None else _scheduled(observed)
+
+
+def blocker(observed: SnapshotObservation) -> Reason | None:
+    """What a person has to change first. Nothing is changed meanwhile, and a schedule that runs goes on."""
+    name, prometheus, schedule = observed.spec.prometheus_name, observed.prometheus, observed.spec.schedule
+    if len(observed.key.name) > MAX_LABEL_LENGTH:
+        return Reason("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    if schedule is not None and (problem := schedule_error(schedule)):
+        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is none: {problem}")
+    if prometheus is None:
+        return Reason("PrometheusMissing", f"there is no Prometheus {name} in this namespace, or it cannot be read")
+    if (no := volume_blocker(name, prometheus)) is not None:
+        return no
+    if not prometheus.enable_admin_api:
+        return Reason(
+            "AdminAPIOff",
+            f"Prometheus {name} takes no snapshots: set its spec.enableAdminAPI (its pods restart, one at a time)",
+        )
+    if prometheus.listen_local:
+        return Reason("ListensLocally", f"Prometheus {name} answers nobody outside of its pods: spec.listenLocal")
+    if observed.secret_missing:
+        return Reason("SecretMissing", f"the Secret {observed.spec.destination.secret_name} is not there; create it")
+    return None
+
+
+def _on_demand(observed: SnapshotObservation) -> Plan:
+    """One Job for each shard, made once."""
+    if observed.status.get("phase") in FINAL_PHASES:
+        return Plan(status=observed.status, conditions=_final_conditions(observed.status))
+    runs = {run.name: run for run in observed.snapshots.runs if not run.schedule}
+    desired = {on_demand_job_name(observed.meta, f"promsnap-{s.replica.shard}"): s for s in observed.sources}
+    cleanup = delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set())
+    if runs and runs.keys() >= desired.keys():
+        return msgspec.structs.replace(_report_runs(observed, tuple(runs.values())), steps=cleanup)
+    if (reason := blocker(observed)) is not None:
+        blocked = _blocked(observed, reason, Condition(SUCCEEDED, "Unknown", reason.code, reason.message))
+        return msgspec.structs.replace(blocked, steps=cleanup)
+    if observed.not_ready:
+        return _pending(Reason("PodsNotReady", f"{', '.join(observed.not_ready[:5])} cannot be asked yet"), cleanup)
+    generated = (
+        build_job(name, snapshot_task(s, observed.meta, observed.spec))
+        for name, s in desired.items()
+        if name not in runs
+    )
+    steps = (Step(Apply(item), "a snapshot is taken") for item in generated)
+    return _pending(Reason("Starting", "its Jobs are made"), (*cleanup, *steps))
+
+
+def _pending(reason: Reason, steps: tuple[Step, ...]) -> Plan:
+    """Nothing is in its way but time."""
+    return Plan(
+        steps=steps,
+        conditions=(_possible(), Condition(SUCCEEDED, "Unknown", reason.code, reason.message)),
+        status={"phase": "Pending", "message": reason.message},
+        reasons=(reason,),
+        requeue_after=POLL_SECONDS,
+    )
+
+
+def _scheduled(observed: SnapshotObservation) -> Plan:
+    """A CronJob for each shard, which needs no operator."""
+    reason = blocker(observed)
+    schedules = [_schedule(observed, source) for source in observed.sources]
+    condition = snapshot_condition(observed.snapshots, schedules, observed.now)
+    if reason is not None:
+        return _blocked(
+            observed, reason, *([condition] if condition is not None and observed.snapshots.schedules else [])
+        )
+    names = {cron_job_name(observed.key.name, shard_name(s.replica.shard)): s for s in observed.sources}
+    tasks = {name: snapshot_task(source, observed.meta, observed.spec) for name, source in names.items()}
+    schedule, suspend = observed.spec.schedule or "", observed.spec.suspend
+    cron_jobs = (build_cron_job(name, task, schedule, suspend=suspend) for name, task in tasks.items())
+    steps = tuple(Step(Apply(manifest), "as the schedule says") for manifest in cron_jobs)
+    problem = condition.message if condition is not None and condition.status == "False" else ""
+    return Plan(
+        steps=(*steps, *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(names))),
+        conditions=(_possible(), *([condition] if condition is not None else [])),
+        status={
+            "phase": "Scheduled",
+            "message": problem,
+            "bucket": observed.spec.destination.bucket,
+            **snapshot_status(observed.snapshots),
+        },
+        events=_events(observed),
+        metrics=snapshot_metrics(observed.snapshots),
+        requeue_after=PATIENCE,
+    )
+
+
+def _schedule(observed: SnapshotObservation, source: SnapshotSource) -> SnapshotSchedule:
+    return SnapshotSchedule(
+        name=shard_name(source.replica.shard),
+        schedule=observed.spec.schedule or "",
+        suspend=observed.spec.suspend,
+        destination=observed.spec.destination,
+        retention=observed.spec.retention,
+    )
+
+
+def _possible() -> Condition:
+    return Condition(POSSIBLE, "True", "NothingInTheWay")
+
+
+def _blocked(observed: SnapshotObservation, reason: Reason, *more: Condition) -> Plan:
+    """The status keeps what there is; what holds it back may change without a word to this resource."""
+    known = snapshot_status(observed.snapshots) if observed.snapshots.catalogue else {}
+    return Plan(
+        conditions=(Condition(POSSIBLE, "False", reason.code, reason.message), *more),
+        status={"phase": "Pending", "message": reason.message, **known},
+        reasons=(reason,),
+        events=_events(observed),
+        requeue_after=PATIENCE,
+    )
+
+
+def _events(observed: SnapshotObservation) -> tuple[Event, ...]:
+    return snapshot_events(observed.snapshots, _describe)
+
+
+def _describe(used: SnapshotInfo) -> str:
+    return f"samples from {used.samples_from} until {used.samples_until}, {used.size} bytes"
+
+
+def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> Plan:
+    """What the Jobs of a single snapshot do or did."""
+    status: dict[str, Any] = {"phase": "Running", "startTime": timestamp(min(r.started for r in runs)), "message": ""}
+    running = [run for run in runs if run.running]
+    if running:
+        stuck = next((run for run in running if run.complaint), None)
+        code, message = ("DoesNotStart", stuck.complaint) if stuck else ("Running", f"{running[0].name} is at it")
+        return Plan(
+            conditions=(_possible(), Condition(SUCCEEDED, "Unknown", code, message)),
+            status=status | {"message": stuck.complaint if stuck else ""},
+            reasons=(Reason(code, message),),
+        )
+    status["completionTime"] = timestamp(max(r.ended for r in runs))
+    status |= snapshot_status(observed.snapshots)
+    status["bucket"] = next((r.said.bucket for r in runs if r.said and r.said.bucket), "")
+    failed = next((run for run in runs if not run.succeeded), None)
+    if failed is not None:
+        status |= {"phase": "Failed", "message": f"{failed.reason}: {failed.message}"}
+    else:
+        status |= {"phase": "Succeeded"}
+    return Plan(status=status, conditions=_final_conditions(status), events=_events(observed))
+
+
+def _final_conditions(status: dict[str, Any]) -> tuple[Condition, ...]:
+    """The conditions of one that is over, from its status."""
+    keys = ", ".join(s["key"] for s in status.get("snapshots") or ())
+    return (_possible(), final_condition(status, "Taken", keys[:1000]))

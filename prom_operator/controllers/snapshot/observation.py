@@ -1,0 +1,47 @@
+"""The observed state of a PrometheusSnapshot."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec import Struct
+
+from common.control.key import Key
+from common.kube.objects import ObjectMeta
+from common.snapshot.observation import ObservedRun, ObservedSnapshots
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
+from prom_operator.controllers.snapshot.replica import Replica
+
+SnapshotRun = ObservedRun[SnapshotInfo]
+
+Snapshots = ObservedSnapshots[SnapshotInfo]
+
+
+class SnapshotSource(Struct, frozen=True, kw_only=True):
+    """The Prometheus that is snapshotted."""
+
+    meta: ObjectMeta
+    replica: Replica
+    volume_uid: str = ""
+    """UID of the replica's claim."""
+    image: str
+
+
+class SnapshotObservation(Struct, frozen=True, kw_only=True):
+    """A PrometheusSnapshot at one moment."""
+
+    key: Key
+    meta: ObjectMeta
+    spec: PrometheusSnapshotSpec
+    status: dict[str, Any] = {}
+    """What was said of it before: once a single one is over, that stands for ever."""
+    now: float = 0.0
+    prometheus: PrometheusSpec | None = None
+    """None where there is none of that name, or where it cannot be read."""
+    sources: tuple[SnapshotSource, ...] = ()
+    """One for each shard, where its data can be reached."""
+    snapshots: Snapshots = Snapshots()
+    secret_missing: bool = False
+    not_ready: tuple[str, ...] = ()
+    """Pods that would be asked and cannot answer yet, or not with the admin API that was just turned on."""

@@ -1,0 +1,106 @@
+"""Observe a PrometheusSnapshot from the caches: its Prometheus, its Jobs and their results."""
+
+from __future__ import annotations
+
+import msgspec
+from msgspec import Raw
+
+from common.control.condition import timestamp
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Pod, StatefulSet
+from common.kube.resource import POD, PVC, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.snapshot.api import Destination
+from common.snapshot.observation import SnapshotOutcome
+from common.snapshot.observe import SnapshotJobFormat, job_image, observe_snapshot_jobs
+from prom_operator.api.v1 import KIND as PROMETHEUS
+from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
+from prom_operator.controllers.snapshot.objects import APPLICATION
+from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotSource
+from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
+from prom_operator.server import names
+from prom_operator.server.observation.job_results import SnapshotSummary, decode_snapshot_result
+from prom_operator.server.observe.views import find_referenced
+
+ADMIN_API_FLAG = b"--web.enable-admin-api"
+
+
+async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
+    """See the Prometheus, and the Jobs where there are any."""
+    spec: PrometheusSnapshotSpec = resource.spec
+    request = SnapshotObservation(
+        key=key,
+        meta=resource.metadata,
+        spec=spec,
+        status=resource.status,
+        now=world.now,
+        snapshots=observe_snapshot_jobs(key, resource, world, (), RESULT_FORMAT),
+        secret_missing=secret_missing(key.namespace, spec.destination, world),
+    )
+    found = world.resource(Key(PROMETHEUS.key, key.namespace, spec.prometheus_name))
+    if found is None or found.spec is None:
+        return request
+    sources = _sources(found, world)
+    not_ready = () if world.offline else tuple(s.replica.pod for s in sources if not _is_ready(s, world))
+    return msgspec.structs.replace(request, prometheus=found.spec, sources=sources, not_ready=not_ready)
+
+
+def _sources(found: CustomResource, world: World) -> tuple[SnapshotSource, ...]:
+    meta = found.metadata
+    if volume_blocker(meta.name, found.spec) is not None:
+        return ()
+    sources = []
+    for shard in range(max(1, found.spec.shards)):
+        replica = Replica(meta.name, found.spec, shard)
+        pvc = world.store(PVC).get(meta.namespace, replica.pvc_name)
+        uid = pvc.metadata.uid if pvc is not None else ""
+        sources.append(SnapshotSource(meta=meta, replica=replica, volume_uid=uid, image=job_image()))
+    return tuple(sources)
+
+
+def _is_ready(source: SnapshotSource, world: World) -> bool:
+    """The pod is ready, and of a template with the admin API: a resource says so before its pods have restarted."""
+    namespace, replica = source.meta.namespace, source.replica
+    generated: StatefulSet | None = world.store(STATEFUL_SET).get(
+        namespace, names.SERVER.stateful_set(replica.name, replica.shard)
+    )
+    pod: Pod | None = world.store(POD).get(namespace, replica.pod)
+    if generated is None or pod is None or not isinstance(generated.spec, Raw):
+        return False
+    current = generated.status.observed_generation >= generated.metadata.generation and ADMIN_API_FLAG in bytes(
+        generated.spec
+    )
+    return current and pod.ready and pod.revision == generated.status.update_revision
+
+
+def secret_missing(namespace: str, destination: Destination, world: World) -> bool:
+    """Whether the Secret with a bucket's keys is not there."""
+    name = destination.secret_name
+    if name is None or world.offline:
+        return False
+    return find_referenced("Secret", namespace, name, world) is None
+
+
+def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None:
+    result = decode_snapshot_result(message)
+    if result is None:
+        return None
+
+    def used(item: SnapshotSummary) -> SnapshotInfo:
+        return SnapshotInfo(
+            key=item.key, shard=result.shard, time=item.time, size=item.size, version=item.version,
+            samples_from=timestamp(item.min_time / 1000), samples_until=timestamp((item.max_time - 1) / 1000),
+        )  # fmt: skip
+
+    return SnapshotOutcome(
+        reason=result.reason,
+        message=result.message,
+        bucket=result.bucket,
+        taken=used(result.taken) if result.taken is not None else None,
+        warning=result.warning,
+        newest=tuple(used(item) for item in result.newest),
+    )
+
+
+RESULT_FORMAT = SnapshotJobFormat(APPLICATION, SnapshotInfo, _parse_message)

@@ -1,0 +1,119 @@
+"""The command line of a Thanos ruler, by version and by what the resource asks for."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from typing import NamedTuple
+
+from prom_operator.api.shared import SecretKey
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
+from prom_operator.config.version import Version
+from prom_operator.server.objects.pod import command_line, grpc_tls_flags
+from prom_operator.server.objects.web import WEB_CONFIG_FILE
+
+DATA_DIR = "/thanos/data"
+RULES_DIR = "/etc/thanos/rules"
+CONFIG_DIR = "/etc/thanos/config"
+WEB_DIR = "/etc/thanos/web_config"
+REMOTE_WRITE_VOLUME = "remote-write-config"
+REMOTE_WRITE_FILE = "remote-write.yaml"
+RELABEL_FLAG = "alert.relabel-config-file"
+REPLICA_LABEL = "thanos_ruler_replica"
+HTTP_PORT, GRPC_PORT = 10902, 10901
+Arguments = Iterator[tuple[str, str | None]]
+
+
+def arguments(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:
+    """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
+
+    `web_config_file`: a file says how the web server answers.
+    """
+    generated = [*_evaluation(spec, version), *_labels(spec), *_web(spec, web_config_file), *_files(spec)]
+    return ["rule", *command_line(generated, spec.additional_args)]
+
+
+class SecretFile(NamedTuple):
+    """A key of the user's Secrets that is a file for the ruler."""
+
+    field: str
+    """That names it."""
+    key: SecretKey
+    volume: str
+    option: str
+
+
+def secret_files(spec: ThanosRulerSpec) -> Iterator[SecretFile]:
+    """Those that are asked for. A path in the container comes before them."""
+    query, alerts, relabel = spec.query_config, spec.alertmanagers_config, spec.alert_relabel_configs
+    blocks, traces = spec.object_storage_config, spec.tracing_config
+    for field, key, path, volume, option in (
+        ("queryConfig", query, "", "query-config", "query.config-file"),
+        ("alertmanagersConfig", alerts, "", "alertmanager-config", "alertmanagers.config-file"),
+        ("objectStorageConfig", blocks, spec.object_storage_config_file, "objstorage-config", "objstore.config-file"),
+        ("tracingConfig", traces, spec.tracing_config_file, "tracing-config", "tracing.config-file"),
+        ("alertRelabelConfigs", relabel, spec.alert_relabel_config_file, "alertrelabel-config", RELABEL_FLAG),
+    ):
+        if key is not None and not path:
+            yield SecretFile(field, key, volume, option)
+
+
+def _evaluation(spec: ThanosRulerSpec, version: Version) -> Arguments:
+    yield "data-dir", DATA_DIR
+    yield "eval-interval", spec.evaluation_interval or "15s"
+    yield "tsdb.retention", spec.retention or "24h"
+    yield "rule-file", f"{RULES_DIR}/*/*.yaml"
+    for since, name, value in (
+        ((0, 0), "resend-delay", spec.resend_delay),
+        ((0, 30), "for-outage-tolerance", spec.rule_outage_tolerance),
+        ((0, 30), "for-grace-period", spec.rule_grace_period),
+        ((0, 37), "rule-concurrent-evaluation", str(spec.rule_concurrent_eval or "")),
+        ((0, 38), "rule-query-offset", spec.rule_query_offset),
+        ((0, 39), "enable-feature", ",".join(spec.enable_features)),
+    ):
+        if value and version >= since:
+            yield name, value
+
+
+def _labels(spec: ThanosRulerSpec) -> Arguments:
+    """One by which the replicas are told apart: Alertmanager must not see it, or it would tell everything twice."""
+    yield "label", f'{REPLICA_LABEL}="$(POD_NAME)"'
+    for name, value in sorted(spec.labels.items()):
+        yield "label", f'{name}="{value}"'
+    yield "alert.label-drop", REPLICA_LABEL
+    for name in spec.alert_drop_labels:
+        yield "alert.label-drop", name
+
+
+def _web(spec: ThanosRulerSpec, web_config_file: bool) -> Arguments:
+    if spec.listen_local:
+        yield "http-address", f"localhost:{HTTP_PORT}"
+    if web_config_file:
+        yield "http.config", f"{WEB_DIR}/{WEB_CONFIG_FILE}"
+    for name, value in (
+        ("web.external-prefix", spec.external_prefix),
+        ("web.route-prefix", spec.route_prefix),
+        ("alert.query-url", spec.alert_query_url),
+        ("log.level", spec.log_level if spec.log_level != "info" else ""),
+        ("log.format", spec.log_format),
+    ):
+        if value:
+            yield name, value
+    yield from grpc_tls_flags(spec.grpc_server_tls_config)
+
+
+def _files(spec: ThanosRulerSpec) -> Arguments:
+    for file in secret_files(spec):
+        yield file.option, f"{CONFIG_DIR}/{file.volume}/{file.key.key}"
+    for option, path in (
+        ("objstore.config-file", spec.object_storage_config_file),
+        ("tracing.config-file", spec.tracing_config_file),
+        (RELABEL_FLAG, spec.alert_relabel_config_file),
+    ):
+        if path:
+            yield option, path
+    if spec.remote_write:
+        yield "remote-write.config-file", f"{CONFIG_DIR}/{REMOTE_WRITE_VOLUME}/{REMOTE_WRITE_FILE}"
+    if spec.query_config is None:
+        yield from (("query", endpoint) for endpoint in spec.query_endpoints)
+    if spec.alertmanagers_config is None:
+        yield from (("alertmanagers.url", url) for url in spec.alertmanagers_url)

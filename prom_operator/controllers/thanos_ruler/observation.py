@@ -1,0 +1,74 @@
+"""What is seen of one ThanosRuler at one moment, and the questions that rules ask of it."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from functools import cached_property
+from typing import Any, ClassVar
+
+from prom_operator.api.thanos import DEFAULT_VERSION
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
+from prom_operator.api.v1 import PrometheusSpec
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.rule_files.generate import SelectedRule
+from prom_operator.config.version import Version, parse
+from prom_operator.controllers.thanos_ruler import names
+from prom_operator.server.observation.bindings import BindingState
+from prom_operator.server.observation.workload import Workload, pvc_template
+
+_EMBEDDED_PROMETHEUS = (
+    ((0, 40), Version(3, 5, 1)), ((0, 38), Version(3, 1, 0)), ((0, 37), Version(2, 55, 1)),
+    ((0, 36), Version(2, 52, 2)), ((0, 32), Version(2, 48, 0)), ((0, 31), Version(2, 42, 0)),
+    ((0, 30), Version(2, 40, 7)), ((0, 28), Version(2, 38, 0)),
+)  # fmt: skip
+"""Releases of Thanos, and the Prometheus whose code is in them: it decides what rules and remote writes may say.
+
+Source: Thanos, go.mod of each release, as prometheus-operator has them.
+"""
+_OLDEST_EMBEDDED = Version(2, 32, 0)
+
+
+class Observation(Workload, frozen=True, kw_only=True, dict=True):
+    """One ThanosRuler at one moment."""
+
+    GOVERNING_SERVICE: ClassVar[str] = names.GOVERNING_SERVICE
+
+    spec: ThanosRulerSpec
+    rule_sets: tuple[SelectedRule, ...] = ()
+    """Selected PrometheusRules, by namespace and name."""
+    unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
+    """Selected, but their spec is not what their type says."""
+    told: Mapping[ResourceRef, BindingState] = {}
+    """What this ruler has said of rules, as it stands in their statuses."""
+
+    @cached_property
+    def version(self) -> Version | None:
+        """The version of Thanos that is wanted; None where the text names none."""
+        return parse(self.spec.version or DEFAULT_VERSION)
+
+    @cached_property
+    def context(self) -> PrometheusContext:
+        """The ruler as a Prometheus that evaluates the same rules. Only for a version that is known."""
+        assert self.version is not None  # noqa: S101 - refused before
+        as_prometheus = next(
+            (inside for thanos, inside in _EMBEDDED_PROMETHEUS if self.version >= thanos), _OLDEST_EMBEDDED
+        )
+        spec = PrometheusSpec(
+            enforced_namespace_label=self.spec.enforced_namespace_label,
+            excluded_from_enforcement=self.spec.excluded_from_enforcement,
+            prometheus_rules_excluded_from_enforce=self.spec.prometheus_rules_excluded_from_enforce,
+            remote_write=self.spec.remote_write,
+            enable_features=self.spec.enable_features,
+        )
+        return PrometheusContext(self.meta.namespace, as_prometheus, 1, spec)
+
+    @property
+    def stateful_sets(self) -> Sequence[str]:
+        """All rulers are in one."""
+        return [names.stateful_set(self.name)]
+
+    @property
+    def pvc_template(self) -> Mapping[str, Any] | None:
+        """The claim of each ruler; None where nothing is kept in one."""
+        return pvc_template(self.spec.storage, names.data_volume(self.name))

@@ -1,0 +1,32 @@
+"""Observe one ThanosRuler: what it selects, what it refers to, and what runs. Reads caches only."""
+
+from __future__ import annotations
+
+from common.control.key import Key
+from common.control.operator import World
+from common.resources.kind import CustomResource
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.references import references_in
+from prom_operator.controllers.thanos_ruler import names
+from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files
+from prom_operator.controllers.thanos_ruler.observation import Observation
+from prom_operator.server.observe import selection, workload
+from prom_operator.server.observe.references import ReferenceCache
+
+
+async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
+    """Look at one ThanosRuler."""
+    spec: ThanosRulerSpec = resource.hub.spec
+    unreadable: list[tuple[ResourceRef, ConfigError]] = []
+    known = selection.namespace_labels(spec, world)
+    rule_sets = selection.selected_rules(key, spec, world, known, unreadable)
+    references = references_in((spec.remote_write, spec.web, *(file.key for file in secret_files(spec))), key.namespace)
+    observed = Observation(
+        **workload.observe_workload(key, resource, world, cache, references, names.GOVERNING_SERVICE),
+        spec=spec,
+        rule_sets=rule_sets,
+        unreadable=tuple(unreadable),
+        told=selection.reported_bindings(key, world, cache),
+    )
+    return await workload.observe_pvcs(observed, world)

@@ -1,1 +1,0 @@
-"""ThanosRuler: a StatefulSet of rulers."""

@@ -1,1 +1,0 @@
-"""What an administrator of Prometheus knows, a subject a file. Pure."""

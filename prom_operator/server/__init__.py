@@ -1,0 +1,1 @@
+"""What Prometheus, Alertmanager and ThanosRuler share: StatefulSets of identical pods that mount generated files."""

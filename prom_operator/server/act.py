@@ -1,0 +1,181 @@
+"""Execute the calls of a plan. Every call is safe to interrupt and to repeat."""
+
+from __future__ import annotations
+
+import asyncio
+from collections import defaultdict
+from contextlib import suppress
+from typing import Any
+
+import msgspec
+from msgspec import field
+
+from common.control.condition import timestamp
+from common.control.events import event_manifest
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Call
+from common.kube.client import Client, annotate_pod
+from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
+from common.kube.objects import Object
+from common.kube.resource import CONFIG_MAP, PVC, SECRET, STATEFUL_SET, Resource
+from common.workload.pvc_expansion import expand_pvc
+from prom_operator.config.errors import ResourceRef
+from prom_operator.config.references import Reference
+from prom_operator.server import names
+from prom_operator.server.observation.bindings import Binding, BindingState, binding_state, with_binding
+from prom_operator.server.observation.calls import (
+    ConfirmClaims,
+    CreateConfiguration,
+    DropKeys,
+    GrowClaim,
+    KeepPods,
+    PauseRollout,
+    ReadReferences,
+    RefreshPods,
+    ResumeRollout,
+    TellVerdicts,
+)
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS
+from prom_operator.server.observation.workload import ADOPTION_ANNOTATION
+from prom_operator.server.observe.references import ObjectId, ReferenceCache, ReferencedData
+from prom_operator.server.observe.views import find_referenced
+
+_RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
+
+
+async def act(call: Call, key: Key, world: World, client: Client, cache: ReferenceCache) -> None:
+    """Carry out one call."""
+    match call:
+        case ReadReferences(references=references):
+            await _read_references(references, world, client, cache)
+        case RefreshPods(pods=pods, told=reported):
+            note = {names.CONFIG_ANNOTATION: str(reported)}
+            await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, note) for name, uid in pods))
+        case GrowClaim(claim=pvc, uid=uid, size=size):
+            await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
+        case CreateConfiguration(secret=secret):
+            with suppress(Conflict):
+                await client.create(secret)
+        case TellVerdicts(verdicts=states):
+            await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
+        case KeepPods(stateful_set=name, uid=uid, resource_version=version, note=note, replicas=replicas):
+            patch: dict[str, Any] = {
+                "metadata": {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
+            }
+            if replicas is not None:
+                patch["spec"] = {"replicas": replicas}
+            await _patch(STATEFUL_SET, name, patch, key, world, client)
+        case DropKeys(kind=kind, name=name, uid=uid, keys=keys):
+            resource = SECRET if kind == SECRET.kind else CONFIG_MAP
+            dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
+            await _patch(resource, name, dropped, key, world, client)
+        case ConfirmClaims(claims=pvcs):
+            await _confirm_pvcs(pvcs, key, client)
+        case PauseRollout(partition=partition, previous=previous):
+            await _patch(
+                STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, str(previous)), key, world, client
+            )
+        case ResumeRollout(partition=partition):
+            await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
+        case _:
+            raise TypeError(f"not a call of this operator: {type(call).__name__}")
+
+
+async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:
+    for live in await asyncio.gather(*(client.get_as(PVC, key.namespace, name, Object) for name in pvcs)):
+        if live is not None and live.metadata.deletion_timestamp is not None:
+            raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
+
+
+def _rollout_patch(call: PauseRollout | ResumeRollout, partition: int | None, annotation: str | None) -> dict[str, Any]:
+    annotations = {names.PAUSED_ROLLOUT: annotation}
+    patch: dict[str, Any] = {
+        "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations}
+    }
+    if partition is not None:
+        patch["spec"] = {"updateStrategy": {"rollingUpdate": {"partition": partition}}}
+    return patch
+
+
+async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:
+    """A merge patch, whose answer is known at once: the next look rests on it."""
+    answer = await client.merge_patch(resource, key.namespace, name, patch)
+    store = world.store(resource)
+    if store.decode is not None:
+        store.put(store.decode(answer))
+
+
+async def _read_references(
+    references: tuple[Reference, ...], world: World, client: Client, cache: ReferenceCache
+) -> None:
+    by_object: dict[ObjectId, list[Reference]] = defaultdict(list)
+    for reference in references:
+        by_object[reference.source, reference.namespace, reference.name].append(reference)
+    await asyncio.gather(
+        *(_read_object(object_id, desired, world, client, cache) for object_id, desired in by_object.items())
+    )
+
+
+async def _read_object(
+    object_id: ObjectId, references: list[Reference], world: World, client: Client, cache: ReferenceCache
+) -> None:
+    source, namespace, name = object_id
+    resource, observed = SECRET if source == "Secret" else CONFIG_MAP, find_referenced(source, namespace, name, world)
+    cache.store(references, await client.get_as(resource, namespace, name, ReferencedData), observed)
+
+
+class BindingsStatus(msgspec.Struct):
+    """Bindings as they are, so that those of others are written back as they were."""
+
+    bindings: list[dict[str, Any]] | None = None
+
+
+class BoundResource(Object, kw_only=True):
+    """The resource as it is now."""
+
+    status: BindingsStatus = field(default_factory=BindingsStatus)
+
+
+async def write_binding(
+    key: Key, ref: ResourceRef, state: BindingState | None, client: Client, cache: ReferenceCache, now: float
+) -> None:
+    """Write it, unless it stands there already. `now` in seconds since the epoch."""
+    resource = _RESOURCES[ref.kind]
+    live = await client.get_as(resource, ref.namespace, ref.name, BoundResource)
+    remembered = cache.bindings.get(key, {})
+    if live is None:
+        remembered.pop(ref, None)
+        return
+    bindings = live.status.bindings or []
+    if binding_state(key, msgspec.convert(bindings, list[Binding])) == state and ref not in remembered:
+        return
+    status = {"bindings": with_binding(key, state, bindings, live.metadata.generation, timestamp(now))}
+    patch = {"metadata": {"resourceVersion": live.metadata.resource_version}, "status": status}
+    try:
+        await client.merge_patch(resource, ref.namespace, ref.name, patch, "status")
+    except (NotFound, Forbidden, Invalid):  # its type has no status, or somebody keeps us out: it fails for ever
+        _cache_binding(key, ref, state, cache)
+    else:
+        remembered.pop(ref, None)  # the status says it now
+    if state is not None and not state.accepted:
+        await _record_event(key, resource, live, state, client, now)
+
+
+def _cache_binding(key: Key, ref: ResourceRef, state: BindingState | None, cache: ReferenceCache) -> None:
+    reported = cache.bindings.setdefault(key, {})
+    if state is None:
+        reported.pop(ref, None)
+    else:
+        reported[ref] = state
+
+
+async def _record_event(
+    key: Key, resource: Resource, live: BoundResource, state: BindingState, client: Client, now: float
+) -> None:
+    note = f"left out of {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
+    written = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", note, now)
+    try:
+        await client.create(written)
+    except ApiError:
+        return  # the status says the same

@@ -1,0 +1,95 @@
+"""The order of the rules for every kind of server, and the plan for a rejected spec."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Mapping
+from typing import Any, TypeVar
+
+from msgspec.structs import replace
+
+from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
+from common.kube.resource import STATEFUL_SET
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
+from prom_operator.server.rules.rollout import recreate
+from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
+from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs
+from prom_operator.server.rules.validation import namespace_terminating, paused, read_references
+
+Observed = TypeVar("Observed", bound=Workload)
+
+
+def analyze_workload(
+    observed: Observed,
+    refuse_invalid: Callable[[Observed], None],
+    apply: Callable[[Observed], Plan],
+    status_of: Callable[[Observed], Mapping[str, Any]],
+    conditions: Iterable[Condition] = (),
+) -> Plan:
+    """Run the rules. A refusal becomes a refused plan that still reports the pods and protects their PVCs."""
+    try:
+        plan = run_rules(observed, refuse_invalid, apply, conditions)
+    except Refused as refused:
+        return _refused_plan(_as_deployed(observed), refused, status_of)
+    return with_status(observed, plan, status_of(observed))
+
+
+def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Observed], Mapping[str, Any]]) -> Plan:
+    reason = refused.reason
+    rejected = (Condition(type_, "False", reason.code, reason.message) for type_ in ("Accepted", "Reconciled"))
+    protection = protect_terminating_pvcs(observed, Plan())
+    return Plan(
+        steps=protection.steps,
+        conditions=(*rejected, available_condition(observed), *at_risk_conditions(observed)),
+        status=status_of(observed),
+        reasons=(reason, *protection.reasons),
+        requeue_after=refused.requeue_after,
+        refused=True,
+    )
+
+
+def _as_deployed(observed: Observed) -> Observed:
+    """The observation with the numbers of replicas and shards that are deployed, since the rejected ones are not."""
+    spec = replace(
+        observed.spec, replicas=max((shard.desired for shard in observed.shards), default=observed.spec.replicas)
+    )
+    if hasattr(spec, "shards"):
+        deployed = max((shard.number + 1 for shard in observed.shards), default=1)
+        spec = replace(spec, shards=min(deployed, observed.shard_count) if observed.retains_shards else deployed)
+    return replace(observed, spec=spec)
+
+
+def run_rules(
+    observed: Observed,
+    refuse_invalid: Callable[[Observed], None],
+    apply: Callable[[Observed], Plan],
+    conditions: Iterable[Condition] = (),
+) -> Plan:
+    """What is done next. `conditions` are said while it is paused too. Raises Refused where only a person can go on."""
+    if (plan := namespace_terminating(observed)) is not None:
+        return plan
+    if (plan := paused(observed)) is not None:
+        return replace(plan, conditions=(*plan.conditions, *conditions))
+    refuse_outdated_fallback(observed)
+    refuse_invalid(observed)
+    plan = record_adoption(observed) or read_references(observed)
+    if plan is None:
+        full = apply(observed)  # first: what it refuses must not have cost a StatefulSet, which nobody would make anew
+        plan = recreate(observed) or full
+        plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
+    return protect_terminating_pvcs(observed, combine_plans(plan, expand_pvcs(observed)))
+
+
+def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:
+    """A StatefulSet that is made anew goes only if the API server would take the next one.
+
+    What cannot be applied over it was never seen by that server: a volume or a policy that it refuses would leave the
+    pods without anybody who makes them anew.
+    """
+    gone = step.action
+    if not isinstance(gone, Delete) or gone.kind != STATEFUL_SET.kind:
+        return step
+    without = replace(observed, shards=tuple(shard for shard in observed.shards if shard.name != gone.name))
+    applied = (s.action.object for s in apply(without).steps if isinstance(s.action, Apply))
+    named = (m for m in applied if (m["kind"], m["metadata"]["name"]) == (gone.kind, gone.name))
+    return replace(step, action=replace(gone, successor=next(named, None)))

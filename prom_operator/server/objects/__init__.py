@@ -1,0 +1,1 @@
+"""Object builders that all kinds of servers share."""

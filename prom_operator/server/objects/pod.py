@@ -1,0 +1,121 @@
+"""Parts of a pod template that all servers share: image, arguments, volumes and the user's overrides."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from common.control.plan import Refused
+from prom_operator.api.shared import Argument, TlsConfig
+from prom_operator.api.v1 import Storage
+from prom_operator.config.version import image_tag
+from prom_operator.server.observation.workload import data_volume_name
+
+USER, GROUP = 1000, 2000
+"""Whom the servers run as where nothing is said; kube-prometheus' choice, so that their volumes stay readable."""
+THANOS_REPOSITORY = "quay.io/thanos/thanos"
+Arguments = Iterator[tuple[str, str | None]]
+
+
+def image(spec: Any, version: str, repository: str) -> str:
+    """The image to run: the user's, or upstream's of that version."""
+    if spec.image:
+        return str(spec.image)
+    repository = spec.base_image or repository
+    if spec.sha:
+        return f"{repository}@sha256:{spec.sha}"
+    return f"{repository}:{spec.tag or image_tag(version)}"
+
+
+def pod_overrides(spec: Any) -> dict[str, Any]:
+    """The resource's fields for its pods, as a patch of the generated template."""
+    on_host = getattr(spec, "host_network", False)
+    pod: dict[str, Any] = {
+        "nodeSelector": spec.node_selector,
+        "affinity": spec.affinity,
+        "tolerations": spec.tolerations,
+        "topologySpreadConstraints": spec.topology_spread_constraints,
+        "priorityClassName": spec.priority_class_name,
+        "hostAliases": spec.host_aliases,
+        "imagePullSecrets": spec.image_pull_secrets,
+        "volumes": spec.volumes,
+        "containers": spec.containers,
+        "initContainers": spec.init_containers,
+        "dnsConfig": spec.dns_config,
+        "dnsPolicy": spec.dns_policy or ("ClusterFirstWithHostNet" if on_host else None),
+        "hostNetwork": on_host or None,
+    }
+    result: dict[str, Any] = {"spec": {k: v for k, v in pod.items() if v}}
+    for name, value in (
+        ("enableServiceLinks", spec.enable_service_links),
+        ("hostUsers", getattr(spec, "host_users", None)),
+    ):
+        if value is not None:
+            result["spec"][name] = value
+    meta = spec.pod_metadata
+    result["metadata"] = {"labels": meta.labels, "annotations": meta.annotations}
+    return result
+
+
+def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
+    """Volumes and mounts of the Secrets and ConfigMaps that the resource names, below `directory`."""
+    volumes: list[Any] = []
+    mounts: list[Any] = []
+    for name in secrets:
+        volume = _volume_name("secret", name)
+        volumes.append({"name": volume, "secret": {"secretName": name}})
+        mounts.append({"name": volume, "mountPath": f"{directory}/secrets/{name}", "readOnly": True})
+    for name in config_maps:
+        volume = _volume_name("configmap", name)
+        volumes.append({"name": volume, "configMap": {"name": name}})
+        mounts.append({"name": volume, "mountPath": f"{directory}/configmaps/{name}", "readOnly": True})
+    return volumes, mounts
+
+
+def _volume_name(prefix: str, name: str) -> str:
+    """A volume's name: at most 63 characters, no dots."""
+    return f"{prefix}-{name.replace('.', '-')}"[:63].rstrip("-")
+
+
+def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
+    """The pod's volume for the data, where no claim brings it."""
+    name = data_volume_name(storage, default)
+    if storage is None or storage.empty_dir is not None:
+        return [{"name": name, "emptyDir": (storage and storage.empty_dir) or {}}]
+    return [] if storage.ephemeral is None else [{"name": name, "ephemeral": storage.ephemeral}]
+
+
+def data_mount(storage: Storage | None, default: str, path: str, directory: str) -> dict[str, Any]:
+    """The container's mount; `directory` on the volume, so that lost+found is not taken for data."""
+    result: dict[str, Any] = {"name": data_volume_name(storage, default), "mountPath": path}
+    if storage is not None and not storage.disable_mount_sub_path:
+        result["subPath"] = directory
+    return result
+
+
+def command_line(generated: Sequence[tuple[str, str | None]], users: Sequence[Argument]) -> list[str]:
+    """A command line. Raises Refused where the user's arguments repeat generated ones: the server would take one of the
+    two, unsaid which.
+    """
+    used = {name for name, _ in generated}
+    for item in users:
+        name = item.name.lstrip("-")
+        if name in used or name.removeprefix("no-") in used:
+            raise Refused(
+                "ArgumentTaken", f"spec.additionalArgs: --{name} is set by the operator; use the field for it"
+            )
+    # A user's empty value is none, as with prometheus-operator: a flag that is only there would not take it.
+    result = ((item.name.lstrip("-"), item.value or None) for item in users)
+    return [_flag(name, value) for name, value in (*generated, *result)]
+
+
+def _flag(name: str, value: str | None) -> str:
+    return f"--{name}" if value is None else f"--{name}={value}"
+
+
+def grpc_tls_flags(tls: TlsConfig | None) -> Arguments:
+    """How any part of Thanos answers by gRPC: files in its container."""
+    if tls is not None:
+        for name, path in (("cert", tls.cert_file), ("key", tls.key_file), ("client-ca", tls.ca_file)):
+            if path:
+                yield f"grpc-server-tls-{name}", path

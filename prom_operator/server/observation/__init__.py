@@ -1,0 +1,1 @@
+"""Observed state, calls and Job results: data only."""

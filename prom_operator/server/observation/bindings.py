@@ -1,0 +1,99 @@
+"""What monitors and rules are told of themselves: `status.bindings`, as prometheus-operator's types have it.
+
+Only those are told that were wrong at some time: a status on each of thousands that are fine would say nothing, and
+cost a write each.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any, NamedTuple
+
+import msgspec
+from msgspec import Struct
+
+from common.control.key import Key
+from prom_operator.config.errors import ResourceRef
+from prom_operator.server.names import SELECTING_RESOURCES
+
+
+class BindingState(NamedTuple):
+    """Whether a Prometheus takes it, and why not."""
+
+    accepted: bool
+    reason: str = ""
+    message: str = ""
+
+
+class BindingCondition(Struct, frozen=True, rename="camel"):
+    """Of a binding there is one, Accepted."""
+
+    type: str = ""
+    status: str = ""
+    reason: str = ""
+    message: str = ""
+
+
+class Binding(Struct, frozen=True):
+    """What one Prometheus says."""
+
+    group: str = ""
+    resource: str = ""
+    namespace: str = ""
+    name: str = ""
+    conditions: tuple[BindingCondition, ...] = ()
+
+
+class _Status(Struct, frozen=True):
+    bindings: tuple[Binding, ...] = ()
+
+
+def decode_bindings(status: bytes) -> tuple[Binding, ...]:
+    """The bindings of a status as it stands; none where it cannot be read."""
+    try:
+        return msgspec.json.decode(status, type=_Status).bindings
+    except msgspec.MsgspecError:
+        return ()
+
+
+def binding_state(key: Key, bindings: Iterable[Binding]) -> BindingState | None:
+    """What this Prometheus has said."""
+    own = (SELECTING_RESOURCES[key.kind].plural, key.namespace, key.name)
+    for binding in bindings:
+        if (binding.resource, binding.namespace, binding.name) == own:
+            result = next((c for c in binding.conditions if c.type == "Accepted"), BindingCondition())
+            return BindingState(result.status == "True", result.reason, result.message)
+    return None
+
+
+def with_binding(
+    key: Key, state: BindingState | None, bindings: Iterable[dict[str, Any]], generation: int, now: str
+) -> list[dict[str, Any]]:
+    """The bindings with this Prometheus's word in place of its last one; None takes it out."""
+    resource = SELECTING_RESOURCES[key.kind]
+    identity = {"group": resource.group, "resource": resource.plural, "namespace": key.namespace, "name": key.name}
+    others = [item for item in bindings if not identity.items() <= item.items()]
+    return others if state is None else [*others, {**identity, "conditions": [_condition(state, generation, now)]}]
+
+
+def _condition(state: BindingState, generation: int, now: str) -> dict[str, Any]:
+    result = {"reason": state.reason, "message": state.message} if not state.accepted else {}
+    status = "True" if state.accepted else "False"
+    return {"type": "Accepted", "status": status, "observedGeneration": generation, "lastTransitionTime": now, **result}
+
+
+def binding_changes(
+    reported: Mapping[ResourceRef, BindingState],
+    problem: Mapping[ResourceRef, BindingState],
+    selected: Iterable[ResourceRef],
+) -> Iterator[tuple[ResourceRef, BindingState | None]]:
+    """What has to be said now. `reported` is what was said before."""
+    for ref, state in problem.items():
+        if reported.get(ref) != state:
+            yield ref, state
+    existing = set(selected) if reported else set()
+    for ref, state in reported.items():
+        if ref not in existing:
+            yield ref, None
+        elif ref not in problem and not state.accepted:
+            yield ref, BindingState(True)

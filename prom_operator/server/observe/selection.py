@@ -1,0 +1,98 @@
+"""What the selectors of a resource take: monitors, rules, and what those were told before."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from typing import Any
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.resource import NAMESPACE, Resource
+from prom_operator.api.rules import PROMETHEUS_RULE
+from prom_operator.api.shared import LabelSelector
+from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.prometheus.fragment import Monitor
+from prom_operator.config.rule_files.generate import SelectedRule
+from prom_operator.server.observation.bindings import BindingState, binding_state
+from prom_operator.server.observation.selectors import (
+    MONITOR_KINDS,
+    SELECTABLE_KINDS,
+    Labels,
+    matches,
+    select_namespaces,
+    selectors_for,
+)
+from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.views import SelectableView
+
+
+def namespace_labels(spec: Any, world: World) -> Mapping[str, Labels]:
+    """All namespaces with their labels, where a selector asks for them."""
+    if all(selectors_for(kind.resource, spec)[1] is None for kind in SELECTABLE_KINDS):
+        return {}
+    known = {n.metadata.name: n.metadata.labels for n in world.store(NAMESPACE).all()}
+    if world.offline:
+        for kind in SELECTABLE_KINDS:
+            for item in world.store(kind.resource).all():
+                name = item.metadata.namespace
+                known.setdefault(name, {"kubernetes.io/metadata.name": name})
+    return known
+
+
+def _selected(
+    resource: Any, selector: LabelSelector | None, within: Iterable[str], world: World
+) -> Iterator[SelectableView]:
+    """What a selector takes, by namespace and name."""
+    if selector is None:
+        return
+    store = world.store(resource)
+    for namespace in sorted(within):
+        for item in store.of(namespace):
+            if item.metadata.deletion_timestamp is None and matches(selector, item.metadata.labels):
+                yield item
+
+
+def selected_monitors(
+    key: Key, spec: Any, world: World, known: Mapping[str, Labels], unreadable: list[tuple[ResourceRef, ConfigError]]
+) -> tuple[Monitor, ...]:
+    """Those that can be read, in the order of their jobs; the others are added to `unreadable`."""
+    found: list[Monitor] = []
+    for kind in MONITOR_KINDS:
+        selector, namespace_selector = selectors_for(kind.resource, spec)
+        within = select_namespaces(namespace_selector, key.namespace, known)
+        for item in _selected(kind.resource, selector, within, world):
+            monitor: Monitor | ConfigError = item.monitor  # type: ignore[attr-defined]
+            if isinstance(monitor, ConfigError):
+                unreadable.append((_ref(kind.resource, item), monitor))
+            else:
+                found.append(monitor)
+    return tuple(found)
+
+
+def selected_rules(
+    key: Key, spec: Any, world: World, known: Mapping[str, Labels], unreadable: list[tuple[ResourceRef, ConfigError]]
+) -> tuple[SelectedRule, ...]:
+    """Likewise, of PrometheusRules."""
+    found: list[SelectedRule] = []
+    within = select_namespaces(spec.rule_namespace_selector, key.namespace, known)
+    for item in _selected(PROMETHEUS_RULE, spec.rule_selector, within, world):
+        rules: SelectedRule | ConfigError = item.rules  # type: ignore[attr-defined]
+        if isinstance(rules, ConfigError):
+            unreadable.append((_ref(PROMETHEUS_RULE, item), rules))
+        else:
+            found.append(rules)
+    return tuple(found)
+
+
+def _ref(resource: Resource, item: SelectableView) -> ResourceRef:
+    return ResourceRef(resource.kind, item.metadata.namespace, item.metadata.name)
+
+
+def reported_bindings(key: Key, world: World, cache: ReferenceCache) -> dict[ResourceRef, BindingState]:
+    """What monitors and rules were told; where their types have no status, it is remembered."""
+    result = dict(cache.bindings.get(key, {}))
+    for kind in SELECTABLE_KINDS:
+        for item in world.store(kind.resource).all():
+            if item.bindings and (state := binding_state(key, item.bindings)) is not None:
+                result[_ref(kind.resource, item)] = state
+    return result

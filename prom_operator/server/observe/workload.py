@@ -1,0 +1,228 @@
+"""What the caches know of a resource's servers."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+from typing import Any, TypeVar
+
+import msgspec
+from msgspec import Raw
+from msgspec.structs import replace
+
+from common.control import accepted_spec
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Condition
+from common.kube.objects import PersistentVolumeClaim, Pod, RawObject, StatefulSet
+from common.kube.resource import CONFIG_MAP, NAMESPACE, POD, PVC, SECRET, SERVICE, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.workload import volume_refresh
+from common.workload.names import KIND
+from common.workload.pvc import observe_pvc
+from common.workload.pvc_expansion import allows_expansion
+from prom_operator.config.references import NOT_READ, Reference, Value
+from prom_operator.server import names
+from prom_operator.server.observation.workload import (
+    GoverningService,
+    OwnedFile,
+    RunningPod,
+    RunningVersion,
+    Shard,
+    Workload,
+    adopted_template,
+    pod_version,
+    requested_bytes,
+    version_label,
+)
+from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.views import find_referenced
+
+Observed = TypeVar("Observed", bound=Workload)
+
+
+def epoch_seconds(timestamp: str) -> float:
+    """Seconds since the epoch."""
+    try:
+        return datetime.fromisoformat(timestamp).timestamp()
+    except ValueError:
+        return 0.0  # an object from a file
+
+
+def is_namespace_terminating(namespace: str, world: World) -> bool:
+    """The namespace is being deleted."""
+    location = world.store(NAMESPACE).get("", namespace)
+    return location is not None and location.metadata.deletion_timestamp is not None
+
+
+def current_conditions(resource: CustomResource) -> Iterator[Condition]:
+    """The conditions of the status; Accepted and SpecRecorded are the core's."""
+    for item in resource.status.get("conditions") or ():
+        status = item.get("status")
+        if status in ("True", "False", "Unknown") and item.get("type") not in (
+            None,
+            "Accepted",
+            accepted_spec.CONDITION,
+        ):
+            yield Condition(item["type"], status, item.get("reason", ""), item.get("message", ""))
+
+
+def is_reconciled(resource: CustomResource) -> bool:
+    """Whether the status tells of the resource as it is now that all is made so. A paused one is only looked at."""
+    generation = resource.metadata.generation
+    return not resource.status.get("paused") and any(
+        (c.get("type"), c.get("status"), c.get("observedGeneration")) == ("Reconciled", "True", generation)
+        for c in resource.status.get("conditions") or ()
+    )
+
+
+def observe_workload(
+    key: Key,
+    resource: CustomResource,
+    world: World,
+    cache: ReferenceCache,
+    references: Iterable[Reference],
+    service_name: str,
+) -> dict[str, Any]:
+    """The fields of ServersSeen that are seen alike, whatever the servers are."""
+    # Until an edit is accepted, a reconcile may need the references of both specs.
+    two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
+    known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
+    return {
+        "key": key,
+        "meta": resource.metadata,
+        "now": world.now,
+        "created": epoch_seconds(resource.metadata.creation_timestamp),
+        "namespace_ends": is_namespace_terminating(key.namespace, world),
+        "registry": world.registry,
+        "values": known,
+        "unread": unread,
+        "shards": tuple(observe_shards(key, world)),
+        "pods": tuple(observe_pods(key, world)),
+        "pod_versions": frozenset(
+            RunningVersion(pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
+            for pod in world.owned(key, POD)
+        ),
+        "owned": tuple(observe_files(key, world)),
+        "service": observe_service(key, world, service_name),
+        "terminating_claims": tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
+        "edit_rejected": resource.submitted is not None,
+        "carried_out": is_reconciled(resource),
+        "reported": tuple(current_conditions(resource)),
+    }
+
+
+def resolve_references(
+    key: Key, references: Iterable[Reference], world: World, cache: ReferenceCache, *, keep_previous: bool = False
+) -> tuple[dict[Reference, Value], tuple[Reference, ...]]:
+    """What is known of the keys that a resource refers to, and which of them have to be read first."""
+    desired = frozenset(references)
+    cache.track(key, desired, keep_previous=keep_previous)
+    if len(cache) > sum(map(len, world.custom.values())):
+        cache.retain(Key(k, c.metadata.namespace, c.metadata.name) for k, s in world.custom.items() for c in s.all())
+    if world.offline:
+        return dict.fromkeys(desired, NOT_READ), ()
+    known: dict[Reference, Value] = {}
+    unread: list[Reference] = []
+    for reference in sorted(desired):
+        observed = find_referenced(reference.source, reference.namespace, reference.name, world)
+        if observed is None:
+            known[reference] = None
+            continue
+        cached = cache.value(reference, observed)
+        if cached is None:
+            unread.append(reference)
+        else:
+            known[reference] = cached.value
+    return known, tuple(unread)
+
+
+def observe_shards(key: Key, world: World) -> Iterator[Shard]:
+    """Its StatefulSets."""
+    own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
+    for item in own:
+        number = item.metadata.labels.get(names.SHARD, "0")
+        if not number.isdecimal():
+            continue
+        spec = msgspec.json.decode(item.spec) if isinstance(item.spec, Raw) else {}
+        status, annotations_ = item.status, item.metadata.annotations
+        template = spec.get("template") or {}
+        adopted = adopted_template(annotations_, template)
+        partition = annotations_.get(names.PAUSED_ROLLOUT, "")
+        yield Shard(
+            number=int(number),
+            name=item.metadata.name,
+            uid=item.metadata.uid,
+            resource_version=item.metadata.resource_version,
+            deleting=item.metadata.deletion_timestamp is not None,
+            desired=spec.get("replicas", 1),
+            replicas=status.replicas,
+            updated=status.updated_replicas,
+            available=status.available_replicas,
+            generation_observed=status.observed_generation >= item.metadata.generation,
+            claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
+            service_name=spec.get("serviceName", ""),
+            pod_management=spec.get("podManagementPolicy", ""),
+            version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else version_label(template),
+            template_digest=annotations_.get(names.TEMPLATE_ANNOTATION, "") if adopted is None else "",
+            pvc_digest=annotations_.get(names.PVC_ANNOTATION, "") if adopted is None else "",
+            adoption=adopted,
+            update_strategy=spec.get("updateStrategy") or {},
+            partition_before_pause=int(partition) if partition.isdecimal() else None,
+            deletes_pvcs=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
+        )
+
+
+def observe_pods(key: Key, world: World) -> Iterator[RunningPod]:
+    """Its pods that run."""
+    own: list[Pod] = world.owned(key, POD)
+    for pod in own:
+        meta = pod.metadata
+        if pod.status.phase == "Running" and meta.deletion_timestamp is None:
+            last_told = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
+            yield RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=last_told)
+
+
+async def observe_pvcs(observed: Observed, world: World) -> Observed:
+    """The same with the claims of the replicas that are wanted, and whether they can grow."""
+    template = observed.pvc_template
+    if template is None:
+        return observed
+    names_ = (
+        f"{template['metadata']['name']}-{s}-{i}" for s in observed.stateful_sets for i in range(observed.spec.replicas)
+    )
+    found: Iterable[PersistentVolumeClaim | None] = [
+        world.store(PVC).get(observed.key.namespace, name) for name in names_
+    ]
+    pvcs = tuple(observe_pvc(item) for item in found if item is not None and item.metadata.deletion_timestamp is None)
+    desired = requested_bytes(template)
+    small = next((c for c in pvcs if desired is not None and c.requested < desired), None)
+    expandable = None if small is None else await allows_expansion(small.storage_class, world.lookup)
+    return replace(observed, claims=pvcs, expandable=expandable)
+
+
+def observe_files(key: Key, world: World) -> Iterator[OwnedFile]:
+    """Its files."""
+    for resource in (CONFIG_MAP, SECRET):
+        for item in world.owned(key, resource):
+            yield OwnedFile(
+                resource.api_version, resource.kind, item.metadata.name, item.metadata.uid, _data_keys(item)
+            )
+
+
+def _data_keys(item: RawObject) -> frozenset[str]:
+    if names.MANAGED_BY_LABEL not in item.metadata.labels or not isinstance(item.data, Raw):
+        return frozenset()
+    return frozenset(msgspec.json.decode(item.data, type=dict[str, Raw]))
+
+
+def observe_service(key: Key, world: World, name: str) -> GoverningService:
+    """The Service that all resources of its kind and namespace share."""
+    sharers = [
+        (item.metadata.name, item.metadata.uid)
+        for item in world.custom[key.kind].all()
+        if item.metadata.namespace == key.namespace and item.metadata.deletion_timestamp is None
+    ]
+    live = world.store(SERVICE).get(key.namespace, name)
+    owners = live.metadata.owner_references if live is not None else ()
+    return GoverningService(tuple(sorted(sharers)), tuple((o.name, o.uid) for o in owners))

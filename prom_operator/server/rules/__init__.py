@@ -1,0 +1,1 @@
+"""Pure rules that apply to all kinds of servers."""

@@ -1,0 +1,120 @@
+"""Status fields and conditions of a server, and the bindings of the resources that it selects."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Mapping
+from itertools import islice
+from typing import Any
+
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan, Step
+from common.control.pvc_protection import terminating_pvcs_condition
+from prom_operator.config.errors import ResourceRef, Skipped
+from prom_operator.server.observation.bindings import BindingState, binding_changes
+from prom_operator.server.observation.calls import TellVerdicts
+from prom_operator.server.observation.workload import Workload
+
+MAX_LISTED = 5  # resources that are left out and named one by one in a condition's message
+MAX_MESSAGE_CHARS = 2000  # characters
+COMPLETE = "ConfigurationComplete"
+PODS_KEPT = "PodsKept"
+"""The reason that holds nothing up: all is as the resource says, with pods that prometheus-operator made."""
+MAX_BINDING_UPDATES = 100  # the rest at the next look, which follows every call
+
+
+def shard_counts(observed: Workload, number: int) -> dict[str, int]:
+    """The pods of one shard."""
+    live = observed.shard(number)
+    if live is not None and live.replicas:
+        replicas, updated, available_ = live.replicas, live.updated, live.available
+    else:  # the pods keep running while their StatefulSet is recreated
+        pods = [pod for pod in observed.pods if pod.name.rpartition("-")[0] == observed.stateful_sets[number]]
+        replicas, updated, available_ = len(pods), 0, sum(pod.ready for pod in pods)
+    return {
+        "replicas": replicas,
+        "updatedReplicas": updated,
+        "availableReplicas": available_,
+        "unavailableReplicas": max(0, observed.spec.replicas - available_),
+    }
+
+
+def workload_status(observed: Workload, selector: Mapping[str, str]) -> dict[str, Any]:
+    """The status without conditions."""
+    shards = [shard_counts(observed, number) for number in range(observed.shard_count)]
+    return {
+        "paused": observed.spec.paused,
+        **{name: sum(s[name] for s in shards) for name in shards[0]},
+        "selector": ",".join(f"{k}={v}" for k, v in selector.items()),
+    }
+
+
+def available_condition(observed: Workload) -> Condition:
+    """True when every wanted pod is available, as prometheus-operator has it."""
+    desired = observed.spec.replicas * observed.shard_count
+    existing = sum(shard_counts(observed, number)["availableReplicas"] for number in range(observed.shard_count))
+    if existing >= desired:
+        return Condition("Available", "True", "AllPodsReady", f"{existing} of {desired} pods are available")
+    reason = "SomePodsNotReady" if existing else "NoPodReady"
+    return Condition("Available", "False", reason, f"{existing} of {desired} pods are available")
+
+
+def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
+    """The AtRisk condition while a PVC is being deleted, and its all-clear afterwards."""
+    if (condition := terminating_pvcs_condition(observed.terminating_claims)) is not None:
+        return (condition,)
+    reported = any(c.type == "AtRisk" for c in observed.reported)
+    return (Condition("AtRisk", "False", "NoPVCTerminating", "No PVC is being deleted."),) if reported else ()
+
+
+def config_complete(skipped: Iterable[Skipped], what: str) -> Condition:
+    """Names what was selected and is not part of the configuration."""
+    excluded = list(skipped)
+    if not excluded:
+        return Condition(COMPLETE, "True", "NothingLeftOut", f"every selected {what} is in the configuration")
+    named = "; ".join(str(item) for item in excluded[:MAX_LISTED])
+    more = len(excluded) - MAX_LISTED
+    message = f"{named}; and {more} more" if more > 0 else named
+    shown = message if len(message) <= MAX_MESSAGE_CHARS else message[: MAX_MESSAGE_CHARS - 1] + "…"
+    reason = excluded[0].code if len({item.code for item in excluded}) == 1 else "SomeLeftOut"
+    return Condition(COMPLETE, "False", reason, f"left out: {shown}")
+
+
+def combine_plans(plan: Plan, other: Plan | None) -> Plan:
+    """The plan, and what is done and said beside it."""
+    if other is None:
+        return plan
+    dues = [due for due in (plan.requeue_after, other.requeue_after) if due is not None]
+    return replace(
+        plan,
+        steps=(*plan.steps, *other.steps),
+        reasons=(*plan.reasons, *other.reasons),
+        requeue_after=min(dues, default=None),
+    )
+
+
+def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> Plan:
+    """The plan with the status. One that says nothing of conditions leaves them as they are, but for the pods'.
+
+    Not all is as the resource says while there is a reason to wait.
+    """
+    others = (c for c in plan.conditions or observed.reported if c.type not in ("Available", "AtRisk"))
+    conditions = (available_condition(observed), *others, *at_risk_conditions(observed))
+    if plan.reasons:
+        first = plan.reasons[0]
+        held = Condition("Reconciled", "True" if first.code == PODS_KEPT else "Unknown", first.code, first.message)
+        conditions = tuple(held if c.type == "Reconciled" else c for c in conditions)
+    if observed.edit_rejected:
+        rejected = Condition("Reconciled", "False", "SpecRejected", "The last edit is not applied; see Accepted.")
+        conditions = tuple(rejected if c.type == "Reconciled" else c for c in conditions)
+    return replace(plan, status=status_, conditions=conditions)
+
+
+def update_bindings(
+    reported: Mapping[ResourceRef, BindingState], skipped: Iterable[Skipped], selected: Iterable[ResourceRef]
+) -> Iterator[Step]:
+    """Whoever wrote a monitor may see nothing of the Prometheus: it is told in its own status, and by an event."""
+    problem = {item.ref: BindingState(False, item.code, item.message) for item in skipped}
+    updates = tuple(islice(binding_changes(reported, problem, selected), MAX_BINDING_UPDATES))
+    if updates:
+        yield Step(TellVerdicts(updates), "tell monitors and rules what becomes of them", quiet=True)

@@ -1,0 +1,151 @@
+"""Expand PVCs, refuse to shrink them, and keep a pod running while its PVC is Terminating.
+
+Kubernetes deletes such a PVC as soon as its pod is gone, and replicas do not copy data from each other.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
+from common.kube.resource import STATEFUL_SET
+from prom_operator.server.names import TEMPLATE_ANNOTATION
+from prom_operator.server.observation.calls import ConfirmClaims, GrowClaim, KeepPods, PauseRollout, ResumeRollout
+from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
+
+EXPANSION_POLL_SECONDS = 15.0  # seconds, while a volume grows
+PVC_TERMINATING = "PVCTerminating"
+
+
+def refuse_shrinking(observed: Workload) -> None:
+    """Raises Refused where a claim is to be made smaller, which cannot be, or asks for nothing.
+
+    A size that a volume never came to have can be taken back: its class does not let it grow, or it was mistyped.
+    """
+    desired = observed.pvc_template
+    if desired is None:
+        return
+    requested = requested_bytes(desired)
+    if requested is None:
+        path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
+        raise Refused("InvalidSpec", f"{path}: Required: a size such as 50Gi")
+    if any(pvc.capacity == 0 or pvc.requested <= requested for pvc in observed.claims):
+        return
+    for shard in observed.shards:
+        for present in shard.claim_templates:
+            configured = requested_bytes(present)
+            same = present.get("metadata", {}).get("name") == desired["metadata"]["name"]
+            if same and configured is not None and requested < configured:
+                raise Refused(
+                    "StorageShrinks",
+                    f"spec.storage: {requested} bytes are less than the {configured} that {shard.name} has, "
+                    "and volumes cannot be made smaller; ask for at least as much",
+                )
+
+
+def expand_pvcs(observed: Workload) -> Plan | None:
+    """Ask for more for one claim after the other, each when the one before has what it asked for.
+
+    So a class that promises to grow volumes and does not is found out with one of them. The pods run on: the file
+    system grows under them, or, with some drivers, when a pod is started again; which it is, the claim's conditions
+    say. prometheus-operator leaves volumes as they are (its #4079).
+    Source: Kubernetes, "Expanding Persistent Volumes Claims".
+    """
+    desired = requested_bytes(observed.pvc_template)
+    small = next((c for c in observed.claims if desired is not None and c.may_grow(desired)), None)
+    growing = next((c for c in observed.claims if c.growing), None)
+    if growing is not None:
+        message = f"{growing.name} grows" + (f": {growing.complaint}" if growing.complaint else "")
+        return Plan(reasons=(Reason("GrowingVolumes", message),), requeue_after=EXPANSION_POLL_SECONDS)
+    if small is None:
+        return None
+    if observed.expandable is False:
+        message = (
+            f"spec.storage: the StorageClass {small.storage_class} does not let volumes grow; set its "
+            "allowVolumeExpansion if the driver can, or set the size back. New replicas get the larger size"
+        )
+        return Plan(reasons=(Reason("VolumesCannotGrow", message),))
+    why = f"{small.name} is to have {desired} bytes"
+    return Plan(
+        steps=(Step(GrowClaim(small.name, small.uid, str(desired)), why),),
+        reasons=(Reason("GrowingVolumes", why),),
+        requeue_after=EXPANSION_POLL_SECONDS,
+    )
+
+
+def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
+    """Remove the steps that change a StatefulSet with a Terminating PVC, and pause its own rollout.
+
+    Any other step that can stop a pod is preceded by a live read of its PVCs, because the cache may be late.
+    """
+    blocked = observed.blocked_stateful_sets
+    steps = list(_pause_rollouts(observed))
+    for step in (*_resume_rollouts(observed), *plan.steps):
+        name = _stateful_set_of(step)
+        if name in blocked:
+            continue
+        if name and _may_stop_pods(observed, name, step) and (pvcs := _pvc_names(observed, name)):
+            steps.append(Step(ConfirmClaims(pvcs), f"Checking that no PVC of {name} is being deleted", quiet=True))
+        steps.append(step)
+    message = f"StatefulSet {', '.join(sorted(blocked))} is not changed while a PVC is being deleted; see AtRisk"
+    reasons = [Reason(PVC_TERMINATING, message)] if blocked else []
+    return replace(plan, steps=tuple(steps), reasons=(*reasons, *plan.reasons))
+
+
+def _pause_rollouts(observed: Workload) -> Iterator[Step]:
+    """The StatefulSet controller finishes a started rollout by itself. A partition above every ordinal stops it."""
+    for shard in observed.shards:
+        pods = max(shard.desired, shard.replicas)
+        rolls = shard.update_strategy.get("type") != "OnDelete" and not shard.deleting
+        if shard.name in observed.blocked_stateful_sets and rolls and shard.partition < pods:
+            previous = shard.partition if shard.partition_before_pause is None else shard.partition_before_pause
+            call = PauseRollout(shard.name, shard.uid, shard.resource_version, pods, previous)
+            yield Step(call, f"Pausing rollouts of StatefulSet {shard.name}: one of its PVCs is being deleted")
+
+
+def _resume_rollouts(observed: Workload) -> Iterator[Step]:
+    for shard in observed.shards:
+        if shard.partition_before_pause is not None and not shard.deleting:
+            partition = None if shard.update_strategy.get("type") == "OnDelete" else shard.partition_before_pause
+            call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
+            yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")
+
+
+def _stateful_set_of(step: Step) -> str:
+    match step.action:
+        case Apply(object={"kind": STATEFUL_SET.kind, "metadata": metadata}):
+            return str(metadata["name"])
+        case Delete(kind=STATEFUL_SET.kind, name=name) | KeepPods(stateful_set=name) | ResumeRollout(stateful_set=name):
+            return name
+        case _:
+            return ""
+
+
+def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
+    shard = _shard(observed, name)
+    if shard is None:  # a new StatefulSet adopts orphaned pods, and may replace them
+        return any(pod.name.rpartition("-")[0] == name for pod in observed.pods)
+    match step.action:
+        case Apply(object=manifest):
+            template = manifest["metadata"]["annotations"][TEMPLATE_ANNOTATION]
+            return bool(template != shard.template_digest or manifest["spec"]["replicas"] < shard.desired)
+        case KeepPods(replicas=replicas):
+            return replicas is not None and replicas < shard.desired
+        case _:
+            return True
+
+
+def _pvc_names(observed: Workload, name: str) -> tuple[str, ...]:
+    """The names of the PVCs that the pods of a StatefulSet use."""
+    shard = _shard(observed, name)
+    templates = shard.claim_templates if shard is not None else [observed.pvc_template] if observed.pvc_template else []
+    pods = {pod.name for pod in observed.pods if pod.name.rpartition("-")[0] == name}
+    if shard is not None:
+        pods.update(f"{name}-{ordinal}" for ordinal in range(shard.replicas))
+    return tuple(f"{template['metadata']['name']}-{pod}" for template in templates for pod in sorted(pods))
+
+
+def _shard(observed: Workload, name: str) -> Shard | None:
+    return next((shard for shard in observed.shards if shard.name == name), None)

@@ -1,1 +1,0 @@
-"""What Prometheuses, Alertmanagers and their kin have in common: StatefulSets of equal servers with mounted files."""

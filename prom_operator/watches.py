@@ -1,0 +1,154 @@
+"""Map a watch event to the keys of the resources that must be reconciled."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Any
+
+from common.control.key import Key, owner_key
+from common.control.operator import World
+from common.kube.objects import Object
+from common.kube.resource import NAMESPACE, SERVICE, Resource
+from common.workload.names import APPLICATION, INSTANCE
+from prom_operator.api import alertmanager, thanos_ruler
+from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.api.rules import PROMETHEUS_RULE
+from prom_operator.api.shared import LabelSelector
+from prom_operator.api.thanos_ruler import ThanosRulerSpec
+from prom_operator.api.v1 import CommonSpec
+from prom_operator.controllers.alertmanager import names as alertmanager_names
+from prom_operator.controllers.thanos_ruler import names as ruler_names
+from prom_operator.server.names import BY_KIND
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS, is_selectable, matches, selectors_for
+from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView, effective_resources
+
+Selectors = tuple[Key, LabelSelector | None, LabelSelector | None]
+"""A resource that selects others: by their labels, and by those of their namespaces."""
+_KIND_BY_APPLICATION = {
+    **{names.application: key for key, names in BY_KIND.items()},
+    alertmanager_names.APPLICATION: alertmanager.KIND.key,
+    ruler_names.APPLICATION: thanos_ruler.KIND.key,
+}
+
+
+def affected_prometheuses(resource: Resource, old: Any, new: Any, world: World, cache: ReferenceCache) -> Iterable[Key]:
+    """Their keys. A change of no consequence affects none (prometheus-operator #7873: any ConfigMap woke it up)."""
+    if is_selectable(resource):
+        selectors = [(key, *selectors_for(resource, spec)) for key, spec in _prometheuses(world)]
+        return keys_selecting(old, new, world, selectors)
+    if resource == NAMESPACE:
+        within = [
+            (key, [selectors_for(item.resource, spec)[1] for item in SELECTABLE_KINDS])
+            for key, spec in _prometheuses(world)
+        ]
+        return keys_selecting_namespaces(old, new, within)
+    if resource == SERVICE:
+        keys = [key for key, _ in _prometheuses(world)]
+        return [
+            key
+            for kind, names in BY_KIND.items()
+            for key in keys_sharing_service(
+                old, new, names.governing_service, [key for key in keys if key.kind == kind]
+            )
+        ]
+    if (source := REFERENCE_KINDS.get(resource)) is not None:
+        meta = (new or old).metadata
+        return cache.referrers(source, meta.namespace, meta.name)
+    return ()
+
+
+def _prometheuses(world: World) -> Iterator[tuple[Key, CommonSpec]]:
+    for kind in BY_KIND:
+        for key, item in effective_resources(kind, world):
+            if isinstance(item.spec, CommonSpec):
+                yield key, item.spec
+
+
+def keys_selecting(
+    old: SelectableView | None, new: SelectableView | None, world: World, selectors: Iterable[Selectors]
+) -> list[Key]:
+    """Those that took it before or take it now."""
+    if old is not None and new is not None and new.has_same_inputs(old):
+        return []
+    states = [state for state in (old, new) if state is not None]
+    namespace = states[0].metadata.namespace
+    namespace_object: Object | None = world.store(NAMESPACE).get("", namespace)
+    namespace_labels = namespace_object.metadata.labels if namespace_object is not None else {}
+    keys = []
+    for key, selector, namespaces in selectors:
+        if selector is None:
+            continue
+        inside = key.namespace == namespace if namespaces is None else matches(namespaces, namespace_labels)
+        if inside and any(matches(selector, state.metadata.labels) for state in states):
+            keys.append(key)
+    return keys
+
+
+def keys_selecting_namespaces(
+    old: Object | None, new: Object | None, within: Iterable[tuple[Key, Sequence[LabelSelector | None]]]
+) -> list[Key]:
+    """Those that select namespaces by labels, when labels change or a namespace comes or goes."""
+    if old is not None and new is not None and old.metadata.labels == new.metadata.labels:
+        return []
+    return [key for key, selectors_ in within if any(item is not None for item in selectors_)]
+
+
+def keys_sharing_service(old: Object | None, new: Object | None, service: str, keys: Iterable[Key]) -> list[Key]:
+    """The Service of a namespace: all that share it when it is gone, one of them when it was changed."""
+    meta = (new or old).metadata  # type: ignore[union-attr]
+    if meta.name != service:
+        return []
+    found = sorted(key for key in keys if key.namespace == meta.namespace)
+    return found if new is None else found[:1]
+
+
+def affected_alertmanagers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
+    """Their keys. What they refer to is tracked by the ReferenceCache."""
+    found = list(_alertmanagers(world))
+    if resource == V1ALPHA1.resource:
+        selectors = [(k, s.alertmanager_config_selector, s.alertmanager_config_namespace_selector) for k, s in found]
+        return {*keys_selecting(old, new, world, selectors), *_keys_with_base_config((new or old).metadata, found)}
+    if resource == NAMESPACE:
+        return keys_selecting_namespaces(old, new, [(k, [s.alertmanager_config_namespace_selector]) for k, s in found])
+    if resource == SERVICE:
+        return keys_sharing_service(old, new, alertmanager_names.GOVERNING_SERVICE, [key for key, _ in found])
+    return ()
+
+
+def _alertmanagers(world: World) -> Iterator[tuple[Key, AlertmanagerSpec]]:
+    for key, item in effective_resources(alertmanager.KIND.key, world):
+        if isinstance(item.spec, AlertmanagerSpec):
+            yield key, item.spec
+
+
+def _keys_with_base_config(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpec]]) -> Iterator[Key]:
+    """Those that take it in place of a configuration of their own."""
+    for key, spec in found:
+        base = spec.alertmanager_configuration
+        if base is not None and (key.namespace, base.name) == (meta.namespace, meta.name):
+            yield key
+
+
+def workload_owner(observed: Object) -> Key | None:
+    """The resource that a pod, a PVC or a StatefulSet belongs to, whichever operator made it."""
+    labels = observed.metadata.labels
+    kind, name = _KIND_BY_APPLICATION.get(labels.get(APPLICATION, "")), labels.get(INSTANCE)
+    return owner_key(observed) or (Key(kind, observed.metadata.namespace, name) if kind and name else None)
+
+
+def affected_rulers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
+    """Their keys. What they refer to is tracked by the ReferenceCache."""
+    found = [
+        (key, item.spec)
+        for key, item in effective_resources(thanos_ruler.KIND.key, world)
+        if isinstance(item.spec, ThanosRulerSpec)
+    ]
+    if resource == PROMETHEUS_RULE:
+        return keys_selecting(old, new, world, [(k, s.rule_selector, s.rule_namespace_selector) for k, s in found])
+    if resource == NAMESPACE:
+        return keys_selecting_namespaces(old, new, [(k, [s.rule_namespace_selector]) for k, s in found])
+    if resource == SERVICE:
+        return keys_sharing_service(old, new, ruler_names.GOVERNING_SERVICE, [key for key, _ in found])
+    return ()

@@ -1,0 +1,276 @@
+"""The snapshot program against a real etcd and a real S3 server, also while one of them is killed."""
+
+from __future__ import annotations
+
+import hashlib
+import json
+import re
+import signal
+import subprocess
+import threading
+import time
+from pathlib import Path
+
+import pytest
+
+from deploy.install.waiting import MARGIN
+from tests.integration.snapshot.conftest import Snapshots
+from tests.support.ports import free_port
+from tests.support.relay import relayed_url
+from tests.support.servers import ACCESS, S3, Etcd
+
+
+def status(etcd: Etcd, file: Path) -> dict[str, int]:
+    """What etcd's own tool says of a snapshot; it fails where the checksum is wrong."""
+    words = [str(etcd.etcdutl), "snapshot", "status", str(file), "--write-out=json"]
+    found: dict[str, int] = json.loads(subprocess.run(words, check=True, capture_output=True).stdout)
+    return found
+
+
+def restores(etcd: Etcd, file: Path, into: Path) -> bool:
+    words = [str(etcd.etcdutl), "snapshot", "restore", str(file), f"--data-dir={into}"]
+    return subprocess.run(words, capture_output=True).returncode == 0
+
+
+def test_a_snapshot_is_what_etcds_own_tool_takes_for_one(snapshots: Snapshots, tmp_path: Path) -> None:
+    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd.fill(30)
+    said = snapshots.take()
+    assert said["exit"] == 0
+    key, _, revision, size, version, sha256 = said["taken"]
+    object_ = s3.path(key).read_bytes()
+    assert (len(object_), hashlib.sha256(object_).hexdigest()) == (size, sha256)
+    assert status(etcd, s3.path(key))["revision"] == revision == 31
+    assert version == "3.6.16"
+    assert restores(etcd, s3.path(key), tmp_path / "restored")
+    manifest = json.loads(s3.path(key + ".json").read_text())
+    assert (manifest["revision"], manifest["size"], manifest["sha256"]) == (revision, size, sha256)
+    assert manifest["owner"]["uid"] == "uid-1"
+    hashed = json.loads(etcd.ctl("endpoint", "hashkv", "--rev=31", "--write-out=json"))[0]["HashKV"]
+    assert (manifest["hashKv"], manifest["compactRevision"]) == (hashed["hash"], hashed["compact_revision"])
+
+
+@pytest.mark.parametrize("deletions", [0, 1])
+def test_the_revision_is_exact_after_a_compaction_too(snapshots: Snapshots, deletions: int) -> None:
+    etcd = snapshots.etcd
+    etcd.fill(5, 100)
+    for number in range(deletions):
+        etcd.ctl("del", f"key-{number}")
+    etcd.ctl("compact", str(6 + deletions), "--physical")
+    assert snapshots.take()["taken"][2] == 6 + deletions
+
+
+def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None:
+    """What a member says before or after is another one by then; also the tree has some levels here."""
+    etcd, over = snapshots.etcd, threading.Event()
+    etcd.fill(3000, 300)
+
+    def write() -> None:
+        while not over.is_set():
+            etcd.fill(50, 300)
+
+    writer = threading.Thread(target=write)
+    writer.start()
+    try:
+        said = snapshots.take()
+    finally:
+        over.set()
+        writer.join()
+    assert status(etcd, snapshots.s3.path(said["taken"][0]))["revision"] == said["taken"][2]
+
+
+@pytest.mark.parametrize(
+    ("options", "reason", "code"),
+    [
+        ({"bucket": "nonesuch"}, "BucketMissing", 2),
+        ({"credentials": "/nonexistent"}, "CredentialsMissing", 2),
+        ({"s3_endpoint": f"http://127.0.0.1:{free_port()}"}, "EndpointUnreachable", 1),
+        ({"etcd_url": f"http://127.0.0.1:{free_port()}"}, "EtcdUnreachable", 1),
+    ],
+)
+def test_what_is_wrong_is_named_and_nothing_is_written(
+    snapshots: Snapshots, options: dict[str, str], reason: str, code: int
+) -> None:
+    said = snapshots.take(**options)
+    assert (said["reason"], said["exit"]) == (reason, code)
+    assert snapshots.s3.files() == []
+
+
+def test_wrong_keys_are_named_and_never_shown(snapshots: Snapshots, tmp_path: Path) -> None:
+    wrong = tmp_path / "wrong"
+    wrong.mkdir()
+    (wrong / "access-key").write_text(ACCESS)
+    (wrong / "secret-key").write_text("not-the-secret")
+    run = snapshots.begin(credentials=wrong)
+    said = run.end()
+    assert (said["reason"], said["exit"]) == ("AccessDenied", 2)
+    assert b"not-the-secret" not in run.log
+    assert "not-the-secret" not in json.dumps(said)
+
+
+def test_the_aws_files_of_old_secrets_are_read(snapshots: Snapshots, tmp_path: Path) -> None:
+    folder = tmp_path / "aws"
+    folder.mkdir()
+    secret = (snapshots.s3.keys / "secret-key").read_text().strip()
+    (folder / "credentials").write_text(f"[default]\naws_access_key_id = {ACCESS}\naws_secret_access_key = {secret}\n")
+    (folder / "config").write_text("[default]\nregion = us-east-1\n")
+    said = snapshots.take(credentials=folder, style="backup", prefix="etcd.backup")
+    assert said["exit"] == 0
+    assert said["taken"][0].startswith("etcd.backup_v1_20")
+
+
+def test_another_clusters_prefix_is_left_alone(snapshots: Snapshots, tmp_path: Path) -> None:
+    assert snapshots.take()["exit"] == 0
+    before = snapshots.s3.files()
+    (tmp_path / "other").mkdir()
+    other = Etcd(tmp_path / "other")
+    other.start()
+    try:
+        said = snapshots.take(etcd_url=other.url, owner_uid="uid-2", owner="default/other", keep=1, max_age=0)
+    finally:
+        other.stop()
+    assert (said["reason"], said["exit"]) == ("PrefixTaken", 2)
+    assert "default/db (uid-1)" in said["message"]
+    assert snapshots.s3.files() == before
+
+
+def test_a_resource_made_anew_on_the_same_data_goes_on(snapshots: Snapshots) -> None:
+    assert snapshots.take()["exit"] == 0
+    time.sleep(1)  # keys hold seconds
+    said = snapshots.take(owner_uid="uid-of-the-new-resource", keep=1)
+    assert (said["exit"], said["deleted"]) == (0, 1)
+
+
+def test_a_single_backup_never_overwrites_another_clusters(snapshots: Snapshots, tmp_path: Path) -> None:
+    assert snapshots.take(style="once", prefix="etcd.backup")["exit"] == 0
+    assert snapshots.take(style="once", prefix="etcd.backup")["exit"] == 0
+    before = snapshots.s3.path("etcd.backup").read_bytes()
+    (tmp_path / "other").mkdir()
+    other = Etcd(tmp_path / "other")
+    other.start()
+    try:
+        said = snapshots.take(etcd_url=other.url, owner_uid="uid-2", style="once", prefix="etcd.backup")
+    finally:
+        other.stop()
+    assert said["reason"] == "PrefixTaken"
+    assert snapshots.s3.path("etcd.backup").read_bytes() == before
+
+
+def test_retention_counts_only_what_is_good_and_its_own(snapshots: Snapshots) -> None:
+    s3 = snapshots.s3
+    keys = []
+    for _ in range(4):
+        keys.append(snapshots.take()["taken"][0])
+        time.sleep(1)
+    by_hand = snapshots.take(schedule="")["taken"][0]
+    time.sleep(1)
+    truncated = s3.path(keys[3])
+    truncated.write_bytes(truncated.read_bytes()[:-100])
+    s3.path(keys[0] + ".json").unlink()  # as if it had been cut off before its manifest
+    said = snapshots.take(keep=2)
+    newest = said["taken"][0]
+    assert said["deleted"] == 1
+    assert [row[0] for row in said["newest"]] == [newest, keys[2]]
+    left = {k for k in s3.files() if not k.endswith(".json")}
+    assert left == {keys[0], keys[2], keys[3], by_hand, newest}, "what is not good is neither counted nor deleted"
+
+
+def test_the_last_good_one_stays_however_old(snapshots: Snapshots) -> None:
+    said = snapshots.take(max_age=0)
+    assert (said["exit"], said.get("deleted", 0), len(said["newest"])) == (0, 0, 1)
+
+
+def wait_for_upload(s3: S3) -> None:
+    until = time.monotonic() + 30 * MARGIN
+    while not s3.half_uploads():
+        assert time.monotonic() < until, "no upload began"
+        time.sleep(0.005)
+
+
+def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots: Snapshots) -> None:
+    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd.fill(200, 500_000)
+    run = snapshots.begin()
+    wait_for_upload(s3)
+    s3.stop()
+    said = run.end()
+    assert (said["reason"], said["exit"]) == ("EndpointUnreachable", 1)
+    s3.start()
+    assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
+    longest = 10 * MARGIN
+    time.sleep(longest + 1)
+    good = snapshots.take(longest=longest)
+    assert good["exit"] == 0
+    assert s3.half_uploads() == [], "a later run gives up what a killed one left"
+
+
+def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
+    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd.fill(200, 500_000)
+    run = snapshots.begin()
+    wait_for_upload(s3)
+    etcd.stop()
+    said = run.end()
+    assert (said["reason"], said["exit"]) == ("StreamCut", 1)
+    assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
+    assert s3.half_uploads() == []
+
+
+def test_a_pod_that_is_told_to_end_gives_up_its_upload(snapshots: Snapshots) -> None:
+    etcd, s3 = snapshots.etcd, snapshots.s3
+    etcd.fill(200, 500_000)
+    run = snapshots.begin()
+    wait_for_upload(s3)
+    run.process.send_signal(signal.SIGTERM)
+    said = run.end()
+    assert (said["reason"], said["exit"]) == ("Interrupted", 1)
+    assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
+    assert s3.half_uploads() == []
+
+
+def test_a_full_disk_in_the_middle_is_named_and_leaves_nothing(etcd: Etcd, tmp_path: Path) -> None:
+    small = tmp_path / "small"
+    small.mkdir()
+    subprocess.run(["mount", "-t", "tmpfs", "-o", "size=20m", "tmpfs", str(small)], check=True)
+    s3 = S3(small)
+    try:
+        s3.start()
+        etcd.fill(60, 500_000)
+        said = Snapshots(tmp_path, etcd, s3).take()
+    finally:
+        s3.stop()
+        files, parts = s3.files(), s3.half_uploads()
+        subprocess.run(["umount", str(small)], check=True)
+    assert (said["reason"], said["exit"]) == ("StorageFull", 1)
+    assert files == ["default/db/.owner.json"]
+    assert parts == []
+
+
+def test_memory_does_not_grow_with_the_database(s3: S3, tmp_path: Path, request: pytest.FixtureRequest) -> None:
+    """The Job's limit is 256 MiB, and 150 MB are what a database of 2 GB may take; one of 400 MB shows any growth.
+
+    Most piles up where etcd is far, so that much is under way, and S3 takes it more slowly than it comes.
+    """
+    etcd = Etcd(tmp_path)
+    request.addfinalizer(etcd.stop)
+    with relayed_url(etcd.port, round_trip=0.1) as etcd_url, relayed_url(s3.port, round_trip=0.1) as s3_url:
+        etcd.start(f"--advertise-client-urls={etcd_url}")  # the program goes where the member says it is
+        etcd.fill(800, 500_000)
+        run = Snapshots(tmp_path, etcd, s3).begin(etcd_url=etcd_url, s3_endpoint=s3_url)
+        most = 0
+        while run.process.poll() is None:
+            most = max(most, peak_kib(run.process.pid))
+            time.sleep(0.01)
+    said = run.end()
+    assert said["exit"] == 0
+    assert said["taken"][3] > 400_000_000
+    assert 0 < most < 150_000, f"{most} KiB"
+
+
+def peak_kib(pid: int) -> int:
+    """The most that a process has had in memory so far; 0 for one that has ended."""
+    try:
+        found = re.search(r"VmHWM:\s+(\d+) kB", Path(f"/proc/{pid}/status").read_text())
+    except OSError:
+        return 0
+    return int(found[1]) if found else 0

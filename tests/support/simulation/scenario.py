@@ -1,0 +1,129 @@
+"""Runs one seed: create a cluster, inject faults, and require that it converges to its spec."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import Generic, TypeVar
+
+from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.world import World
+
+MAX_ROUNDS = 1000  # until the cluster must have converged
+QUIET_SECONDS = 70.0  # without a write; longer than two periodic health checks
+TIMEOUT_SECONDS = 7200.0  # simulated time
+
+W = TypeVar("W", bound=World)
+
+
+@dataclass(frozen=True)
+class Scenario(Generic[W]):
+    """The world of one application and the faults that can occur in it."""
+
+    name: str
+    world: Callable[[int, bool], W]
+    """Creates the world from a seed and a flag that enables tracing."""
+    unwanted: Callable[[W], str]
+    """Returns how the cluster differs from its spec, or an empty string."""
+    mend: Callable[[W], None]
+    """Ends the application's faults. Lost data stays lost."""
+    faults: Mapping[Callable[[W], None], int]
+    """The faults with their weights. Each takes the world and may do nothing."""
+    sudden: Sequence[Callable[[W], None]]
+    """The faults that may occur between two steps of a reconcile."""
+    heed: Callable[[W], None] = lambda world: None
+    """Takes the manual action that the status asks for, after the faults have ended."""
+
+
+async def run_seed(scenario: Scenario[W], seed: int, steps: int, told: bool = False) -> W:
+    """Run one seed. Raises InvariantViolation, with the world in the exception's `world` attribute."""
+    world = scenario.world(seed, told)
+    try:
+        with world.connected():
+            if world.rng.random() < 0.8:
+                await converge(scenario, world)
+                world.judge.rested = True
+            world.interlude = world.operator.interlude = lambda: interlude(scenario, world)
+            for _ in range(steps):
+                await _step(scenario, world)
+            end_of_faults(scenario, world)
+            await converge(scenario, world)
+    except Exception as error:
+        error.world = world
+        raise
+    return world
+
+
+async def _step(scenario: Scenario[W], world: W) -> None:
+    rng = world.rng
+    chance = rng.random()
+    if chance < 0.40:
+        world.pass_time(rng.choice((0.5, 1.0, 2.0, 5.0, 15.0)))
+        if world.formed and rng.random() < 0.7:
+            world.write()
+    elif chance < 0.72:
+        await world.look(late=rng.choice((0.0, 0.0, 0.3, 0.8)))
+    elif chance < 0.74:
+        _operator_outage(world)
+    else:
+        (fault,) = rng.choices(list(scenario.faults), list(scenario.faults.values()))
+        fault(world)
+
+
+def _operator_outage(world: World) -> None:
+    """Let several minutes pass without the operator."""
+    world.story.say("   the operator is down for minutes")
+    for _ in range(world.rng.randint(4, 10)):
+        world.pass_time(40.0)
+
+
+def interlude(scenario: Scenario[W], world: W) -> None:
+    """Pass time between two steps: a moment with at most one fault, or a long operator freeze with several."""
+    frozen = world.rng.random() < 0.3
+    if frozen:
+        world.story.say("!! the operator is frozen between two steps")
+    for _ in range(4 if frozen else 1):
+        world.pass_time(8.0 if frozen else 1.0)
+        if world.rng.random() < 0.7:
+            world.rng.choice(scenario.sudden)(world)
+
+
+def end_of_faults(scenario: Scenario[W], world: W) -> None:
+    """Stop injecting faults and revert the active ones. Lost data stays lost."""
+    world.story.say("-- no more faults from here on")
+    for node in world.kubernetes.nodes.values():
+        node.ready, node.cordoned, node.isolated, node.unseen = True, False, False, False
+    world.gate.failing, world.gate.killed_in, world.absent = 0.0, None, 0
+    world.interlude = world.operator.interlude = None
+    world.kubernetes.images.clear()
+    scenario.mend(world)
+    if world.spec.get("paused"):
+        world.wish(paused=False)
+
+
+async def converge(scenario: Scenario[W], world: W) -> None:
+    """Advance time, reconciling only when triggered, until the cluster has converged."""
+    quiet_since, writes = world.api.now, world.gate.writes
+    end = world.api.now + TIMEOUT_SECONDS
+    for _ in range(MAX_ROUNDS):
+        for resource in world.trade.watched:
+            world.operator.catch_up(resource)
+        if world.operator.wants_to_look():
+            await world.look()
+            scenario.heed(world)
+        if world.gate.writes != writes or scenario.unwanted(world):
+            quiet_since, writes = world.api.now, world.gate.writes
+        elif world.api.now - quiet_since > QUIET_SECONDS:
+            return
+        if world.api.now > end:
+            break
+        world.pass_time(_seconds_to_next_event(world))
+    raise InvariantViolation(f"it does not come to rest: {scenario.unwanted(world)}")
+
+
+def _seconds_to_next_event(world: World) -> float:
+    """Return the seconds that can be skipped before anything can happen."""
+    if world.operator.awake:
+        return 1.0
+    due = world.operator.due - world.api.now
+    return min(max(due, 1.0), 10.0)

@@ -1,0 +1,166 @@
+"""The daemon's tasks, with kopf as it is."""
+
+from __future__ import annotations
+
+import asyncio
+import signal
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from dataclasses import replace
+from typing import Any
+from unittest.mock import AsyncMock
+
+import pytest
+from aiohttp import web
+
+from common.control import manager
+from common.control.controller import Controller
+from common.control.events import EventRecorder
+from common.control.key import Key
+from common.control.manager import _Manager
+from common.control.operator import Operator, World
+from common.control.source import live_world
+from common.kube.apply import Applier
+from common.kube.lease import LeaderElection
+from common.resources.kind import CustomResource
+from tests.support.kube.api_server import ApiServer, until
+from tests.toy.operator import BOX, OPERATOR
+from tests.unit.common.control.test_controller import KEY, box
+
+VERSION = {"groupVersion": "toy.triad.dev/v1", "version": "v1"}
+
+
+def resource(kind: str, plural: str, *, namespaced: bool) -> dict[str, Any]:
+    verbs = ["create", "delete", "get", "list", "patch", "update", "watch"]
+    return {"name": plural, "singularName": kind.lower(), "kind": kind, "namespaced": namespaced, "verbs": verbs}
+
+
+SERVED: dict[str, Any] = {
+    "/api": {"versions": ["v1"]},
+    "/api/v1": {"resources": [resource("Namespace", "namespaces", namespaced=False)]},
+    "/apis": {"groups": [{"name": "toy.triad.dev", "versions": [VERSION], "preferredVersion": VERSION}]},
+    "/apis/toy.triad.dev/v1": {"resources": [resource("Box", "boxes", namespaced=True)]},
+}
+
+
+class Discoverable(ApiServer):
+    """Says what it serves, which kopf wants to know."""
+
+    async def _serve(self, request: web.Request) -> web.StreamResponse:
+        said = SERVED.get(request.path)
+        return await super()._serve(request) if said is None else web.json_response(said)
+
+
+@asynccontextmanager
+async def leading(api: ApiServer, operator: Operator) -> AsyncIterator[tuple[Controller, asyncio.Task[int]]]:
+    """An operator at work, which holds its Lease, and whose kopf watches."""
+    async with api.client() as client:
+        world = live_world(operator, client)
+        recorder = EventRecorder(client, operator.name)
+        controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
+        daemon = _Manager(operator, world, client, controller, ["a"])
+        running = asyncio.create_task(daemon.run(client.access, LeaderElection(client, "a", "toy", "one")))
+        await until(lambda: any(method == "WATCH" and "/boxes" in path for method, path in api.requests))
+        yield controller, running
+        running.cancel()
+        await asyncio.gather(running, return_exceptions=True)
+        await recorder.close()
+
+
+async def break_kopf(api: ApiServer, caplog: pytest.LogCaptureFixture) -> None:
+    await api.put("boxes", box() | {"code": 500, "message": "unable to decode an event"}, "ERROR")
+    await until(lambda: "kopf ended" in caplog.text, 20)
+
+
+async def test_a_leader_goes_on_when_kopf_broke(caplog: pytest.LogCaptureFixture) -> None:
+    """kopf, ending, also ends every task that is younger than itself."""
+    api, looked = Discoverable(), list[Key]()
+
+    async def observe(key: Key, resource: CustomResource, world: World) -> Any:
+        looked.append(key)
+        return await OPERATOR.observe(key, resource, world)
+
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), observe=observe)) as (controller, _):
+        await api.put("boxes", box())
+        await until(lambda: looked)
+        await break_kopf(api, caplog)
+        looked.clear()
+        controller.queue.add(KEY)
+        await until(lambda: looked)
+
+
+async def test_a_leader_that_is_told_to_end_hands_over_at_once_also_while_kopf_is_down(
+    caplog: pytest.LogCaptureFixture,
+) -> None:
+    api = Discoverable()
+    async with leading(api, replace(OPERATOR, kinds=(BOX,))) as (_, running):
+        await until(lambda: api.objects["leases"])
+        api.hung.add("boxes")
+        await break_kopf(api, caplog)
+        signal.raise_signal(signal.SIGTERM)
+        assert await asyncio.wait_for(running, 5) == 0
+        assert api.objects["leases"]["a", "toy"]["spec"]["holderIdentity"] == ""
+
+
+def holder(api):
+    return api.objects["leases"]["a", "toy"]["spec"]["holderIdentity"]
+
+
+async def test_on_shutdown_runs_once_after_the_last_reconcile_and_before_the_lease_is_released():
+    api, events = Discoverable(), []
+
+    async def observe(*_):
+        events.append("reconciling")
+        try:
+            await asyncio.Event().wait()
+        finally:
+            events.append("cancelled")
+
+    async def on_shutdown(world):
+        await asyncio.sleep(0.1)
+        events.append(f"shutdown while {holder(api)} leads")
+
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), observe=observe, on_shutdown=on_shutdown)) as (_, running):
+        await api.put("boxes", box())
+        await until(lambda: events)
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    assert (events, holder(api)) == (["reconciling", "cancelled", "shutdown while one leads"], "")
+
+
+async def test_on_shutdown_that_hangs_does_not_keep_the_lease(monkeypatch, caplog):
+    monkeypatch.setattr(manager, "SHUTDOWN_TIMEOUT_SECONDS", 0.1)
+    api = Discoverable()
+    operator = replace(OPERATOR, kinds=(BOX,), on_shutdown=lambda _: asyncio.Event().wait())
+    async with leading(api, operator) as (_, running):
+        await until(lambda: api.objects["leases"])
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    assert holder(api) == ""
+    assert "Cleanup at shutdown did not finish" in caplog.text
+
+
+async def test_on_shutdown_is_skipped_in_a_standby_replica():
+    api, on_shutdown = Discoverable(), AsyncMock()
+    spec = {"holderIdentity": "two", "leaseDurationSeconds": 600}
+    await api.put("leases", {"metadata": {"name": "toy", "namespace": "a"}, "spec": spec})
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
+        signal.raise_signal(signal.SIGTERM)
+        assert await running == 0
+    on_shutdown.assert_not_called()
+
+
+@pytest.mark.parametrize("error", [None, RuntimeError("election failed")], ids=["lost", "crashed"])
+async def test_on_shutdown_is_skipped_after_the_lease_is_gone(error, monkeypatch):
+    api, on_shutdown, gone = Discoverable(), AsyncMock(), asyncio.Event()
+
+    async def hold(*_):
+        await gone.wait()
+        if error:
+            raise error
+
+    monkeypatch.setattr(LeaderElection, "_hold", hold)
+    async with leading(api, replace(OPERATOR, kinds=(BOX,), on_shutdown=on_shutdown)) as (_, running):
+        gone.set()
+        assert await running == 1
+    on_shutdown.assert_not_called()

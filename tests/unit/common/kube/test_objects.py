@@ -1,0 +1,34 @@
+"""Projections against what API servers really send."""
+
+import msgspec
+
+from common.kube.objects import ObjectMeta, Pod
+
+
+def test_a_condition_whose_time_was_never_set_does_not_hide_its_pod() -> None:
+    sent = b"""{"metadata": {"name": "x"}, "status": {"conditions": [
+        {"type": "example.com/gate", "status": "True", "lastProbeTime": null, "lastTransitionTime": null},
+        {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}"""
+    pod = msgspec.json.decode(sent, type=Pod)
+    assert pod.ready
+    assert [c.last_transition_time for c in pod.status.conditions] == [None, "2026-01-01T00:00:00Z"]
+
+
+def _meta(name: str, **labels: str) -> ObjectMeta:
+    owner = {"apiVersion": "v1", "kind": "Box", "name": "b", "uid": "u", "controller": True}
+    sent = {"name": name, "namespace": "a", "labels": {"app": "etcd", **labels}, "ownerReferences": [owner]}
+    return msgspec.json.decode(msgspec.json.encode(sent), type=ObjectMeta)
+
+
+def test_what_objects_say_alike_is_kept_once() -> None:
+    one, other = _meta("one"), _meta("other")
+    assert one.labels is other.labels
+    assert one.owner_references is other.owner_references
+    assert one.namespace is other.namespace
+
+
+def test_what_they_say_differently_stays_apart() -> None:
+    one, other = (_meta(f"x-{n}", **{"statefulset.kubernetes.io/pod-name": f"x-{n}"}) for n in "01")
+    assert (one.labels["statefulset.kubernetes.io/pod-name"], one.labels["app"]) == ("x-0", "etcd")
+    assert other.labels["statefulset.kubernetes.io/pod-name"] == "x-1"
+    assert _meta("y", zone="a").labels == {"app": "etcd", "zone": "a"}

@@ -1,0 +1,43 @@
+"""Manifests are read by several threads, in a program that has only just started."""
+
+from __future__ import annotations
+
+import subprocess
+import sys
+from pathlib import Path
+
+# No real bucket can be had to answer at the worst moment: when the first reader has just begun to study the type.
+PROGRAM = """
+import sys, threading, time, msgspec
+from common.snapshot.catalog import MAX_CONCURRENT_READS, read_manifests
+from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.s3 import StoredObject
+
+owner = Owner(uid="u", namespace="default", name="db")
+text = msgspec.json.encode(Manifest(key="k", time="2026-01-01T00:00:00Z", size=1, sha256="0" * 64, owner=owner))
+
+begun = threading.Event()
+
+def pause(frame, event, _):
+    studying = frame.f_code.co_name == "__hash__" and frame.f_back.f_code.co_name == "_read_manifest"
+    done = frame.f_code.co_name == "_read_manifest" and event == "return"
+    if studying or done:
+        sys.setprofile(None)
+        begun.set()
+        time.sleep(0.1)
+
+class Bucket:
+    def read(self, key):
+        if key == "0":
+            sys.setprofile(pause)
+        else:
+            begun.wait()
+        return text
+
+objects = [StoredObject(str(n), len(text), 0) for n in range(MAX_CONCURRENT_READS)]
+assert len(list(read_manifests(Bucket(), objects))) == MAX_CONCURRENT_READS
+"""
+
+
+def test_the_first_manifests_may_arrive_at_the_same_moment() -> None:
+    subprocess.run([sys.executable, "-c", PROGRAM], cwd=Path(__file__).parents[4], check=True, timeout=60)

@@ -1,0 +1,63 @@
+"""A bucket on servers that know less than AWS."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
+from pathlib import Path
+from threading import Thread
+
+import pytest
+
+from common.snapshot.catalog import claim_prefix
+from common.snapshot.failure import Failure
+from common.snapshot.manifest import Owner
+from common.snapshot.s3 import Bucket, BucketConfig
+
+OBJECTS: dict[str, bytes] = {}
+
+
+class Plain(BaseHTTPRequestHandler):
+    """Objects, and no conditional writes."""
+
+    protocol_version = "HTTP/1.1"
+
+    def do_GET(self) -> None:
+        found = OBJECTS.get(self.path)
+        self._answer(404, b"<Error><Code>NoSuchKey</Code></Error>") if found is None else self._answer(200, found)
+
+    def do_PUT(self) -> None:
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        if "If-None-Match" in self.headers:
+            self._answer(501, b"<Error><Code>NotImplemented</Code></Error>")
+            return
+        OBJECTS[self.path] = body
+        self._answer(200, b"")
+
+    def _answer(self, status: int, body: bytes) -> None:
+        self.send_response(status)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_: object) -> None:
+        pass
+
+
+@pytest.fixture
+def bucket(tmp_path: Path) -> Iterator[Bucket]:
+    for name in ("access-key", "secret-key"):
+        (tmp_path / name).write_text("k")
+    OBJECTS.clear()
+    with ThreadingHTTPServer(("127.0.0.1", 0), Plain) as server:
+        Thread(target=server.serve_forever, daemon=True).start()
+        endpoint = f"http://127.0.0.1:{server.server_port}"
+        yield Bucket(BucketConfig(bucket="snaps", endpoint=endpoint, path_style=True, credentials=str(tmp_path)))
+        server.shutdown()
+
+
+def test_a_prefix_is_claimed_also_where_there_are_no_conditional_writes(bucket: Bucket) -> None:
+    claim_prefix(bucket, "a/db", Owner(uid="1", namespace="a", name="db"))
+    claim_prefix(bucket, "a/db", Owner(uid="1", namespace="a", name="db"))
+    with pytest.raises(Failure, match="PrefixTaken"):
+        claim_prefix(bucket, "a/db", Owner(uid="2", namespace="a", name="other"))

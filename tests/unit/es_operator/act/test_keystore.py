@@ -1,0 +1,212 @@
+"""The keystore: a file that Elasticsearch's own tool reads, and what goes into it when."""
+
+from __future__ import annotations
+
+import base64
+import hashlib
+import struct
+import zlib
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import msgspec
+import pytest
+from cryptography.hazmat.primitives.ciphers.aead import AESGCM
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.client import Client
+from common.kube.objects import Object, Secret
+from common.kube.resource import SECRET
+from common.kube.secrets import read_secret
+from common.resources.kind import CustomResource
+from es_operator.act.keystore import parse_s3_credentials, write_keystore
+from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore
+from es_operator.api import v1
+from es_operator.api.versions import Version
+from es_operator.objects.keystore import keystore_file_name, keystore_format, s3_client_name
+from es_operator.observation import state
+from es_operator.observation.calls import KeepKeys
+from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.operator import OPERATOR
+from tests.support.es.observations import calls, new, replaced, resource, running, spec_of
+from tests.support.kube.api_server import ApiServer
+
+KEY = Key(v1.KIND.key, "ns", "c")
+SCHEDULE = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "backups", "secretName": "s3"}}
+
+
+def opened(file: bytes, form: int) -> dict[str, str]:
+    """As Elasticsearch reads it: header, checksum, key from the empty password, entries."""
+    order, bits = ("<" if form >= 5 else ">"), (32 if form >= 7 else 16)
+    magic, length = struct.unpack_from(">IB", file)
+    at = 5 + length
+    assert (magic, file[5:at], struct.unpack_from(">i", file, at)) == (0x3FD76C17, b"elasticsearch.keystore", (form,))
+    assert struct.unpack(">Q", file[-8:])[0] == zlib.crc32(file[:-8])
+    assert file[at + 4] == 0, "no password"
+    parts, at = [], at + 9
+    for _ in range(3):
+        (length,) = struct.unpack_from(f"{order}i", file, at)
+        parts.append(file[at + 4 : at + 4 + length])
+        at += 4 + length
+    assert at == len(file) - 16
+    salt, iv, sealed = parts
+    key = hashlib.pbkdf2_hmac("sha512", b"", salt, 210_000 if form >= 6 else 10_000, bits)
+    plain = AESGCM(key).decrypt(iv, sealed, salt)
+    entries, at = {}, 4
+    for _ in range(struct.unpack_from(">i", plain)[0]):
+        (length,) = struct.unpack_from(">H", plain, at)
+        name, at = plain[at + 2 : at + 2 + length].decode(), at + 2 + length
+        if form <= 3:
+            assert plain[at : at + 8] == b"\0\6STRING"
+            at += 8
+        (length,) = struct.unpack_from(">i", plain, at)
+        entries[name], at = plain[at + 4 : at + 4 + length].decode(), at + 4 + length
+    return entries
+
+
+@pytest.mark.parametrize("form", [3, 4, 5, 6, 7])
+def test_what_goes_in_comes_out(form: int) -> None:
+    entries = {SEED_ENTRY: "x" * 20, "s3.client.a.secret_key": 'with "quotes", a\nline and ü'}
+    assert opened(encode_keystore(entries, form), form) == entries
+
+
+def test_each_version_writes_a_format_of_its_own() -> None:
+    """Seen in the servers themselves. One that finds an older format writes the file anew, and reads ours no more."""
+    versions = {
+        "6.3.0": 3, "6.7.2": 3, "7.0.1": 3, "6.8.23": 4, "7.1.0": 4, "7.17.29": 4, "8.0.0": 5, "8.13.4": 5, "8.14.0": 6,
+        "8.17.10": 6, "8.18.0": 7, "9.2.0": 7,
+    }  # fmt: skip
+    assert {v: keystore_format(Version(*map(int, v.split(".")))) for v in versions} == versions
+
+
+def test_keys_are_taken_from_either_form_of_the_secret() -> None:
+    pair = {"access_key": "a", "secret_key": "b"}
+    assert parse_s3_credentials({"access-key": b"a\n", "secret-key": b"b"}) == pair
+    assert (
+        parse_s3_credentials({"credentials": b"[default]\naws_access_key_id = a\naws_secret_access_key = b\n"}) == pair
+    )
+    assert parse_s3_credentials({"access-key": b"a"}) == {}
+    assert parse_s3_credentials({"credentials": b"no such file"}) == {}
+
+
+def test_other_keys_are_another_client_whose_name_tells_nothing() -> None:
+    one, other = {"access_key": "a", "secret_key": "b"}, {"access_key": "a", "secret_key": "c"}
+    assert s3_client_name("my.s3", one, "seed") != s3_client_name("my.s3", other, "seed")
+    assert s3_client_name("my.s3", one, "seed").startswith("my-s3-"), "a dot would end the client's name"
+    assert s3_client_name("my.s3", one, "seed") != s3_client_name("my.s3", one, "another cluster's seed")
+
+
+def test_a_cluster_has_a_keystore_before_its_first_node() -> None:
+    (first, *_) = calls_and_kinds(replaced(new(), keystore=None))
+    assert first == "ConfigMap"
+    assert calls_and_kinds(replaced(new(), keystore=None))[1:3] == ["KeepKeys", "StatefulSet"]
+
+
+def calls_and_kinds(observed: Any) -> list[str]:
+    from es_operator.analyze import analyze
+
+    return [
+        str(getattr(s.action, "object", {}).get("kind") or type(s.action).__name__) for s in analyze(observed).steps
+    ]
+
+
+def test_changed_keys_and_new_formats_are_written_and_nothing_else() -> None:
+    held = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a")})
+    observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
+    assert [c for c in calls(analyzed(observed)) if isinstance(c, KeepKeys)] == []
+    changed = replaced(observed, s3_secrets={"s3": "2"})
+    assert KeepKeys(("s3",), (7,)) in calls(analyzed(changed))
+    older = replaced(observed, keystore=msgspec.structs.replace(held, formats=frozenset({4})))
+    assert KeepKeys(("s3",), (7,)) in calls(analyzed(older))
+
+
+def analyzed(observed: Any) -> Any:
+    from es_operator.analyze import analyze
+
+    return analyze(observed)
+
+
+class Stage:
+    """A cluster and its Secrets before a made-up API server."""
+
+    def __init__(self, api: ApiServer, client: Client) -> None:
+        self.api = api
+        self.client = client
+        self.resource: CustomResource = resource(spec_of(snapshots=[SCHEDULE]))
+        self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
+        self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
+
+    async def give(self, **keys: str) -> None:
+        data = {k.replace("_", "-"): base64.b64encode(v.encode()).decode() for k, v in keys.items()}
+        manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s3", "namespace": "ns"}, "data": data}
+        await self.api.put("secrets", manifest)
+
+    async def keep(self, *formats: int) -> tuple[dict[str, str], S3KeySource | None]:
+        """Write the keystore; returns its entries, and what is noted of the Secret."""
+        await write_keystore(KeepKeys(("s3",), formats or (7,)), KEY, self.resource, self.world, self.client)
+        found = await self.secret()
+        assert {keystore_file_name(f) for f in state.decode_keystore_state(found.metadata.annotations).formats} <= set(
+            found.data
+        )
+        return opened(found.data[keystore_file_name(7)], 7), state.decode_keystore_state(
+            found.metadata.annotations
+        ).origins.get("s3")
+
+    async def secret(self) -> Secret:
+        found = await read_secret(self.client, "ns", "c-es-keystore")
+        assert found is not None
+        return found
+
+
+@asynccontextmanager
+async def stage(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Stage]:
+    monkeypatch.setattr("es_operator.act.keystore.SECRET_PROPAGATION_SECONDS", 0.0)
+    api = ApiServer()
+    async with api.client() as client:
+        yield Stage(api, client)
+
+
+async def test_the_former_keys_stay_for_what_is_under_way(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with stage(monkeypatch) as there:
+        await there.give(access_key="a", secret_key="b")
+        _, first = await there.keep()
+        await there.give(access_key="a", secret_key="c")
+        entries, second = await there.keep()
+        assert first is not None and second is not None
+        assert (second.former, second.client != first.client) == (first.client, True)
+        assert entries[f"s3.client.{first.client}.secret_key"] == "b"
+        assert entries[f"s3.client.{second.client}.secret_key"] == "c"
+        await there.give(access_key="a", secret_key="d")
+        entries, third = await there.keep()
+        assert third is not None
+        assert "b" not in entries.values(), "only those right before"
+
+
+async def test_what_has_not_changed_is_not_written_anew(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A node that reads its keystore in the middle of a change must find a whole one, and the same seed."""
+    async with stage(monkeypatch) as there:
+        await there.give(access_key="a", secret_key="b")
+        entries, _ = await there.keep()
+        before = (await there.secret()).data[keystore_file_name(7)]
+        again, _ = await there.keep(7, 4)
+        found = await there.secret()
+        assert (found.data[keystore_file_name(7)], again) == (before, entries)
+        assert opened(found.data[keystore_file_name(4)], 4) == entries
+
+
+async def test_a_secret_without_keys_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with stage(monkeypatch) as there:
+        await there.give(user="a")
+        _, origin = await there.keep()
+        assert origin is not None
+        assert (origin.client, "access-key and secret-key" in origin.complaint) == ("", True)
+
+
+async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
+    async with stage(monkeypatch) as there:
+        await there.give(access_key="a", secret_key="b")
+        before, _ = await there.keep()
+        await write_keystore(KeepKeys((), (7,), remove_s3_keys=True), KEY, there.resource, there.world, there.client)
+        assert opened((await there.secret()).data[keystore_file_name(7)], 7) == {SEED_ENTRY: before[SEED_ENTRY]}

@@ -1,0 +1,147 @@
+"""ElasticsearchRestore: where its snapshots are, what it waits for, and what it says at the end."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Apply, Plan
+from common.control.planner import compute_plan
+from common.kube.objects import Job, Object, Pod
+from common.kube.resource import JOB, POD, SECRET
+from common.resources.decode import decode
+from common.resources.kind import Kind
+from common.snapshot.restore import CreateCluster
+from es_operator.api import v1, v1_restore, v1_snapshot
+from es_operator.observation import state
+from es_operator.observation.calls import KeepKeys
+from es_operator.observation.state import KeystoreState, S3KeySource
+from es_operator.operator import OPERATOR
+from tests.support.es.observations import spec_of
+
+PLACE = {"bucket": "backups", "secretName": "s3"}
+KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a1")})
+
+
+class There:
+    """An API server's objects, as far as the operator sees them."""
+
+    def __init__(self) -> None:
+        self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 1_795_600_000.0)
+
+    def add(self, kind: Kind, name: str, spec: dict[str, Any], **status: Any) -> Key:
+        meta = {"name": name, "namespace": "ns", "uid": f"uid-{name}"}
+        found = decode(kind, {"metadata": meta, "spec": spec, "status": status})
+        assert found.problem is None, found.problem
+        self.world.custom[kind.key].put(found)
+        return Key(kind.key, "ns", name)
+
+    def cluster(self, name: str = "c", *, formed: bool = True, place: dict[str, Any] | None = None) -> None:
+        schedules = [{"name": "hourly", "schedule": "@hourly", "destination": place}] if place else []
+        status = {"clusterUUID": "u"} if formed else {}
+        self.add(v1.KIND, name, spec_of(snapshots=schedules), **status)
+        self.secret(f"{name}-es-keystore", state.encode_keystore_state(KEYS))
+        self.secret("s3")
+
+    def secret(self, name: str, annotations: dict[str, str] | None = None, version: str = "1") -> None:
+        meta = {"name": name, "namespace": "ns", "annotations": annotations or {}, "resourceVersion": version}
+        self.world.store(SECRET).put(msgspec.convert({"metadata": meta}, Object))
+
+    def restore(self, **spec: Any) -> Key:
+        return self.add(v1_restore.KIND, "again", {"clusterName": "c", **spec})
+
+    async def plan(self, key: Key) -> Plan:
+        resource = self.world.resource(key)
+        assert resource is not None
+        return await compute_plan(OPERATOR, key, resource, self.world)
+
+    async def words(self, key: Key) -> set[str]:
+        """The arguments of its Job."""
+        (step,) = (await self.plan(key)).steps
+        assert isinstance(step.action, Apply)
+        return set(step.action.object["spec"]["template"]["spec"]["containers"][0]["args"])
+
+
+async def test_the_clusters_own_schedule_says_where() -> None:
+    there = There()
+    there.cluster(place=PLACE)
+    words = await there.words(there.restore(rename={"pattern": "(.+)", "replacement": "old-$1"}))
+    assert {"--base-path=ns/c/uid-c", "--client=s3-a1", "--rename-replacement=old-$1"} <= words
+    assert "--repository=restore-uid-again" in words
+
+
+async def test_snapshots_of_a_cluster_that_is_gone_are_found_by_its_name() -> None:
+    there = There()
+    there.cluster()
+    words = await there.words(there.restore(source={"clusterName": "gone", "destination": PLACE}))
+    assert "--below=ns/gone" in words
+
+
+async def test_one_by_hand_is_found_where_it_went() -> None:
+    there = There()
+    there.cluster()
+    there.cluster("other", place=PLACE)
+    key = there.restore(source={"snapshotName": "one"})
+    assert "ElasticsearchSnapshot one" in (await there.plan(key)).reasons[0].message
+    there.add(v1_snapshot.KIND, "one", {"clusterName": "other"}, phase="Succeeded", key="20261125t025411z-one")
+    assert {"--base-path=ns/other/uid-other", "--key=20261125t025411z-one"} <= await there.words(key)
+
+
+async def test_it_says_what_it_waits_for() -> None:
+    there = There()
+    key = there.restore(source={"destination": PLACE})
+    assert "no Elasticsearch cluster c" in (await there.plan(key)).reasons[0].message
+    there.cluster(formed=False)
+    assert "elected" in (await there.plan(key)).reasons[0].message
+    nowhere = there.restore()
+    there.cluster()
+    assert "spec.source.destination" in (await there.plan(nowhere)).reasons[0].message
+
+
+async def test_a_snapshot_waits_until_its_cluster_can_be_read_again() -> None:
+    there = There()
+    manifest = {"metadata": {"name": "c", "namespace": "ns", "uid": "u"}, "spec": {"version": 8}}
+    there.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
+    plan = await there.plan(there.add(v1_snapshot.KIND, "one", {"clusterName": "c"}))
+    assert (plan.reasons[0].code, plan.refused) == ("ClusterInvalid", False)
+    assert plan.requeue_after, "nobody tells it of the cluster's next edit"
+
+
+async def test_keys_that_changed_are_brought_to_the_nodes_first() -> None:
+    """A Secret that no schedule names was read once: later keys, or those that it had lacked, were never used."""
+    there = There()
+    there.cluster()
+    key = there.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": PLACE})
+    assert [type(s.action) for s in (await there.plan(key)).steps] == [Apply]
+    there.secret("s3", version="2")
+    for by_hand in (key, there.restore(source={"destination": PLACE})):
+        assert [s.action for s in (await there.plan(by_hand)).steps] == [KeepKeys(("s3",), ())]
+
+
+async def test_a_cluster_is_born_from_its_template_alone() -> None:
+    there = There()
+    (step,) = (await there.plan(there.restore(template=spec_of(), source={"destination": PLACE}))).steps
+    assert isinstance(step.action, CreateCluster)
+    assert "null" not in step.action.manifest
+
+
+async def test_what_its_job_said_stands_for_ever() -> None:
+    there = There()
+    there.cluster(place=PLACE)
+    key = there.restore()
+    (step,) = (await there.plan(key)).steps
+    assert isinstance(step.action, Apply)
+    meta: Any = step.action.object["metadata"]
+    end = {"type": "Complete", "status": "True", "lastTransitionTime": "2026-11-25T12:00:00Z"}
+    there.world.store(JOB).put(msgspec.convert({"metadata": dict(meta), "status": {"conditions": [end]}}, Job))
+    said = {"name": "restore", "state": {"terminated": {"message": '{"key":"k","indices":2}', "exitCode": 0}}}
+    labels = {**meta["labels"], "batch.kubernetes.io/job-name": meta["name"]}
+    pod = {"metadata": {"name": "p", "namespace": "ns", "labels": labels}, "status": {"containerStatuses": [said]}}
+    there.world.store(POD).put(msgspec.convert(pod, Pod))
+    status = dict((await there.plan(key)).status)
+    assert (status["phase"], status["key"], status["indices"]) == ("Succeeded", "k", 2)
+    over = there.add(v1_restore.KIND, "again", {"clusterName": "elsewhere"}, **status)
+    assert dict((await there.plan(over)).status) == status

@@ -1,0 +1,236 @@
+"""The program of the snapshot Jobs before a small Elasticsearch: what works is not spoiled, and only its own go."""
+
+from __future__ import annotations
+
+from collections.abc import AsyncIterator
+from contextlib import asynccontextmanager
+from typing import Any
+
+import pytest
+
+from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
+from common.snapshot.manifest import Owner
+from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.s3 import BucketConfig
+from es_operator.api.versions import Version
+from es_operator.client.snapshots import KEYS_NOT_LOADED, PLUGIN_MISSING, ShardFailure, SnapshotClient, SnapshotInfo
+from es_operator.jobs import backup as program
+from es_operator.jobs import repository
+from es_operator.jobs.backup import (
+    PERMANENT_FAILURES,
+    SNAPSHOT_PARTIAL,
+    SnapshotRequest,
+    parser,
+    request_from_options,
+    snapshots_to_delete,
+    take_snapshot,
+)
+from es_operator.jobs.repository import SNAPSHOT_FAILED
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult, decode_snapshot_result, encode_snapshot_result
+from tests.support.es.snapshot_api import Elasticsearch
+
+OWNER = Owner(uid="u-1", namespace="ns", name="c", cluster_id="c-1")
+
+
+@pytest.fixture(autouse=True)
+def _no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(repository, "RETRY_SECONDS", 0.0)
+    monkeypatch.setattr("es_operator.jobs.repository.POLL_SECONDS", (0.0, 0.0))
+
+
+def wish(client: str = "s3-a", **more: Any) -> SnapshotRequest:
+    known: dict[str, Any] = {
+        "schedule": "hourly", "label": "hourly", "run": "job-1", "place": BucketConfig(bucket="backups"),
+    }  # fmt: skip
+    return SnapshotRequest(
+        host="c-es", base_path="ns/c/u-1", repository="backups", client=client, owner=OWNER, **{**known, **more}
+    )
+
+
+async def take(
+    there: Elasticsearch, wanted: SnapshotRequest, version: str = "8.19.0", owner: Owner = OWNER
+) -> SnapshotResult:
+    parts = Version(*map(int, version.split(".")))
+    result, newest = await take_snapshot(SnapshotClient(there, parts), wanted, owner, lambda: there.clock)
+    return decode_snapshot_result(encode_snapshot_result(result, newest).decode()) or SnapshotResult()
+
+
+async def test_the_repository_is_registered_and_a_snapshot_named_by_its_time() -> None:
+    there = Elasticsearch("s3-a")
+    result = await take(there, wish())
+    assert result.taken is not None
+    assert (result.taken.name, result.taken.indices) == ("20261125t025411z-hourly", 2)
+    settings = {"bucket": "backups", "base_path": "ns/c/u-1", "client": "s3-a"}
+    assert there.repositories == {"backups": {"type": "s3", "settings": settings}}, "and no trial is left"
+
+
+async def test_keys_are_waited_for_until_the_nodes_have_read_them() -> None:
+    there = Elasticsearch("s3-a")
+    there.arriving = ["other", "another", "s3-b"]
+    await take(there, wish("s3-b"))
+    assert there.repositories["backups"]["settings"]["client"] == "s3-b"
+
+
+async def test_wrong_keys_never_take_the_place_of_those_that_work() -> None:
+    there = Elasticsearch("s3-a", "s3-wrong")
+    there.wrong = {"s3-wrong"}
+    await take(there, wish())
+    with pytest.raises(Failure) as failed:
+        await take(there, wish("s3-wrong"))
+    assert failed.value.reason == ACCESS_DENIED
+    assert {n: r["settings"]["client"] for n, r in there.repositories.items()} == {"backups": "s3-a"}
+
+
+async def test_two_jobs_may_try_the_same_place_at_once() -> None:
+    there = Elasticsearch("s3-a")
+    there.tidied = True
+    assert (await take(there, wish())).taken is not None
+
+
+async def test_nodes_that_never_find_the_keys_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr("es_operator.jobs.backup.KEY_PROPAGATION_SECONDS", 0.0)
+    with pytest.raises(Failure) as failed:
+        await take(Elasticsearch(), wish())
+    assert failed.value.reason == KEYS_NOT_LOADED
+
+
+async def test_a_path_that_another_cluster_writes_to_is_refused_before_anything_is_registered(
+    monkeypatch: pytest.MonkeyPatch,
+) -> None:
+    """Each would take the other's files for garbage."""
+    there: Any = Elasticsearch("s3-a")
+
+    @asynccontextmanager
+    async def asked(*_: object) -> AsyncIterator[tuple[SnapshotClient, str]]:
+        yield SnapshotClient(there, Version(8, 19, 0)), "c-2"
+
+    def claim(wanted: SnapshotRequest, owner: Owner) -> None:
+        raise Failure(PREFIX_TAKEN, f"{wanted.base_path} is not for {owner.cluster_id}")
+
+    monkeypatch.setattr(program, "connect_when_ready", asked)
+    monkeypatch.setattr(program, "_claim_path", claim)
+    with pytest.raises(Failure, match=r"ns/c/u-1 is not for c-2"):
+        await program.run_backup(wish(place=BucketConfig(bucket="backups", credentials="/keys")))
+    assert there.log == []
+
+
+async def test_an_image_without_the_plugin_is_named_and_not_tried_again() -> None:
+    there = Elasticsearch("s3-a")
+    there.has_plugin = False
+    with pytest.raises(Failure) as failed:
+        await take(there, wish())
+    assert failed.value.reason == PLUGIN_MISSING
+    assert PLUGIN_MISSING in PERMANENT_FAILURES
+
+
+async def test_what_is_at_work_in_the_repository_is_waited_for() -> None:
+    """Before 7.9 there is one operation at a time; and a repository in use cannot be changed."""
+    there = Elasticsearch("s3-a", "s3-b")
+    await take(there, wish())
+    there.busy = 5
+    assert (await take(there, wish("s3-b"))).taken is not None
+
+
+async def test_a_trial_takes_no_snapshot() -> None:
+    there = Elasticsearch("s3-a")
+    assert (await take(there, wish(only_repository=True))).taken is None
+    assert there.snapshots == {}
+
+
+@pytest.mark.parametrize(("state", "reason"), [("PARTIAL", SNAPSHOT_PARTIAL), ("FAILED", SNAPSHOT_FAILED)])
+async def test_one_that_lacks_a_shard_is_no_success(state: str, reason: str) -> None:
+    there = Elasticsearch("s3-a")
+    there.state = state
+    with pytest.raises(Failure) as failed:
+        await take(there, wish())
+    assert (failed.value.reason, "a[0]: primary shard" in failed.value.message) == (reason, True)
+    there.state = "SUCCESS"
+    result = await take(there, wish())
+    assert (result.deleted, [s["state"] for s in there.snapshots.values()]) == (1, ["SUCCESS"]), "gone with the next"
+
+
+async def test_partial_ones_do_not_pile_up_and_cost_no_good_one() -> None:
+    there = Elasticsearch("s3-a")
+    for _ in range(2):
+        await take(there, wish())
+    there.state = "PARTIAL"
+    for _ in range(5):
+        with pytest.raises(Failure):
+            await take(there, wish(count=2, max_age=100.0))
+    assert [s["state"] for s in there.snapshots.values()] == ["SUCCESS", "SUCCESS", "PARTIAL", "PARTIAL"]
+
+
+def test_the_last_partial_one_with_a_shard_that_was_lost_since_stays() -> None:
+    lacking = ("a", "a", "ab", "ab", "ab")
+    mine = [
+        SnapshotInfo(
+            snapshot=str(n), state="PARTIAL", start_time_in_millis=n + 1, failures=[ShardFailure(i) for i in lost]
+        )
+        for n, lost in enumerate(lacking)
+    ]
+    assert [s.snapshot for s in snapshots_to_delete(mine, 1, None, now=1.0)] == ["0", "2", "3"]
+
+
+async def test_retention_deletes_only_its_own_and_never_the_last() -> None:
+    there = Elasticsearch("s3-a")
+    await take(there, wish(schedule="daily", label="daily"))
+    there.snapshots["by-a-person"] = {
+        **next(iter(there.snapshots.values())),
+        "snapshot": "by-a-person",
+        "metadata": None,
+    }
+    for _ in range(3):
+        result = await take(there, wish(count=2))
+    assert sorted(s.rpartition("-")[2] for s in there.snapshots) == ["daily", "hourly", "hourly", "person"]
+    assert (result.deleted, len(result.newest)) == (1, 2)
+    await take(there, wish(max_age=0.0))
+    assert sorted(s.rpartition("-")[2] for s in there.snapshots) == ["daily", "hourly", "person"]
+
+
+async def test_before_7_3_snapshots_are_known_by_their_names() -> None:
+    there = Elasticsearch("s3-a")
+    for _ in range(3):
+        await take(there, wish(count=1), version="7.2.0")
+    assert all(s["metadata"] is None for s in there.snapshots.values())
+    assert len(there.snapshots) == 1
+
+
+async def test_outages_in_the_middle_end_no_snapshot() -> None:
+    """Elasticsearch goes on with it. Two of them used up both tries of the Job, hours into the work."""
+    there = Elasticsearch("s3-a")
+    there.outages = 3
+    assert (await take(there, wish())).taken is not None
+    assert there.outages == 0
+
+
+async def test_a_job_goes_on_with_what_it_had_begun() -> None:
+    """Its pod was taken away; Elasticsearch went on."""
+    there = Elasticsearch("s3-a")
+    await take(there, wish())
+    (begun,) = there.snapshots.values()
+    begun["state"] = "IN_PROGRESS"
+    await take(there, wish())
+    assert len(there.snapshots) == 1
+    begun["state"] = "IN_PROGRESS"
+    await take(there, wish(run="job-2"))
+    assert len(there.snapshots) == 2, "another Job takes another"
+
+
+def test_as_many_of_the_newest_are_told_as_have_room() -> None:
+    many = [
+        SnapshotEntry(f"20261125t0254{n:02}z-{'x' * 200}", "2026-11-25T02:54:11Z", 3, 10, "8.19.0") for n in range(20)
+    ]
+    message = encode_snapshot_result(SnapshotResult(taken=many[0]), many)
+    told = decode_snapshot_result(message.decode())
+    assert told is not None
+    assert len(message) <= MAX_MESSAGE_BYTES
+    assert 0 < len(told.newest) < len(many)
+
+
+def test_options_are_what_the_jobs_write() -> None:
+    words = ["--host=c-es", "--bucket=b", "--repository=r", "--owner-uid=u", "--owner=ns/c", "--schedule=hourly"]
+    found = request_from_options(
+        parser().parse_args([*words, "--index=logs-*", "--index=-logs-old", "--path-style", "--keep=3"])
+    )
+    assert (found.indices, found.count, found.label) == (("logs-*", "-logs-old"), 3, "hourly")
+    assert found.settings == {"bucket": "b", "path_style_access": "true"}

@@ -1,0 +1,169 @@
+"""The program of the restore Jobs before a small Elasticsearch."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from common.snapshot.failure import Failure
+from common.snapshot.s3 import BucketConfig, StoredObject
+from es_operator.api.versions import Version
+from es_operator.client.snapshots import SnapshotClient
+from es_operator.jobs import repository
+from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore
+from es_operator.jobs.restore import (
+    INDEX_EXISTS,
+    SNAPSHOT_MISSING,
+    RestoreRequest,
+    newest_repository_path,
+    parser,
+    request_from_options,
+    restore_from_path,
+)
+from es_operator.observation.restore import RestoreResult
+from es_operator.observe.restore import recovered_percent
+from tests.support.es.snapshot_api import Elasticsearch
+
+
+def wish(**more: Any) -> RestoreRequest:
+    return RestoreRequest(
+        host="c-es", place=BucketConfig(bucket="backups"), repository="restore-u", client="s3-a", **more
+    )
+
+
+async def put_back(there: Elasticsearch, wanted: RestoreRequest) -> RestoreResult:
+    return await restore_from_path(SnapshotClient(there, Version(8, 19, 0)), wanted, "ns/c/u-1")
+
+
+def holding(**states: str) -> Elasticsearch:
+    """Snapshots by name and state, a minute apart."""
+    there = Elasticsearch("s3-a")
+    for n, (name, state) in enumerate(states.items()):
+        start = 1_795_575_251_000 + n * 60_000
+        there.snapshots[name] = {"snapshot": name, "state": state, "indices": ["a", "b"], "start_time_in_millis": start}
+    return there
+
+
+async def test_the_newest_good_one_is_put_back_from_a_repository_that_only_reads() -> None:
+    there = holding(one="SUCCESS", two="SUCCESS", three="PARTIAL")
+    result = await put_back(there, wish())
+    assert (result.key, result.indices) == ("two", 2)
+    registered = next(b for b in there.bodies if "settings" in b)
+    assert (registered["settings"]["readonly"], registered["settings"]["base_path"]) == ("true", "ns/c/u-1")
+    assert there.repositories == {}, "and it is forgotten"
+
+
+async def test_an_earlier_one_and_a_partial_one_where_they_are_asked_for() -> None:
+    there = holding(one="SUCCESS", two="SUCCESS", three="PARTIAL")
+    assert (await put_back(there, wish(before="2026-11-25T02:54:30Z"))).key == "one"
+    assert (await put_back(holding(three="PARTIAL"), wish(key="three"))).key == "three"
+    with pytest.raises(Failure) as failed:
+        await put_back(there, wish(before="2020-01-01T00:00:00Z"))
+    assert failed.value.reason == SNAPSHOT_MISSING
+
+
+class Bucket:
+    """Objects by their keys, and when they were written."""
+
+    name = "backups"
+
+    def __init__(self, **written: float) -> None:
+        self._objects = [StoredObject(key.replace("__", "/"), 1, at) for key, at in written.items()]
+
+    def folders(self, prefix: str) -> list[str]:
+        return sorted({f"{prefix}{o.key.removeprefix(prefix).partition('/')[0]}/" for o in self._objects})
+
+    def list_(self, prefix: str) -> list[StoredObject]:
+        return [o for o in self._objects if o.key.startswith(prefix)]
+
+
+def test_a_new_cluster_does_not_take_its_own_repository_for_that_of_the_former_one() -> None:
+    """A schedule may have had its turn before the restore had."""
+    latest = {"ns__c__old__index.latest": 90.0, "ns__c__new__index.latest": 200.0}
+    bucket: Any = Bucket(**latest, **{"ns__c__old__snap-a.dat": 80.0, "ns__c__new__snap-b.dat": 200.0})
+    assert newest_repository_path(bucket, wish(below="ns/c")) == "ns/c/new"
+    assert newest_repository_path(bucket, wish(below="ns/c", before="1970-01-01T00:01:40Z")) == "ns/c/old"
+
+
+async def test_an_open_index_is_never_written_over() -> None:
+    there = holding(one="SUCCESS")
+    there.restored = {"a": "its own"}
+    with pytest.raises(Failure) as failed:
+        await put_back(there, wish())
+    assert (failed.value.reason, "spec.rename" in failed.value.message) == (INDEX_EXISTS, True)
+    assert there.restored == {"a": "its own"}
+
+
+async def test_renamed_indices_stand_beside_and_take_no_alias_along() -> None:
+    there = holding(one="SUCCESS")
+    there.restored = {"a": "its own"}
+    await put_back(there, wish(rename_pattern="(.+)", rename_replacement="old-$1"))
+    assert set(there.restored) == {"a", "old-a", "old-b"}
+    assert there.bodies[-1]["include_aliases"] is False
+
+
+async def test_a_second_pod_goes_on_with_what_the_first_began() -> None:
+    there = holding(one="SUCCESS")
+    await put_back(there, wish())
+    assert (await put_back(there, wish())).indices == 2
+    assert there.log.count("POST _snapshot/restore-u/one/_restore") == 1
+
+
+async def test_outages_in_the_middle_end_no_restore(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(repository, "RETRY_SECONDS", 0.0)
+    there = holding(one="SUCCESS")
+    await put_back(there, wish())
+    there.outages = 3
+    assert await await_restore(SnapshotClient(there, Version(8, 19, 0)), "restore-u") == ["a", "b"]
+
+
+async def test_shards_that_were_given_up_are_no_success() -> None:
+    """Elasticsearch lists their recovery no more: all that is left of it is that they have no place."""
+    for damaged in ({"a"}, {"a", "b"}):
+        there = holding(one="SUCCESS")
+        there.damaged = damaged
+        for _ in ("the first pod", "the next one"):
+            with pytest.raises(Failure) as failed:
+                await put_back(there, wish())
+            assert (failed.value.reason, failed.value.message[:1]) == (RESTORE_INCOMPLETE, "a")
+
+
+async def test_global_state_brings_no_held_back_allocation_along() -> None:
+    """It may be from a moment when the former cluster drained a node, or restarted one."""
+    there = holding(one="SUCCESS")
+    await put_back(there, wish(global_state=True))
+    settings = there.bodies[-1]["persistent"]
+    assert settings["cluster.routing.allocation.enable"] is None
+    assert settings["cluster.routing.allocation.exclude.*"] is None
+    assert "cluster.routing.allocation.awareness.*" in settings, "nodes without its attributes would get no shard"
+    there.bodies.clear()
+    await put_back(there, wish(global_state=True))
+    assert there.bodies[-1]["persistent"] == settings, "the first pod may have ended before it came to that"
+    plain = holding(one="SUCCESS")
+    await put_back(plain, wish())
+    assert "PUT _cluster/settings" not in plain.log
+
+
+async def test_settings_that_name_nodes_of_the_former_cluster_stay_behind() -> None:
+    there = holding(one="SUCCESS")
+    await put_back(there, wish())
+    ignored = there.bodies[-1]["ignore_index_settings"]
+    assert "index.routing.allocation.require._name" in ignored
+    assert not [s for s in ignored if "_tier_preference" in s]
+
+
+def test_progress_counts_only_this_restore() -> None:
+    def shard(repository: str, total: int, back: int) -> dict[str, Any]:
+        size = {"total_in_bytes": total, "recovered_in_bytes": back}
+        return {"source": {"repository": repository}, "index": {"size": size}}
+
+    answer = {"a": {"shards": [shard("restore-u", 100, 50), shard("restore-u", 100, 0)]}, "b": {"shards": [{}]}}
+    assert recovered_percent(answer, "restore-u") == "25%"
+    assert recovered_percent(answer, "restore-v") == ""
+
+
+def test_options_are_what_the_jobs_write() -> None:
+    words = ["--host=c-es", "--bucket=b", "--below=ns/c", "--repository=r", "--rename-pattern=(.+)", "--global-state"]
+    found = request_from_options(parser().parse_args(words))
+    assert (found.below, found.rename_pattern, found.global_state) == ("ns/c", "(.+)", True)

@@ -1,0 +1,43 @@
+"""What stands beside a cluster of 2017."""
+
+from __future__ import annotations
+
+from common.certificates.observation import ObservedCertificate
+from es_operator.objects.companions import companion_objects
+from es_operator.observation.auth import AuthObservation
+from es_operator.observation.state import TlsConfig
+from es_operator.observation.tls import HTTP, TlsObservation
+from tests.support.es.observations import new
+
+SPEC = {
+    "master-node-replicas": 3, "data-node-replicas": 2, "elastic-search-image": "elasticsearch:8.19.0",
+    "kibana": {"image": "kibana:8.19.0"}, "cerebro": {"image": "cerebro:0.9.4"},
+}  # fmt: skip
+
+
+def templates(fingerprint: str, trust: str, password: str = "p") -> dict[str, object]:
+    """The pods of each, by name."""
+    leaves = {HTTP: ObservedCertificate(fingerprint=fingerprint, trust=trust)}
+    observed = new(
+        SPEC,
+        "2017",
+        tls=TlsObservation(config=TlsConfig(secured=True), leaves=leaves),
+        auth=AuthObservation(kibana=password),
+    )
+    return {
+        o["metadata"]["name"]: o["spec"]["template"] for o in companion_objects(observed) if o["kind"] == "Deployment"
+    }
+
+
+def test_they_start_anew_with_certificates_that_they_read_only_then() -> None:
+    """Kibana went on showing its first one, which was over after three months."""
+    first, renewed, authority = templates("a", "1"), templates("b", "1"), templates("b", "2")
+    assert {name for name in first if first[name] != renewed[name]} == {"kibana-c"}
+    assert {name for name in first if renewed[name] != authority[name]} == {"kibana-c", "cerebro-c"}
+    assert templates("a", "1") == first
+
+
+def test_kibana_starts_anew_with_another_password() -> None:
+    """It reads it only then. Its Secret was deleted for a new one, and Elasticsearch let it in no more."""
+    first, changed = templates("a", "1"), templates("a", "1", "q")
+    assert {name for name in first if first[name] != changed[name]} == {"kibana-c"}

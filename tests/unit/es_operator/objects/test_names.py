@@ -1,0 +1,120 @@
+"""Names that users know, and which nodes there are."""
+
+from typing import Any
+
+from hypothesis import given
+from hypothesis import strategies as st
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.planner import compute_plan
+from common.kube.lookup import Lookup
+from common.kube.objects import Object, ObjectMeta
+from es_operator.objects.names import cluster_labels, distribute, duplicate_group_name
+from es_operator.objects.services import services
+from es_operator.observation.cluster import Observation
+from es_operator.operator import OPERATOR
+from es_operator.rules.scaling import desired_workloads
+from es_operator.rules.upgrade import target_release
+from tests.support.es.observations import NOW, asks_for, new, node_set, pod, replaced, resource, running, spec_of
+
+OLD = {
+    "master-node-replicas": 2, "data-node-replicas": 4, "client-node-replicas": 3,
+    "zones": ["us-east-1c", "us-east-1d", "us-east-1e"],
+    "elastic-search-image": "docker.elastic.co/elasticsearch/elasticsearch:8.19.0",
+}  # fmt: skip
+
+
+def test_2017_names_by_role_cluster_and_zone() -> None:
+    layout = new(OLD, "2017", "example").layout
+    assert [(g.name, g.count, g.workload) for g in layout.groups] == [
+        ("es-master-example-us-east-1c", 1, "StatefulSet"),
+        ("es-master-example-us-east-1d", 1, "StatefulSet"),
+        ("es-master-example-us-east-1e", 0, "StatefulSet"),
+        ("es-data-example-us-east-1c", 2, "StatefulSet"),
+        ("es-data-example-us-east-1d", 1, "StatefulSet"),
+        ("es-data-example-us-east-1e", 1, "StatefulSet"),
+        ("es-client-example", 3, "Deployment"),
+    ]
+    assert (layout.http_service, layout.discovery_service, layout.data_service) == (
+        "elasticsearch-example", "elasticsearch-discovery-example", "es-data-svc-example",
+    )  # fmt: skip
+    assert (layout.claim, layout.data_path) == ("es-data", "/data")
+
+
+def test_2017_without_zones_names_the_class_or_default() -> None:
+    plain = {**OLD, "zones": []}
+    assert new(plain, "2017", "x").layout.groups[0].name == "es-master-x-default"
+    of_class = {**plain, "storage": {"storage-class": "Fast.SSD"}}
+    group = new(of_class, "2017", "x").layout.groups[1]
+    assert (group.name, group.storage_class) == ("es-data-x-fast-ssd", "Fast.SSD")
+
+
+def test_2017_labels() -> None:
+    observed = new(OLD, "2017", "example")
+    labels = cluster_labels(observed.key, observed.layout)
+    assert (labels["component"], labels["cluster"]) == ("elasticsearch-example", "example")
+    assert labels["triad.dev/kind"] == "ElasticsearchCluster.enterprises.upmc.com"
+
+
+def test_2017_data_nodes_serve_until_the_first_client_node_does() -> None:
+    """Where client nodes came later, and could not start, all clients were cut off from a healthy cluster."""
+
+    def served_by(observed: Observation) -> str:
+        (service,) = (s for s in services(observed) if s["metadata"]["name"] == "elasticsearch-c")
+        return str(service["spec"]["selector"]["role"])
+
+    before = running({**OLD, "client-node-replicas": 0}, "2017")
+    assert served_by(before) == "data"
+    assert served_by(asks_for(before, OLD, "2017")) == "data"
+    with_client = replaced(before, pods=(*before.pods, pod("es-client-c-6d5f-x2x9z", "es-client-c")))
+    assert served_by(asks_for(with_client, OLD, "2017")) == served_by(new(OLD, "2017")) == "client"
+
+
+def test_2017_data_is_found_where_the_images_of_that_time_had_it() -> None:
+    """One folder deeper: nodes started empty beside it, and the volume of one that left was deleted with it."""
+
+    def script(observed: Observation) -> str:
+        pod = next(iter(desired_workloads(observed, target_release(observed))))["spec"]["template"]["spec"]
+        return str(pod["initContainers"][0]["command"][-1])
+
+    assert "mv /data/data/nodes /data/nodes" in script(new(OLD, "2017"))
+    assert "mv " not in script(new(spec_of()))
+
+
+async def test_a_cluster_that_the_operator_of_2017_runs_is_left_alone() -> None:
+    """Its selectors cannot be changed, and its Services would have changed hands."""
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: NOW)
+    server: Any = Former()
+    world.lookup = Lookup(server)
+    found = resource(OLD, "2017")
+    plan = await compute_plan(OPERATOR, Key(found.kind.key, "ns", "c"), found, world)
+    assert "es-master-c-us-east-1c is of the operator of 2017" in plan.reasons[0].message
+    assert plan.requeue_after, "nobody tells when it has gone"
+
+
+class Former:
+    """So much of a Client as tells of one StatefulSet."""
+
+    async def get_as(self, _: Any, __: Any, name: str, ___: Any) -> Object:
+        return Object(metadata=ObjectMeta(name=name, labels={"component": "elasticsearch-c"}))
+
+
+def test_node_sets_by_zone() -> None:
+    layout = new(spec_of(node_set("hot", 4, zones=["a", "B.c"], roles=["master", "data_hot"]))).layout
+    assert [g.nodes for g in layout.groups] == [("c-es-hot-a-0", "c-es-hot-a-1"), ("c-es-hot-b-c-0", "c-es-hot-b-c-1")]
+    assert layout.masters == layout.nodes
+    assert layout.size == 4
+
+
+def test_zones_that_make_one_name_are_seen() -> None:
+    assert duplicate_group_name(new(spec_of(node_set(zones=["a.b", "a-b"]))).layout) == "c-es-all-a-b"
+    assert duplicate_group_name(new().layout) is None
+
+
+@given(st.integers(0, 1000), st.integers(1, 30))
+def test_round_robin_is_even_and_complete(count: int, parts: int) -> None:
+    dealt = distribute(count, parts)
+    assert sum(dealt) == count
+    assert dealt == sorted(dealt, reverse=True)
+    assert dealt[0] - dealt[-1] <= 1

@@ -1,0 +1,136 @@
+"""Settings by version: what one needs stops the boot of another."""
+
+import pytest
+
+from es_operator.api.v1 import NodeSet
+from es_operator.api.versions import Version, parse_version
+from es_operator.objects.settings import bootstrap_settings, is_reserved_setting, java_options, node_settings, quorum
+from es_operator.observation.settings import flatten_settings
+from es_operator.rules.bootstrap import initial_masters
+from tests.support.es.observations import UUID, new, node_set, replaced, running, spec_of
+
+
+def _all(version: str, *node_sets: dict[str, object], **more: object) -> dict[str, object]:
+    observed = new(spec_of(*node_sets, version=version, **more))
+    group = observed.layout.groups[0]
+    parsed = parse_version(version)
+    assert parsed is not None
+    return {
+        **node_settings(observed, group, parsed),
+        **bootstrap_settings(observed, group, parsed, initial_masters(observed)),
+    }
+
+
+def test_6_8_counts_its_masters_by_hand_and_has_a_boolean_a_role() -> None:
+    settings = _all("6.8.23", node_set(count=3, roles=["master", "ingest"]), node_set("d", 2, roles=["data"]))
+    assert settings["discovery.zen.minimum_master_nodes"] == 2
+    assert settings["discovery.zen.ping.unicast.hosts"] == ["c-es-discovery.ns.svc"]
+    assert (settings["node.master"], settings["node.data"], settings["node.ingest"]) == (True, False, True)
+    assert "cluster.initial_master_nodes" not in settings
+    assert "node.roles" not in settings
+    assert "xpack.security.enabled" not in settings, "an OSS image does not know it"
+
+
+@pytest.mark.parametrize("version", ["7.17.29", "8.19.0", "9.2.0"])
+def test_from_7_on_the_first_masters_are_named_and_nothing_of_zen_is_left(version: str) -> None:
+    settings = _all(version)
+    assert settings["cluster.initial_master_nodes"] == ["c-es-all-0", "c-es-all-1", "c-es-all-2"]
+    assert settings["discovery.seed_hosts"] == ["c-es-discovery.ns.svc"]
+    assert settings["node.roles"] == ["master", "data", "ingest"]
+    assert not [name for name in settings if name.startswith("discovery.zen")]
+    assert "node.master" not in settings
+
+
+def test_7_8_has_booleans_yet_and_7_9_has_roles() -> None:
+    assert _all("7.8.1")["node.master"] is True
+    assert "node.roles" in _all("7.9.0")
+
+
+def test_coordinating_only_is_said_by_an_empty_list() -> None:
+    observed = new(spec_of(node_set(), node_set("coordinate", 1, roles=[])))
+    settings = node_settings(observed, observed.layout.groups[1], Version(8, 19, 0))
+    assert settings["node.roles"] == []
+    assert bootstrap_settings(observed, observed.layout.groups[1], Version(8, 19, 0), initial_masters(observed)) == {}
+
+
+def test_security_is_turned_off_only_where_it_is_on_by_default() -> None:
+    assert _all("8.0.0")["xpack.security.enabled"] is False
+    assert "xpack.security.enabled" not in _all("7.17.29")
+
+
+def test_mmap_is_off_unless_it_is_allowed() -> None:
+    assert _all("8.19.0")["node.store.allow_mmap"] is False
+    assert "node.store.allow_mmap" not in _all("8.19.0", allowMmap=True)
+    assert _all("6.1.3")["index.store.type"] == "niofs"
+
+
+def test_zones_make_copies_spread() -> None:
+    settings = _all("8.19.0", node_set(zones=["a", "b"]))
+    assert settings["node.attr.zone"] == "a"
+    assert settings["cluster.routing.allocation.awareness.attributes"] == "zone"
+
+
+def test_copies_are_spread_over_zones_only_where_all_data_nodes_are_in_one() -> None:
+    """A node without the attribute gets no shard at all: with zones for masters alone no index could be made."""
+    masters = node_set("m", 3, roles=["master"], zones=["a", "b", "c"])
+    settings = _all("8.19.0", masters, node_set("d", 2, roles=["data"]))
+    assert settings["node.attr.zone"] == "a"
+    assert "cluster.routing.allocation.awareness.attributes" not in settings
+
+
+def test_the_users_lines_win_and_those_of_the_node_set_last() -> None:
+    config = {"network": {"host": "_site_"}, "a.b": 1}
+    settings = _all("8.19.0", node_set(config={"a": {"b": 2}}), config=config)
+    assert (settings["network.host"], settings["a.b"]) == ("_site_", 2)
+
+
+def test_what_passes_is_not_part_of_what_makes_nodes_restart() -> None:
+    """Else every new master would restart all the others."""
+    three, five = new(spec_of(node_set(count=3))), new(spec_of(node_set(count=5)))
+    version = Version(6, 8, 23)
+    assert node_settings(three, three.layout.groups[0], version) == node_settings(five, five.layout.groups[0], version)
+    formed = replaced(running(), reported_uuid=UUID)
+    fresh = new()
+    assert node_settings(formed, formed.layout.groups[0], version) == node_settings(
+        fresh, fresh.layout.groups[0], version
+    )
+    assert bootstrap_settings(formed, formed.layout.groups[0], Version(8, 19, 0), initial_masters(formed)) == {}
+
+
+def _heap(version: str, **fields: object) -> str:
+    parsed = parse_version(version)
+    assert parsed is not None
+    observed = new(spec_of(node_set(**fields)))
+    found: NodeSet = observed.hub.node_sets[0]
+    return java_options(parsed, found)
+
+
+def test_before_7_11_the_heap_is_half_of_the_limit() -> None:
+    limits = {"limits": {"memory": "4Gi"}}
+    assert _heap("7.10.2", resources=limits) == "-Xms2048m -Xmx2048m"
+    assert _heap("7.11.0", resources=limits) == ""
+    assert _heap("6.8.23", resources={"limits": {"memory": "100Gi"}}) == "-Xms31744m -Xmx31744m"
+    assert _heap("6.8.23") == ""
+
+
+def test_a_heap_that_was_asked_for_is_given() -> None:
+    assert _heap("8.19.0", heap="2g", javaOptions="-Dx=1") == "-Xms2g -Xmx2g -Dx=1"
+    old = _heap("6.8.23", javaOptions="-Xms256m -Xmx256m", resources={"limits": {"memory": "4Gi"}})
+    assert old == "-Xms256m -Xmx256m"
+
+
+@pytest.mark.parametrize(("masters", "needed"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)])
+def test_a_majority(masters: int, needed: int) -> None:
+    assert quorum(masters) == needed
+
+
+def test_settings_have_one_full_name() -> None:
+    assert flatten_settings({"a": {"b": {"c": 1}}, "d.e": [1]}) == {"a.b.c": 1, "d.e": [1]}
+
+
+@pytest.mark.parametrize(
+    ("setting", "ours"),
+    [("discovery.seed_hosts", True), ("cluster.name", True), ("discovery", False), ("cluster.name.x", False)],
+)
+def test_which_settings_are_the_operators(setting: str, ours: bool) -> None:
+    assert is_reserved_setting(setting) is ours

@@ -1,0 +1,76 @@
+"""Reading what Elasticsearch says stands in the way of another major version. Answers as real servers gave them."""
+
+from __future__ import annotations
+
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+
+from es_operator.api.versions import Version
+from es_operator.client.cluster import Client
+from es_operator.observation.upgrade import UpgradeObservation
+from es_operator.observe.upgrade import critical_deprecations, observe_upgrade
+from es_operator.rules.upgrade import target_release
+from tests.support.es.observations import asks_for, running, spec_of, with_cluster
+
+INDICES: dict[str, Any] = {
+    "by-6": {"settings": {"index.version.created": "6082399"}},
+    "by-7": {"settings": {"index.version.created": "7172999"}},
+    "by-7-read-only": {"settings": {"index.version.created": "7172999", "index.verified_read_only": "true"}},
+    "by-8": {"settings": {"index.version.created": "8536000"}},
+}
+
+
+class Server:
+    """Knows these answers by a part of their path, and refuses the rest."""
+
+    def __init__(self, refusal: int = 405, **answers: Any) -> None:
+        self._answers = answers
+        self._refusal = refusal
+
+    async def perform_request(self, method: str, path: str, **_: Any) -> SimpleNamespace:
+        body = next((answer for name, answer in self._answers.items() if name in path), None)
+        status = self._refusal if body is None else 200
+        return SimpleNamespace(meta=SimpleNamespace(status=status), body=body or {"error": "no such thing"})
+
+
+@pytest.mark.parametrize(
+    ("wanted", "incompatible_indices"),
+    [(Version(7, 17, 29), ()), (Version(8, 19, 0), ("by-6",)), (Version(9, 2, 0), ("by-6", "by-7"))],
+)
+async def test_indices_of_two_majors_before_are_too_old_unless_9_finds_them_read_only(
+    wanted: Version, incompatible_indices: tuple[str, ...]
+) -> None:
+    assert await observe_upgrade(Client(Server(_settings=INDICES)), Version(7, 17, 0), wanted) == UpgradeObservation(
+        incompatible_indices=incompatible_indices
+    )
+
+
+async def test_an_image_without_these_calls_stands_in_nobodys_way() -> None:
+    assert await observe_upgrade(Client(Server()), Version(7, 17, 0), Version(8, 19, 0)) == UpgradeObservation()
+
+
+@pytest.mark.parametrize("busy", [429, 503])
+async def test_a_server_that_cannot_say_it_now_is_not_taken_for_one_without_obstacles(busy: int) -> None:
+    """The first node on the new version would end over an old index, and none goes back."""
+    found = await observe_upgrade(Client(Server(busy, _migration={})), Version(8, 19, 0), Version(9, 2, 0))
+    assert "_settings" in found.error
+    observed = asks_for(with_cluster(running(spec_of(version="8.19.0")), survey=found), spec_of(version="9.2.0"))
+    assert target_release(observed).blocker is not None
+
+
+def test_only_what_a_person_must_mend_is_named() -> None:
+    ours = {
+        "level": "critical",
+        "message": "Security is enabled by default for all licenses",
+        "details": "The [xpack.security.enabled] setting will always default to true",
+        "resolve_during_rolling_upgrade": False,
+    }
+    theirs = {"level": "critical", "message": "Fractional byte settings", "details": "[indices.x]"}
+    answer = {
+        "cluster_settings": [{"level": "warning", "message": "soon"}],
+        "node_settings": [ours, theirs, {**theirs, "resolve_during_rolling_upgrade": True}],
+        "index_settings": {"logs": [{"level": "critical", "message": "Index created before 7.0"}]},
+    }
+    assert list(critical_deprecations(answer)) == ["Fractional byte settings", "logs: Index created before 7.0"]

@@ -1,0 +1,31 @@
+"""Indices that take no writes since a disk was nearly full: said, and on old versions mended when there is room."""
+
+from __future__ import annotations
+
+import pytest
+
+from es_operator.analyze import analyze
+from es_operator.client.cluster import Client, ClusterMetadata
+from es_operator.observation.calls import LetWriteAgain
+from tests.support.es.observations import next_calls, running, spec_of, with_cluster
+from tests.unit.es_operator.client.test_cluster import Transport
+
+
+def test_it_is_said_which_indices_take_no_writes() -> None:
+    """Their health stays green."""
+    shown = {c.type: c.message for c in analyze(with_cluster(running(), full=("logs-1", "logs-2"))).conditions}
+    assert "logs-1, logs-2 takes no writes" in shown["DisksHaveRoom"]
+    assert "DisksHaveRoom" not in {c.type for c in analyze(running()).conditions}
+
+
+@pytest.mark.parametrize("has_room", [True, False])
+def test_they_may_be_written_to_as_soon_as_no_disk_is_full(has_room: bool) -> None:
+    observed = with_cluster(running(spec_of(version="7.3.2")), full=("logs",), has_room_again=has_room)
+    assert next_calls(observed) == [LetWriteAgain()] * has_room
+
+
+async def test_the_cluster_state_tells_them() -> None:
+    blocks = {"indices": {"logs-2": {"12": {"retryable": False}}, "logs-1": {"12": {"retryable": False}}}}
+    full = await Client(Transport({"cluster_uuid": "u", "blocks": blocks})).state()
+    assert full == ClusterMetadata("u", full=("logs-1", "logs-2"))
+    assert await Client(Transport({"cluster_uuid": "u"})).state() == ClusterMetadata("u")

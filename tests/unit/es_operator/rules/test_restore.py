@@ -1,0 +1,58 @@
+"""spec.restoreFrom: a new cluster begins with a snapshot, once."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+
+from common.control.plan import Refused, Step
+from es_operator.analyze import analyze
+from es_operator.api.v1_restore import KIND
+from es_operator.observation.calls import AskForRestore
+from es_operator.observation.cluster import Observation
+from tests.support.es.observations import new, node_set, replaced, running
+
+BUCKET = {"bucket": "old"}
+SCHEDULE = {"name": "nightly", "schedule": "@daily", "destination": {"bucket": "mine"}}
+
+
+def spec(asked: dict[str, Any], **more: Any) -> dict[str, Any]:
+    return {"version": "8.19.0", "nodeSets": [node_set()], "restoreFrom": asked, **more}
+
+
+def first(observed: Observation) -> Step:
+    return analyze(observed).steps[0]
+
+
+def source(asked: dict[str, Any], **more: Any) -> dict[str, Any]:
+    call = first(new(spec(asked, **more))).action
+    assert isinstance(call, AskForRestore)
+    manifest = json.loads(call.manifest)
+    assert manifest["kind"] == KIND.resource.kind and manifest["spec"]["clusterName"] == "c"
+    found: dict[str, Any] = manifest["spec"]["source"]
+    return found
+
+
+def test_it_is_asked_for_before_anything_is_there_and_never_again() -> None:
+    asked = spec({"destination": BUCKET})
+    assert isinstance(first(new(asked)).action, AskForRestore)
+    begun = running(asked)
+    for observed in (begun, replaced(begun, workloads=(), pods=()), replaced(begun, record=None)):
+        assert not [step for step in analyze(observed).steps if isinstance(step.action, AskForRestore)]
+
+
+def test_the_new_clusters_own_snapshots_are_not_taken_for_those_of_the_old_one() -> None:
+    found = source({}, snapshots=[SCHEDULE])
+    assert found["destination"]["bucket"] == "mine"
+
+
+def test_what_is_said_is_left_as_it_is() -> None:
+    assert source({"snapshotName": "by-hand"}) == {"snapshotName": "by-hand"}
+    assert source({"clusterName": "other", "key": "k"}) == {"clusterName": "other", "key": "k"}
+
+
+def test_a_cluster_that_would_begin_empty_is_refused() -> None:
+    with pytest.raises(Refused, match="restoreFrom"):
+        analyze(new(spec({})))

@@ -1,0 +1,77 @@
+"""Restore drills: a CronJob with a node of its own, and what the status tells of the last one."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import yaml
+
+from common.control.plan import Delete
+from common.snapshot.observation import ObservedCronJob, ObservedDrill, ObservedDrills
+from es_operator.analyze import analyze
+from es_operator.observation.cluster import Observation
+from tests.support.es.observations import replaced, running, spec_of
+from tests.unit.es_operator.rules.test_backup import arguments, cluster, condition, made, schedule
+
+NAME = "c-es-drill-snapshot-hourly"
+
+
+def drill(observed: Observation) -> dict[str, Any]:
+    found: dict[str, Any] = made(analyze(observed), "CronJob")[NAME]
+    return found
+
+
+def test_a_throw_away_node_of_the_clusters_version_puts_the_newest_snapshot_back() -> None:
+    observed = cluster(schedule(drill="@daily"))
+    observed.hub.image_pull_secrets = ["ours"]
+    found = drill(observed)
+    assert found["spec"]["schedule"] == "@daily"
+    words = arguments(found)
+    assert words[:2] == ["es_operator", "restore"]
+    assert {"--host=127.0.0.1", "--base-path=ns/c/u-1", "--client=s3-a1", "--path-style"} <= set(words)
+    pod = found["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+    assert pod["imagePullSecrets"] == [{"name": "ours"}]
+    settings, node = pod["initContainers"]
+    assert node["image"] == "docker.elastic.co/elasticsearch/elasticsearch:8.19.0"
+    assert node["restartPolicy"] == "Always"
+    read = yaml.safe_load(settings["env"][0]["value"])
+    assert (read["discovery.type"], read["network.host"]) == ("single-node", "127.0.0.1"), "it joins no other node"
+
+
+def test_its_node_has_what_opensearch_needs_to_start() -> None:
+    wish = spec_of(version="2.19.6", distribution="opensearch", snapshots=[schedule(drill="@daily")])
+    here = cluster(schedule(drill="@daily"))
+    observed = running(wish, keystore=here.keystore, s3_secrets=here.s3_secrets, snapshots=here.snapshots)
+    node = drill(observed)["spec"]["jobTemplate"]["spec"]["template"]["spec"]["initContainers"][1]
+    assert {"name": "DISABLE_SECURITY_PLUGIN", "value": "true"} in node["env"]
+
+
+def test_its_volume_has_room_for_what_all_nodes_hold_and_goes_soon() -> None:
+    found = drill(cluster(schedule(drill="@daily")))["spec"]["jobTemplate"]["spec"]
+    (data,) = (v for v in found["template"]["spec"]["volumes"] if v["name"] == "data")
+    asked = data["ephemeral"]["volumeClaimTemplate"]["spec"]["resources"]["requests"]["storage"]
+    assert int(asked) == 3 * 10 * 1024**3
+    assert found["ttlSecondsAfterFinished"] <= 3600
+
+
+def test_no_drill_is_held_unasked_and_one_that_is_taken_out_goes() -> None:
+    there = ObservedDrills(cron_jobs=(ObservedCronJob(NAME, "uid", "hourly"),))
+    plan = analyze(cluster(schedule(), drills=there))
+    assert NAME not in made(plan, "CronJob")
+    assert [s.action.name for s in plan.steps if isinstance(s.action, Delete)] == [NAME]
+    assert condition(cluster(schedule()), "DrillFailed") == ("", "", "")
+
+
+def test_the_last_drill_is_told_and_remembered() -> None:
+    observed = cluster(schedule(drill="@daily"))
+    assert condition(observed, "DrillFailed")[:2] == ("Unknown", "NoneYet")
+    failed = ObservedDrill(name="a", ended=100.0, reason="RestoreIncomplete", message="books did not come back whole")
+    good = ObservedDrill(name="b", ended=200.0, succeeded=True, key="20261218t020000z-hourly")
+    assert condition(replaced(observed, drills=ObservedDrills(ended=(failed,))), "DrillFailed")[:2] == (
+        "True", "RestoreIncomplete",
+    )  # fmt: skip
+    both = replaced(observed, drills=ObservedDrills(ended=(good, failed)))
+    assert condition(both, "DrillFailed")[:2] == ("False", "Restored")
+    told = analyze(both).status["drill"]
+    assert told["key"] == good.key
+    assert analyze(replaced(observed, drills=ObservedDrills(told=told))).status["drill"] == told

@@ -1,0 +1,204 @@
+"""Volumes that are to be larger, and a StatefulSet that is made anew without its pods."""
+
+from __future__ import annotations
+
+import json
+
+import msgspec
+
+from common.control.plan import Apply
+from es_operator.analyze import analyze
+from es_operator.observation.calls import EnableAllocation, GrowClaim, KeepVolumes, LowerReplicas, RenewStatefulSet
+from es_operator.observation.cluster import Observation
+from es_operator.observation.environment import Environment
+from es_operator.observation.settings import ALLOCATION_SETTING
+from es_operator.observation.workloads import Pvc
+from tests.support.es.observations import (
+    asks_for,
+    emptying,
+    health,
+    next_calls,
+    node_set,
+    outdated,
+    replaced,
+    running,
+    spec_of,
+    with_cluster,
+)
+
+GI = 1 << 30
+
+
+def sized(gigabytes: int, count: int = 3, when: str = "Delete") -> dict[str, object]:
+    return spec_of(node_set(count=count, storage={"size": f"{gigabytes}Gi", "whenScaledDown": when}))
+
+
+def growing(asked: int, *sizes: tuple[int, int], count: int = 3, when: str = "Delete") -> Observation:
+    """Volumes of 10 Gi of which more is asked for; each claim's request and capacity in Gi."""
+    observed = asks_for(running(sized(10)), sized(asked, count, when))
+    claims = tuple(
+        Pvc(
+            name=f"data-c-es-all-{i}", uid=f"claim-{i}", requested=wish * GI, capacity=has * GI, storage_class="fast",
+            group="c-es-all", node=f"c-es-all-{i}",
+        )
+        for i, (wish, has) in enumerate(sizes)
+    )  # fmt: skip
+    return replaced(observed, claims=claims)
+
+
+def grown(observed: Observation) -> list[str]:
+    return [c.claim for c in next_calls(observed) if isinstance(c, GrowClaim)]
+
+
+def renewed(observed: Observation) -> list[RenewStatefulSet]:
+    return [c for c in next_calls(observed) if isinstance(c, RenewStatefulSet)]
+
+
+def test_one_claim_shows_that_the_class_lets_volumes_grow_and_then_all_do() -> None:
+    assert grown(growing(20, (10, 10), (10, 10), (10, 10))) == ["data-c-es-all-0"]
+    first = growing(20, (20, 10), (10, 10), (10, 10))
+    assert grown(first) == []
+    assert "GrowingVolumes" in [r.code for r in analyze(first).reasons]
+    assert grown(growing(20, (20, 20), (10, 10), (10, 10))) == ["data-c-es-all-1", "data-c-es-all-2"]
+
+
+def test_a_volume_that_grows_is_no_trouble_and_one_that_fails_is() -> None:
+    """Alarms rang at each growth that somebody had asked for."""
+
+    def degraded(observed: Observation) -> tuple[str, str]:
+        (found,) = [c for c in analyze(observed).conditions if c.type == "Degraded"]
+        return found.status, found.reason
+
+    def with_complaint(text: str) -> Observation:
+        first, *others = growing(20, (20, 10), (10, 10), (10, 10)).claims
+        claims = (msgspec.structs.replace(first, complaint=text), *others)
+        return replaced(growing(20, (20, 10), (10, 10), (10, 10)), claims=claims)
+
+    assert degraded(with_complaint("FileSystemResizePending Waiting for the pod")) == ("False", "AsExpected")
+    assert degraded(with_complaint("ControllerResizeError quota exceeded")) == ("True", "VolumesDoNotGrow")
+
+
+def test_a_growth_that_hangs_is_not_waited_for_once_the_size_was_set_back() -> None:
+    assert analyze(growing(10, (20, 10), (10, 10), (10, 10))).reasons == ()
+
+
+def test_volumes_grow_also_while_the_cluster_is_red() -> None:
+    """A full disk may be the reason."""
+    assert grown(with_cluster(growing(20, (10, 10), (10, 10), (10, 10)), health=health("red")))
+
+
+def test_a_volume_that_may_not_grow_holds_up_nothing_else() -> None:
+    """A quota may refuse it at each look, and the steps after one that is refused are not tried."""
+    nightly = {"name": "nightly", "schedule": "@daily", "destination": {"bucket": "backups"}}
+    observed = with_cluster(growing(20, (10, 10), (10, 10), (10, 10)), settings={ALLOCATION_SETTING: "primaries"})
+    observed = asks_for(observed, {**sized(20), "snapshots": [nightly]})
+    last = [s.action.object["kind"] if isinstance(s.action, Apply) else s.action for s in analyze(observed).steps][-4:]
+    assert last == [EnableAllocation(None), "CronJob", "Job", GrowClaim("data-c-es-all-0", "claim-0", "20Gi")]
+
+
+def test_a_class_that_lets_no_volume_grow_is_named() -> None:
+    observed = growing(20, (10, 10), (10, 10), (10, 10))
+    fixed = replaced(observed, around=Environment(unexpandable_classes=frozenset({"fast"})))
+    assert grown(fixed) == []
+    said = next(c for c in analyze(fixed).conditions if c.type == "VolumesAsAsked")
+    assert (said.reason, "allowVolumeExpansion" in said.message) == ("VolumesCannotGrow", True)
+
+
+def test_the_stateful_set_is_made_anew_without_its_pods_when_all_claims_ask_for_the_new_size() -> None:
+    assert renewed(growing(20, (20, 20), (20, 20), (10, 10))) == []
+    done = growing(20, (20, 20), (20, 20), (20, 20))
+    (renew,) = renewed(done)
+    assert (renew.name, renew.uid) == ("c-es-all", "uid-c-es-all")
+    successor = json.loads(renew.successor)
+    assert successor["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "20Gi"
+    assert successor["spec"]["replicas"] == 3
+    going = replaced(done, workloads=tuple(msgspec.structs.replace(w, leaving=True) for w in done.workloads))
+    applied = [s.action.object["kind"] for s in analyze(going).steps if isinstance(s.action, Apply)]
+    assert renewed(going) == []
+    assert "StatefulSet" not in applied, "it would come back with the size before"
+
+
+def test_nothing_is_made_anew_while_anything_else_is_under_way() -> None:
+    done = growing(20, (20, 20), (20, 20), (20, 20))
+    assert done.cluster is not None
+    assert renewed(outdated(done)) == []
+    assert renewed(with_cluster(done, nodes=done.cluster.nodes[:2])) == []
+    assert renewed(growing(20, (20, 20), (20, 20), (20, 20), count=2)) == [], "a node is leaving"
+
+
+def test_cut_off_in_between_it_is_made_anew_with_all_its_nodes_whatever_is_wanted_now() -> None:
+    """Else the controller would take away, undrained, whatever is beyond the new number."""
+    gone = replaced(growing(20, (20, 20), (20, 20), (20, 20), count=2), workloads=())
+    sets = [s.action.object for s in analyze(gone).steps if isinstance(s.action, Apply)]
+    (made,) = [s for s in sets if s["kind"] == "StatefulSet"]
+    assert made["spec"]["replicas"] == 3
+    assert made["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "20Gi"
+    assert not any(isinstance(c, LowerReplicas) for c in next_calls(gone))
+    assert _replicas(replaced(gone, pods=gone.pods[:1])) == 3, "a volume tells of a node whose pod ended meanwhile"
+
+
+def test_volumes_that_are_kept_of_nodes_taken_away_bring_none_of_them_back() -> None:
+    kept = growing(20, (20, 20), (20, 20), (20, 20), count=2, when="Retain")
+    assert _replicas(replaced(kept, workloads=(), pods=kept.pods[:2])) == 2
+    assert _replicas(replaced(kept, workloads=(), pods=())) == 3, "nobody is left to tell which was taken away"
+
+
+def _replicas(observed: Observation) -> int:
+    sets = [s.action.object for s in analyze(observed).steps if isinstance(s.action, Apply)]
+    return next(int(s["spec"]["replicas"]) for s in sets if s["kind"] == "StatefulSet")
+
+
+def test_a_volume_goes_only_with_a_node_that_was_drained() -> None:
+    """Kubernetes asks nobody what is on it: `kubectl scale --replicas=0` cost all data."""
+    observed = running(sized(10, count=2))
+    (live,) = observed.workloads
+    lowered = replaced(observed, workloads=(msgspec.structs.replace(live, parting=True),))
+    assert _kept(observed) == []
+    assert _kept(lowered) == [KeepVolumes("c-es-all", "uid-c-es-all", "7", 2)]
+
+    (other,) = running(spec_of(node_set("other", 2))).workloads
+    unwanted = msgspec.structs.replace(other, parting=True)
+    assert [c.workload for c in _kept(replaced(lowered, workloads=(live, unwanted)))] == ["c-es-other"]
+
+    last = msgspec.structs.replace(observed.pods[0], name="c-es-all-2")
+    claim = Pvc(name="data-c-es-all-2", uid="c", group="c-es-all", node="c-es-all-2", of_pod=True)
+    assert _kept(replaced(lowered, pods=(*observed.pods, last))) == []
+    assert _kept(replaced(lowered, claims=(claim,))) == []
+
+
+def test_volumes_go_with_a_set_that_nobody_wants_any_more_as_it_said() -> None:
+    other = node_set("other", 1, roles=["data"])
+    for goes in (True, False):
+        observed = asks_for(running(spec_of(node_set(), other)), spec_of(node_set()))
+        sets = tuple(msgspec.structs.replace(w, volumes_go=goes) for w in observed.workloads)
+        observed = with_cluster(replaced(observed, workloads=sets), settings=emptying("c-es-other-0"))
+        assert next_calls(observed) == [LowerReplicas("c-es-other", "uid-c-es-other", "7", 0, ("c-es-other-0",), goes)]
+
+
+def _kept(observed: Observation) -> list[KeepVolumes]:
+    return [c for c in next_calls(observed) if isinstance(c, KeepVolumes)]
+
+
+def test_claims_that_were_kept_of_former_nodes_are_left_alone() -> None:
+    observed = growing(20, (20, 20), (20, 20), (20, 20))
+    kept = msgspec.structs.replace(
+        observed.claims[0], name="data-c-es-all-7", node="c-es-all-7", requested=10 * GI, capacity=10 * GI
+    )
+    assert grown(replaced(observed, claims=(*observed.claims, kept))) == []
+    assert renewed(replaced(observed, claims=(*observed.claims, kept)))
+
+
+def test_a_class_that_was_mistyped_is_corrected_under_another_name() -> None:
+    """No StatefulSet takes another one: its nodes waited for ever, and nobody said why the edit did nothing."""
+
+    def said(before: dict[str, object], after: dict[str, object]) -> dict[str, str]:
+        observed = asks_for(running(spec_of(before)), spec_of(after))
+        return {c.reason: c.message for c in analyze(observed).conditions}
+
+    def of(storage_class: str, name: str = "all") -> dict[str, object]:
+        return node_set(name, storage={"storageClassName": storage_class})
+
+    assert "StorageClassStays" not in said(of("fats"), of("fats"))
+    assert "the StorageClass fats" in said(of("fats"), of("fast"))["StorageClassStays"]
+    assert "the default StorageClass" in said(node_set(), of("fast"))["StorageClassStays"]
+    assert "StorageClassStays" not in said(of("fats"), of("fast", name="other"))

@@ -1,0 +1,66 @@
+"""A cluster keeps what it was made with, whatever its resource says later."""
+
+from __future__ import annotations
+
+import pytest
+
+from es_operator.api.security import TLS
+from es_operator.api.versions import Version, parse_version
+from es_operator.objects.settings import node_settings
+from es_operator.observation.state import TLS_ANNOTATION, TLS_OFF, TlsConfig, decode_tls_config, encode_tls_config
+from es_operator.rules.tls_mode import effective_tls_config, tls_change_error
+from tests.support.es.observations import new, replaced, spec_of
+
+SECURED = TlsConfig(secured=True)
+V8 = Version(8, 19, 0)
+
+
+@pytest.mark.parametrize(
+    ("version", "secured"),
+    [("6.7.2", False), ("6.8.0", True), ("7.0.1", False), ("7.1.0", True), ("7.17.29", True), ("9.2.0", True)],
+)
+def test_a_new_cluster_is_encrypted_where_its_version_can(version: str, secured: bool) -> None:
+    assert effective_tls_config(TLS(), parse_version(version), None, None).secured is secured
+
+
+def test_images_without_x_pack_stay_plain() -> None:
+    assert (
+        effective_tls_config(TLS(), Version(7, 10, 2), "docker.elastic.co/elasticsearch/elasticsearch-oss:7.10.2", None)
+        == TLS_OFF
+    )
+    assert (
+        effective_tls_config(TLS(), Version(7, 10, 2), "registry.example.org/my-oss/elasticsearch:7.10.2", None)
+        == SECURED
+    )
+
+
+def test_it_stays_as_it_was_made_and_says_so() -> None:
+    assert effective_tls_config(TLS(mode="Own"), V8, None, TLS_OFF) == TLS_OFF
+    assert "made without TLS and stays so" in tls_change_error(TLS(mode="Own"), TLS_OFF)
+    assert effective_tls_config(TLS(mode="Off"), V8, None, SECURED) == SECURED
+    assert "made with TLS and stays so" in tls_change_error(TLS(mode="Off"), SECURED)
+    assert tls_change_error(TLS(), TLS_OFF) == ""
+
+
+def test_what_clients_see_may_change_and_whom_nodes_trust_may_not() -> None:
+    mine = TLS(mode="Secrets", http_secret="a", transport_secret="b")
+    assert effective_tls_config(mine, V8, None, SECURED) == TlsConfig(secured=True, http="a")
+    assert "transportSecret" in tls_change_error(mine, SECURED)
+    assert effective_tls_config(mine, V8, None, None) == TlsConfig(secured=True, http="a", transport="b")
+
+
+def test_terms_are_read_as_they_were_written() -> None:
+    terms = TlsConfig(secured=True, http="a")
+    assert decode_tls_config(encode_tls_config(terms, TLS_ANNOTATION), TLS_ANNOTATION) == terms
+    assert encode_tls_config(TLS_OFF, TLS_ANNOTATION) == {}, "a cluster from before there was TLS is not touched"
+    assert decode_tls_config({TLS_ANNOTATION: "{"}, TLS_ANNOTATION).secured, "never plain by mistake: nodes would part"
+
+
+def test_realms_are_named_as_the_version_does() -> None:
+    for version, name in (("6.8.23", "realms.file1.order"), ("8.19.0", "realms.file.file1.order")):
+        observed = new(spec_of(version=version))
+        observed = replaced(observed, tls=type(observed.tls)(config=SECURED))
+        assert observed.version is not None
+        settings = node_settings(observed, observed.layout.groups[0], observed.version)
+        assert settings[f"xpack.security.authc.{name}"] == -100
+        assert settings["xpack.security.enabled"] is True

@@ -1,0 +1,72 @@
+"""Which clusters look again when something around them changes."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from common.control import accepted_spec
+from common.control.operator import World
+from common.kube.objects import Object, ObjectMeta
+from common.kube.resource import NODE, SECRET
+from common.workload.names import MANAGED_BY
+from es_operator.api import v1_snapshot
+from es_operator.operator import OPERATOR
+from es_operator.watches import affected_keys
+from tests.support.es.observations import KINDS, resource, spec_of
+
+USER = {"name": "app", "passwordSecret": {"name": "password"}}
+
+
+def world(**specs: dict[str, Any]) -> World:
+    found = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
+    for name, spec in specs.items():
+        found.custom[KINDS["v1"].key].put(resource(spec, name=name))
+    return found
+
+
+def secret(name: str, **labels: str) -> Object:
+    return Object(metadata=ObjectMeta(name=name, namespace="ns", labels=labels))
+
+
+def names(observed: Object, around: World, *, changed: bool = False) -> set[str]:
+    return {key.name for key in affected_keys(SECRET, observed if changed else None, observed, around)}
+
+
+def test_a_secret_concerns_those_who_name_it_also_when_it_changes() -> None:
+    certificate = {"mode": "Secrets", "httpSecret": "cert"}
+    around = world(
+        plain=spec_of(), users=spec_of(auth={"users": [USER]}), own=spec_of(tls=certificate),
+        pulls=spec_of(imagePullSecrets=["registry"]),
+    )  # fmt: skip
+    for changed in (False, True):
+        assert names(secret("password"), around, changed=changed) == {"users"}
+        assert names(secret("cert"), around, changed=changed) == {"own"}
+        assert names(secret("registry"), around, changed=changed) == {"pulls"}
+        assert names(secret("another"), around, changed=changed) == set()
+    assert names(secret("password", **{MANAGED_BY: "es-operator"}), around) == set()
+
+
+def test_a_machine_concerns_all_when_its_zone_is_news() -> None:
+    around = world(a=spec_of(), b=spec_of())
+    zoned = Object(metadata=ObjectMeta(name="n", labels={"topology.kubernetes.io/zone": "z"}))
+    assert len(list(affected_keys(NODE, None, zoned, around))) == 2
+    assert list(affected_keys(NODE, zoned, zoned, around)) == []
+
+
+def test_who_waits_for_a_secret_looks_at_any_that_comes() -> None:
+    around = world()
+    for phase in ("Pending", "Succeeded"):
+        asked = resource(spec_of(), name=phase.lower())
+        around.custom[v1_snapshot.KIND.key].put(msgspec.structs.replace(asked, status={"phase": phase}))
+    assert names(secret("s3"), around) == {"pending"}
+
+
+def test_a_secret_of_the_last_accepted_spec_matters_while_an_edit_is_rejected() -> None:
+    accepted = accepted_spec.spec_to_store(resource(spec_of(auth={"users": [USER]})))
+    rejected = {"type": "Accepted", "status": "False", "observedGeneration": 1}
+    status = {accepted_spec.FIELD: accepted, "conditions": [rejected]}
+    around = world()
+    around.custom[KINDS["v1"].key].put(msgspec.structs.replace(resource(spec_of(version="latest")), status=status))
+    assert names(secret("password"), around) == {"c"}

@@ -1,0 +1,249 @@
+"""The client against a gRPC server on loopback that answers as etcd does."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import AsyncIterator
+from typing import Any
+
+import grpc
+import pytest
+from aetcd import rpc
+from aetcd.rpc import rpc_pb2_grpc
+
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
+from etcd_operator.client.cluster import UnhealthyClusterError, fetch_statuses, session
+from etcd_operator.client.members import query_cluster
+from etcd_operator.observation.members import Alarm, ClusterProtocol
+from etcd_operator.observation.tls import Credentials
+
+
+class Maintenance(rpc_pb2_grpc.MaintenanceServicer):
+    """A member that leads."""
+
+    def __init__(self) -> None:
+        self.moved_to = 0
+        self.version, self.line, self.downgrade_to = "3.6.16", (3, 6), ""
+        self.asked: list[tuple[int, str]] = []
+        self.refusal = ""
+
+    async def Status(self, request: Any, context: Any) -> Any:
+        if self.refusal:
+            await context.abort(grpc.StatusCode.INVALID_ARGUMENT, self.refusal)
+        header = rpc.ResponseHeader(cluster_id=7, member_id=1)
+        said = rpc.StatusResponse(header=header, version=self.version, leader=1, raftIndex=42, errors=["alarm:NOSPACE"])
+        # storageVersion and downgradeInfo came with 3.6; on the wire as a real member of 3.6.16 sends them.
+        job = b"\x08\x01\x12" + _text(self.downgrade_to) if self.downgrade_to else b""
+        said.MergeFromString(b"\x5a" + _text("3.5.0") + b"\x6a" + bytes([len(job)]) + job)
+        return said
+
+    async def Downgrade(self, request: Any, context: Any) -> Any:
+        self.asked.append((request.action, request.version))
+        if request.action == rpc.DowngradeRequest.VALIDATE:
+            if request.version != f"{self.line[0]}.{self.line[1] - 1}.0":
+                await context.abort(grpc.StatusCode.INVALID_ARGUMENT, "etcdserver: invalid downgrade target version")
+            if self.downgrade_to:
+                await context.abort(
+                    grpc.StatusCode.FAILED_PRECONDITION, "etcdserver: cluster has a downgrade job in progress"
+                )
+        return rpc.DowngradeResponse(version="3.6")
+
+    async def Alarm(self, request: Any, context: Any) -> Any:
+        return rpc.AlarmResponse(alarms=[rpc.AlarmMember(memberID=1, alarm=rpc.AlarmType.Value("NOSPACE"))])
+
+    async def MoveLeader(self, request: Any, context: Any) -> Any:
+        self.moved_to = request.targetID
+        return rpc.MoveLeaderResponse()
+
+
+def _text(text: str) -> bytes:
+    return bytes([len(text)]) + text.encode()
+
+
+class Authentication(rpc_pb2_grpc.AuthServicer):
+    """As a member of 3.4 answers somebody without a name."""
+
+    def __init__(self) -> None:
+        self.enabled = False
+
+    async def Authenticate(self, request: Any, context: Any) -> Any:
+        if not self.enabled:
+            await context.abort(grpc.StatusCode.FAILED_PRECONDITION, "etcdserver: authentication is not enabled")
+        await context.abort(
+            grpc.StatusCode.INVALID_ARGUMENT, "etcdserver: authentication failed, invalid user ID or password"
+        )
+
+
+class Membership(rpc_pb2_grpc.ClusterServicer):
+    """Its member list."""
+
+    def __init__(self) -> None:
+        self.added: list[Any] = []
+        self.linearizable = False
+
+    async def MemberList(self, request: Any, context: Any) -> Any:
+        self.linearizable = request.linearizable
+        members = [
+            rpc.Member(ID=1, name="db-0", peerURLs=["http://db-0:2380"], clientURLs=["http://db-0:2379"]),
+            rpc.Member(ID=2, name="db-1", peerURLs=["http://db-1:2380"]),
+            rpc.Member(ID=3, peerURLs=["http://db-2:2380"], isLearner=True),
+        ]
+        return rpc.MemberListResponse(members=members)
+
+    async def MemberAdd(self, request: Any, context: Any) -> Any:
+        self.added.append(request)
+        return rpc.MemberAddResponse(member=rpc.Member(ID=3))
+
+    async def MemberRemove(self, request: Any, context: Any) -> Any:
+        await context.abort(grpc.StatusCode.UNAVAILABLE, "etcdserver: unhealthy cluster")
+
+
+class Server:
+    """Both, on a port of their own."""
+
+    def __init__(self, credentials: Any = None) -> None:
+        self.maintenance, self.membership, self.auth = Maintenance(), Membership(), Authentication()
+        self._server = grpc.aio.server()
+        rpc_pb2_grpc.add_MaintenanceServicer_to_server(self.maintenance, self._server)
+        rpc_pb2_grpc.add_ClusterServicer_to_server(self.membership, self._server)
+        rpc_pb2_grpc.add_AuthServicer_to_server(self.auth, self._server)
+        at = "127.0.0.1:0"
+        self.port = (
+            self._server.add_insecure_port(at) if credentials is None else self._server.add_secure_port(at, credentials)
+        )
+
+    async def start(self) -> None:
+        await self._server.start()
+
+    async def stop(self) -> None:
+        await self._server.stop(None)
+
+
+@pytest.fixture
+async def etcd() -> AsyncIterator[Server]:
+    server = Server()
+    await server.start()
+    yield server
+    await server.stop()
+
+
+async def test_members_are_asked_all_at_once_and_the_silent_are_left_out(etcd: Server) -> None:
+    answers = await fetch_statuses(["127.0.0.1", "127.0.0.9"], etcd.port)
+    assert answers.keys() == {"127.0.0.1"}
+    said = answers["127.0.0.1"]
+    assert (said.member_id, said.cluster_id, said.leader_id, said.raft_index) == (1, 7, 1, 42)
+
+
+async def test_the_list_is_the_quorums_and_alarms_come_with_it(etcd: Server) -> None:
+    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
+    assert [(m.id, m.started, m.learner) for m in said.listed] == [
+        (1, True, False),
+        (2, False, False),
+        (3, False, True),
+    ]
+    assert (said.cluster_id, said.alarms) == (7, (Alarm(1, "NOSPACE"),))
+    assert etcd.membership.linearizable
+
+
+async def test_a_member_of_another_cluster_is_told_apart(etcd: Server) -> None:
+    said = await query_cluster({"db-0": "127.0.0.1"}, known_cluster=8, port=etcd.port)
+    assert (said.answers, said.foreign, said.listed) == ({}, ("db-0",), ())
+
+
+@pytest.mark.parametrize("refusal", ["etcdserver: user name is empty", "etcdserver: permission denied"])
+async def test_a_member_that_tells_only_root_how_it_is_answers_all_the_same(etcd: Server, refusal: str) -> None:
+    etcd.maintenance.refusal = refusal
+    said = await query_cluster({"db-0": "127.0.0.1", "db-1": "127.0.0.9"}, port=etcd.port)
+    assert (said.answers, said.denying) == ({}, ("db-0",))
+
+
+async def test_members_are_added_as_learners(etcd: Server) -> None:
+    async with session("127.0.0.1", etcd.port) as leader:
+        assert await leader.add_learner("http://db-3:2380") == 3
+        await leader.move_leader(2)
+    (request,) = etcd.membership.added
+    assert (request.isLearner, list(request.peerURLs)) == (True, ["http://db-3:2380"])
+    assert etcd.maintenance.moved_to == 2
+
+
+async def test_a_refusal_is_told_in_etcds_words(etcd: Server) -> None:
+    async with session("127.0.0.1", etcd.port) as leader:
+        with pytest.raises(UnhealthyClusterError, match="unhealthy cluster"):
+            await leader.remove(1)
+
+
+NAME = "db-client.default.svc"
+
+
+async def test_over_tls_each_side_checks_the_other() -> None:
+    now = time.time()
+    authority, stranger = generate_ca("db", now), generate_ca("db", now)
+    server = issue_certificate(authority, Subject(common_name="db", names=(NAME,), server=True), now, 3600)
+    etcd = Server(
+        grpc.ssl_server_credentials([(server.key, server.certificate)], authority.certificate, require_client_auth=True)
+    )
+    await etcd.start()
+
+    async def asked(by: Any, trusting: Any, name: str = NAME) -> int:
+        own = issue_certificate(by, Subject(common_name="root", client=True), now, 3600)
+        credentials = Credentials(
+            authorities=trusting.certificate, server_name=name, certificate=own.certificate, key=own.key
+        )
+        assert "PRIVATE" not in repr(credentials)
+        said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, credentials=credentials)
+        return len(said.listed)
+
+    try:
+        assert await asked(authority, authority) == 3
+        assert await asked(stranger, authority) == 0
+        assert await asked(authority, stranger) == 0
+        assert await asked(authority, authority, "other.default.svc") == 0
+    finally:
+        await etcd.stop()
+
+
+async def test_what_3_6_added_to_status_is_read_although_the_stubs_do_not_know_it(etcd: Server) -> None:
+    said = (await fetch_statuses(["127.0.0.1"], etcd.port))["127.0.0.1"]
+    assert (said.storage_version, said.downgrade_to) == ("3.5.0", "")
+    etcd.maintenance.downgrade_to = "3.5.0"
+    assert (await fetch_statuses(["127.0.0.1"], etcd.port))["127.0.0.1"].downgrade_to == "3.5.0"
+
+
+@pytest.mark.parametrize(
+    ("version", "line", "downgrade_to", "protocol"),
+    [
+        ("3.6.16", (3, 6), "", ClusterProtocol((3, 6))),
+        ("3.6.16", (3, 5), "", ClusterProtocol((3, 5))),
+        ("3.6.16", (3, 6), "3.5.0", ClusterProtocol((3, 6), (3, 5))),
+        ("3.6.16", (3, 5), "3.5.0", ClusterProtocol((3, 5), (3, 5))),
+        ("3.5.35", (3, 5), "3.5.0", ClusterProtocol((3, 5), (3, 5))),
+        ("3.5.35", (3, 4), "", ClusterProtocol((3, 4))),
+        ("3.6.16", (3, 2), "", ClusterProtocol()),
+        ("3.4.23", (3, 4), "", ClusterProtocol()),
+    ],
+)
+async def test_on_which_minor_the_members_have_agreed(
+    etcd: Server, version: str, line: tuple[int, int], downgrade_to: str, protocol: ClusterProtocol
+) -> None:
+    etcd.maintenance.version, etcd.maintenance.line, etcd.maintenance.downgrade_to = version, line, downgrade_to
+    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
+    assert said.protocol == protocol
+    assert {action for action, _ in etcd.maintenance.asked} <= {rpc.DowngradeRequest.VALIDATE}
+
+
+@pytest.mark.parametrize("enabled", [True, False])
+async def test_a_member_of_3_4_says_whether_it_authenticates(etcd: Server, enabled: bool) -> None:
+    etcd.maintenance.version, etcd.auth.enabled = "3.4.23", enabled
+    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, may_authenticate=True)
+    assert said.protocol.authenticates is enabled
+    assert not (await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)).protocol.authenticates
+
+
+async def test_a_downgrade_is_opened_and_cancelled(etcd: Server) -> None:
+    async with session("127.0.0.1", etcd.port) as leader:
+        await leader.enable_downgrade("3.5.0")
+        await leader.cancel_downgrade()
+    assert etcd.maintenance.asked == [
+        (rpc.DowngradeRequest.ENABLE, "3.5.0"), (rpc.DowngradeRequest.CANCEL, "")
+    ]  # fmt: skip

@@ -1,0 +1,136 @@
+"""EtcdBackup, on top of what is seen of its Jobs."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.key import Key
+from common.control.plan import Delete
+from common.control.status import build_status
+from common.kube.objects import RawObject
+from common.kube.resource import CRON_JOB, JOB, SECRET
+from etcd_operator.api import coreos_v1beta2_backup
+from etcd_operator.operator import OPERATOR
+from etcd_operator.watches import affected
+from tests.support.etcd.resources import START, Cluster, failure, kinds, made, success
+
+
+class TestBackup:
+    ONCE = {  # noqa: RUF012
+        "etcdEndpoints": ["http://db-client:2379"], "storageType": "S3",
+        "s3": {"path": "snaps/a/etcd.backup", "awsSecret": "aws"},
+    }  # fmt: skip
+    PERIODIC = {**ONCE, "backupPolicy": {"backupIntervalInSecond": 125, "maxBackups": 4, "timeoutInSecond": 240}}  # noqa: RUF012
+
+    def add(self, spec: dict[str, Any], status: dict[str, Any] | None = None) -> tuple[Cluster, Key]:
+        there = Cluster()
+        there.secret("aws")
+        return there, there.add(coreos_v1beta2_backup.KIND, "bk", spec, status)
+
+    async def test_one_is_taken_under_the_path_that_was_asked_for(self) -> None:
+        there, key = self.add(self.ONCE)
+        arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
+        assert {"--bucket=snaps", "--prefix=a/etcd.backup", "--style=once"} <= set(arguments)
+        there.ran(made(await there.plan(key), "Job"), success(7))
+        status = await there.report(key)
+        assert status["succeeded"] is True
+        assert (status["etcdRevision"], status["etcdVersion"], status["lastSuccessDate"]) == (7, "3.6.16", START)
+        assert "Reason" not in status
+        (job,) = there.world.store(JOB).all()
+        there.world.store(JOB).discard("default", job.metadata.name)
+        assert (await there.plan(key)).steps == ()
+
+    async def test_the_job_of_an_earlier_one_of_its_name_is_not_its_own(self) -> None:
+        there, key = self.add(self.ONCE)
+        there.ran(made(await there.plan(key), "Job"), success(7))
+        there.add(coreos_v1beta2_backup.KIND, "bk", self.ONCE, uid="another")
+        made(await there.plan(key), "Job")
+
+    async def test_what_an_earlier_operator_took_is_not_taken_again(self) -> None:
+        there, key = self.add(self.ONCE, {"succeeded": True, "etcdRevision": 3, "etcdVersion": "3.2.13"})
+        plan = await there.plan(key)
+        assert plan.steps == ()
+        assert (await there.report(key))["etcdRevision"] == 3
+
+    async def test_a_failure_is_the_reason(self) -> None:
+        there, key = self.add(self.ONCE)
+        there.ran(made(await there.plan(key), "Job"), failure(), over="Failed")
+        status = await there.report(key)
+        assert status["succeeded"] is False
+        assert status["Reason"] == "BucketMissing: there is none"
+
+    async def test_a_series_is_a_cron_job(self) -> None:
+        there, key = self.add(self.PERIODIC)
+        plan = await there.plan(key)
+        assert kinds(plan) == ["CronJob"]
+        spec = made(plan, "CronJob")["spec"]
+        assert spec["schedule"] == "@every 125s"
+        assert spec["jobTemplate"]["spec"]["activeDeadlineSeconds"] == 240
+        arguments = spec["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["args"]
+        assert {"--style=backup", "--keep=4"} <= set(arguments)
+
+    async def test_each_of_a_series_is_told(self) -> None:
+        there, key = self.add(self.PERIODIC)
+        there.ran(made(await there.plan(key), "CronJob"), success(7), name="j1")
+        assert [n.reason for n in (await there.plan(key)).events] == ["SnapshotTaken"]
+        status = await there.report(key)
+        assert status["succeeded"] is True
+        assert (await there.plan(key)).events == ()
+
+    async def test_a_series_that_became_a_single_one_ends(self) -> None:
+        there, key = self.add(self.PERIODIC)
+        cron_job = made(await there.plan(key), "CronJob")
+        live = {"metadata": {**cron_job["metadata"], "uid": "u"}}
+        there.world.store(CRON_JOB).put(msgspec.convert({"metadata": _known(live["metadata"])}, RawObject))
+        there.add(coreos_v1beta2_backup.KIND, "bk", self.ONCE)
+        plan = await there.plan(key)
+        assert [s.action.kind for s in plan.steps if isinstance(s.action, Delete)] == ["CronJob"]
+
+    @pytest.mark.parametrize(
+        ("change", "reason"),
+        [
+            ({"storageType": "ABS"}, "StorageNotSupported"),
+            ({"s3": None}, "InvalidSpec"),
+            ({"s3": {"path": "snaps"}}, "InvalidSpec"),
+            ({"etcdEndpoints": []}, "NoEndpoints"),
+            ({"clientTLSSecret": "absent"}, "SecretMissing"),
+        ],
+    )
+    async def test_what_cannot_be_served_is_refused_with_the_reason_in_its_words(
+        self, change: dict[str, Any], reason: str
+    ) -> None:
+        there, key = self.add({**self.ONCE, **change})
+        plan = await there.plan(key)
+        assert (plan.refused, plan.reasons[0].code) == (True, reason)
+        assert (await there.report(key))["Reason"].startswith(reason)
+
+    @pytest.mark.parametrize("spec", [ONCE, PERIODIC])
+    async def test_one_that_waited_for_its_secret_is_taken_when_that_comes(self, spec: dict[str, Any]) -> None:
+        there = Cluster()
+        key = there.add(coreos_v1beta2_backup.KIND, "bk", spec)
+        resource = there.world.resource(key)
+        assert resource is not None
+        resource.status.update(build_status(OPERATOR, resource, await there.plan(key), there.world.now))
+        assert resource.status["Reason"] == "SecretMissing: the Secret aws is not there; create it"
+        there.secret("aws")
+        assert list(affected(SECRET, None, there.world.store(SECRET).get("default", "aws"), there.world)) == [key]
+        plan = await there.plan(key)
+        assert kinds(plan) == (["Job"] if spec is self.ONCE else ["CronJob"])
+        assert "Reason" not in build_status(OPERATOR, resource, plan, there.world.now)
+
+    async def test_a_cluster_may_be_named_in_place_of_endpoints(self) -> None:
+        there, key = self.add({**self.ONCE, "etcdEndpoints": [], "clusterName": "db"})
+        arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
+        assert "--endpoint=http://db-client.default.svc:2379" in arguments
+
+    async def test_a_cluster_that_is_named_with_a_certificate_is_asked_over_tls(self) -> None:
+        there, key = self.add({**self.ONCE, "etcdEndpoints": [], "clusterName": "db", "clientTLSSecret": "aws"})
+        arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
+        assert "--endpoint=https://db-client.default.svc:2379" in arguments
+
+
+def _known(metadata: dict[str, Any]) -> dict[str, Any]:
+    return {k: v for k, v in metadata.items() if k in ("name", "namespace", "labels", "uid")}

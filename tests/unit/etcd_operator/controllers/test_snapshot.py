@@ -1,0 +1,225 @@
+"""From Jobs and pods as the API server has them to what is seen; and EtcdSnapshot on top of that."""
+
+from __future__ import annotations
+
+from common.kube.resource import JOB
+from common.resources.decode import decode
+from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.observe import merge_catalog, observe_snapshot_jobs
+from etcd_operator.api import coreos_v1beta1, v1, v1_snapshot
+from etcd_operator.api.v1 import SnapshotTaken
+from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.restore import restorable_snapshots
+from etcd_operator.watches import affected
+from tests.support.etcd.resources import CLUSTER, START, Cluster, failure, kinds, made, success
+
+
+async def test_what_a_schedules_job_said_is_in_the_catalogue() -> None:
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER)
+    cron_job = made(await there.plan(key), "CronJob")
+    there.ran(cron_job, success(7, 5, 3), name="db-snapshot-hourly-1")
+    status = await there.report(key)
+    assert [s["revision"] for s in status["snapshots"]] == [7, 5, 3]
+    assert status["lastSnapshotTime"] == START
+    assert all(s["verified"] and s["schedule"] == "hourly" for s in status["snapshots"])
+
+
+async def test_a_run_is_told_when_its_job_is_over_and_not_before() -> None:
+    """The pod's end is seen before the Job's: were it in the status by then, no event would ever tell of it."""
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER)
+    cron_job = made(await there.plan(key), "CronJob")
+    there.ran(cron_job, success(7), name="j", over="")
+    assert (await there.report(key))["snapshots"] == []
+    assert (await there.plan(key)).events == ()
+    there.ran(cron_job, success(7), name="j")
+    assert [n.reason for n in (await there.plan(key)).events] == ["SnapshotTaken"]
+    await there.report(key)
+    assert (await there.plan(key)).events == ()
+
+
+async def test_the_catalogue_is_remembered_when_the_jobs_are_gone() -> None:
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER)
+    there.ran(made(await there.plan(key), "CronJob"), success(7, 5), name="j")
+    await there.report(key)
+    there.world.store(JOB).discard("default", "j")
+    assert [s["revision"] for s in (await there.report(key))["snapshots"]] == [7, 5]
+
+
+async def test_what_the_newest_run_does_not_list_is_gone() -> None:
+    there = Cluster()
+    status = {"snapshots": [{"key": "default/db/1.db", "schedule": "hourly", "time": START, "revision": 1}]}
+    key = there.add(v1.KIND, "db", CLUSTER, status)
+    there.ran(made(await there.plan(key), "CronJob"), success(7), name="j")
+    assert [s["revision"] for s in (await there.report(key))["snapshots"]] == [7]
+
+
+async def test_a_failed_run_leaves_the_catalogue_and_tells_why() -> None:
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER)
+    cron_job = made(await there.plan(key), "CronJob")
+    there.ran(cron_job, success(7), name="j1")
+    there.ran(cron_job, failure(), over="Failed", name="j2")
+    plan = await there.plan(key)
+    assert [s["revision"] for s in plan.status["snapshots"]] == [7]
+    resource = there.world.resource(key)
+    assert resource is not None
+    run = observe_snapshot_jobs(key, resource, there.world, (), SNAPSHOT_FORMAT).run("j2")
+    assert run is not None
+    assert (run.reason, run.message, run.taken) == ("BucketMissing", "there is none", None)
+
+
+async def test_a_job_that_was_killed_has_the_reason_that_kubernetes_gives() -> None:
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER)
+    there.ran(made(await there.plan(key), "CronJob"), over="Failed", name="j")
+    resource = there.world.resource(key)
+    assert resource is not None
+    run = observe_snapshot_jobs(key, resource, there.world, (), SNAPSHOT_FORMAT).run("j")
+    assert run is not None
+    assert (run.reason, run.succeeded) == ("Ended", False)
+
+
+async def test_a_status_of_somebody_elses_is_no_catalogue() -> None:
+    there = Cluster()
+    key = there.add(v1.KIND, "db", CLUSTER, {"snapshots": "none"})
+    resource = there.world.resource(key)
+    assert resource is not None
+    assert observe_snapshot_jobs(key, resource, there.world, (), SNAPSHOT_FORMAT).catalogue == ()
+
+
+def test_the_catalogue_is_bounded() -> None:
+    many = [SnapshotTaken(key=str(i), time=f"2026-11-25T12:00:{i:02}Z", revision=i) for i in range(50)]
+    assert [s.revision for s in merge_catalog(many, ())] == list(range(49, 29, -1))
+
+
+class TestByHand:
+    SPEC = {"clusterName": "db"}  # noqa: RUF012
+
+    async def test_the_job_of_an_earlier_one_of_its_name_is_not_its_own(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", CLUSTER)
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        there.ran(made(await there.plan(key), "Job"), success(7))
+        there.add(v1_snapshot.KIND, "one", self.SPEC, uid="another")
+        made(await there.plan(key), "Job")
+        assert (await there.plan(key)).status["phase"] == "Pending"
+
+    async def test_it_waits_for_its_cluster(self) -> None:
+        there = Cluster()
+        plan = await there.plan(there.add(v1_snapshot.KIND, "one", self.SPEC))
+        assert (plan.status["phase"], plan.reasons[0].code, plan.steps) == ("Pending", "ClusterMissing", ())
+        assert plan.requeue_after
+
+    async def test_it_waits_until_its_cluster_can_be_read_again(self) -> None:
+        there = Cluster()
+        manifest = {"metadata": {"name": "db", "namespace": "default", "uid": "u"}, "spec": {"size": "many"}}
+        there.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        plan = await there.plan(key)
+        assert (plan.reasons[0].code, plan.refused) == ("ClusterInvalid", False)
+        assert plan.requeue_after, "nobody tells it of the cluster's next edit"
+
+    async def test_it_wants_to_know_where_to(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", {"version": "3.6.16"})
+        plan = await there.plan(there.add(v1_snapshot.KIND, "one", self.SPEC))
+        assert plan.reasons[0].code == "NoDestination"
+
+    async def test_its_secret_must_be_there(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", {"version": "3.6.16"})
+        spec = {**self.SPEC, "destination": {"bucket": "snaps", "secretName": "s3"}}
+        key = there.add(v1_snapshot.KIND, "one", spec)
+        assert (await there.plan(key)).reasons[0].code == "SecretMissing"
+        there.secret("s3")
+        assert kinds(await there.plan(key)) == ["Job"]
+
+    async def test_its_job_is_made_once_and_its_result_stands_for_ever(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", CLUSTER)
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        job = made(await there.plan(key), "Job")
+        there.ran(job, over="")
+        running = await there.plan(key)
+        assert (running.status["phase"], running.steps) == ("Running", ())
+        there.ran(job, success(7))
+        status = await there.report(key)
+        assert (status["phase"], status["revision"], status["bucket"]) == ("Succeeded", 7, "snaps")
+        there.world.store(JOB).discard("default", job["metadata"]["name"])
+        later = await there.plan(key)
+        assert later.steps == ()
+        assert later.status["revision"] == 7
+
+    async def test_a_failure_stands_too(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", CLUSTER)
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        there.ran(made(await there.plan(key), "Job"), failure("PrefixTaken"), over="Failed")
+        await there.report(key)
+        plan = await there.plan(key)
+        assert plan.status["phase"] == "Failed"
+        assert plan.steps == ()
+        (condition,) = plan.conditions
+        assert (condition.status, condition.reason, condition.message) == ("False", "PrefixTaken", "there is none")
+
+    async def test_it_shows_in_its_clusters_catalogue_and_is_told_by_itself(self) -> None:
+        there = Cluster()
+        cluster = there.add(v1.KIND, "db", CLUSTER)
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        job = made(await there.plan(key), "Job")
+        there.ran(job, success(7))
+        assert [s["schedule"] for s in (await there.plan(cluster)).status["snapshots"]] == [""]
+        (live,) = there.world.store(JOB).all()
+        assert list(affected(JOB, None, live, there.world)) == [key]
+
+    async def test_a_cluster_that_is_deleted_meanwhile_changes_no_result(self) -> None:
+        there = Cluster()
+        there.add(v1.KIND, "db", CLUSTER)
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        there.ran(made(await there.plan(key), "Job"), success(7))
+        await there.report(key)
+        there.world.custom[v1.KIND.key].discard("default", "db")
+        assert (await there.plan(key)).status["phase"] == "Succeeded"
+
+    async def test_a_cluster_with_tls_is_asked_with_the_operators_certificate(self) -> None:
+        there = Cluster()
+        cluster = there.add(v1.KIND, "db", {**CLUSTER, "tls": {"mode": "Own"}})
+        key = there.add(v1_snapshot.KIND, "one", self.SPEC)
+        by_hand = made(await there.plan(key), "Job")["spec"]["template"]["spec"]
+        scheduled = made(await there.plan(cluster), "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"]
+        for pod in (by_hand, scheduled):
+            asked = {
+                "--endpoint=https://db-client.default.svc:2379",
+                "--tls=/var/run/triad/tls",
+                "--tls-server-name=db-client.default.svc",
+            }
+            assert asked <= set(pod["containers"][0]["args"])
+            assert {v["secret"]["secretName"] for v in pod["volumes"]} == {"db-client-tls"}
+
+
+async def test_a_snapshot_by_hand_is_no_backup_of_a_cluster_of_2017() -> None:
+    """Those are named for version and revision alone: of an idle cluster the next one would take its place, and go."""
+    there = Cluster()
+    backup = {"storageType": "S3", "s3": {"s3Bucket": "snaps"}, "maxBackups": 1}
+    there.add(coreos_v1beta1.KIND, "old", {"size": 3, "version": "3.1.8", "backup": backup})
+    job = made(await there.plan(there.add(v1_snapshot.KIND, "one", {"clusterName": "old"})), "Job")
+    arguments = job["spec"]["template"]["spec"]["containers"][0]["args"]
+    assert {"--style=plain", "--prefix=v1/default/old"} <= set(arguments)
+
+
+async def test_a_snapshot_that_went_to_its_own_clusters_place_is_found_there_for_another_cluster() -> None:
+    """Where an EtcdSnapshot names no destination it went to the first schedule of the cluster that it is of."""
+    there = Cluster()
+    there.add(v1.KIND, "db", CLUSTER)
+    there.add(v1_snapshot.KIND, "one", {"clusterName": "db"}, {"phase": "Succeeded", "key": "default/db/7.db"})
+    elsewhere = SnapshotSchedule(name="daily", schedule="@daily", destination=Destination(bucket="others"))
+    for schedules in ((), (elsewhere,)):
+        assert restorable_snapshots(there.world, "default", schedules)["one"] == (
+            Destination(bucket="snaps"),
+            "default/db/7.db",
+        )
+    there.world.custom[v1.KIND.key].discard("default", "db")
+    assert restorable_snapshots(there.world, "default", (elsewhere,))["one"][0].bucket == "others"

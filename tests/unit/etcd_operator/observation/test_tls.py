@@ -1,0 +1,223 @@
+"""What a cluster was made with, it keeps; and what that means for its pods."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.plan import Refused
+from common.control.pvc_protection import PRUNE_PROTECTION
+from etcd_operator.analyze import analyze
+from etcd_operator.api.v1_security import TLS
+from etcd_operator.api.versions import parse_version
+from etcd_operator.objects.tls import client_tls_mounts, tls_flags
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import ObservedPvc
+from etcd_operator.observation.tls import (
+    PVC_PEER_TLS,
+    TLS_ANNOTATION,
+    TLS_OFF,
+    TlsConfig,
+    TlsObservation,
+    decode_tls_config,
+    desired_tls_config,
+    effective_tls_config,
+    encode_tls_config,
+)
+from etcd_operator.rules.tls import validate_retained_pvc_tls, validate_tls_spec, validate_tls_variables
+from tests.support.etcd.observations import KEY, applied, cluster, new, spec
+
+OWN = {"mode": "Own"}
+
+
+def flags(version: str, **tls: Any) -> dict[str, str]:
+    number = parse_version(version)
+    assert number is not None
+    wish = spec(tls=tls)
+    given = tls_flags(desired_tls_config("db", wish.tls), number, KEY, wish)
+    return dict(flag.removeprefix("--").split("=", 1) for flag in given)
+
+
+def test_members_are_not_parted_by_another_domain() -> None:
+    """Their certificates were made for the new names at once; they know each other by the old ones for good."""
+    observed = made_with(desired_tls_config("db", spec(tls=OWN).tls), **OWN)
+    assert observed.record is not None
+    there = ((f"db-{i}", f"https://db-{i}.db.default.svc.corp.example:2380") for i in range(3))
+    observed = msgspec.structs.replace(
+        observed, record=msgspec.structs.replace(observed.record, initial_cluster=tuple(there))
+    )
+    with pytest.raises(Refused, match=r"set it back to corp\.example"):
+        validate_tls_spec(observed)
+    validate_tls_spec(msgspec.structs.replace(observed, spec=spec(tls=OWN, clusterDomain="corp.example")))
+
+
+def made_with(holding: TlsConfig, **tls: Any) -> Observation:
+    observed = cluster("abc", tls=tls)
+    assert observed.stateful_set is not None
+    agreed = effective_tls_config(desired_tls_config("db", observed.spec.tls), holding, None)
+    return msgspec.structs.replace(
+        observed,
+        stateful_set=msgspec.structs.replace(observed.stateful_set, terms=holding),
+        tls=TlsObservation(config=agreed),
+    )
+
+
+def test_members_and_clients_are_spoken_to_by_tls_alone() -> None:
+    template = applied(new(tls=OWN), "StatefulSet")["spec"]["template"]
+    (container,) = template["spec"]["containers"]
+    assert "--listen-peer-urls=https://0.0.0.0:2380" in container["args"]
+    assert "--advertise-client-urls=https://$(POD_NAME).db.default.svc:2379" in container["args"]
+    assert "--initial-advertise-peer-urls=https://$(POD_NAME).db.default.svc:2380" in container["args"]
+    assert "--client-cert-auth=true" in container["args"]
+    assert "--peer-client-cert-auth=true" in container["args"]
+    assert "=http://0.0.0.0:2381" in " ".join(container["args"]), "the kubelet has no certificate"
+    assert {m["mountPath"] for m in container["volumeMounts"]} == {
+        "/var/etcd", "/etc/etcd/tls/peer", "/etc/etcd/tls/server",
+    }  # fmt: skip
+    assert not any("subPath" in m for m in container["volumeMounts"])
+    assert {v["secret"]["secretName"] for v in template["spec"]["volumes"]} == {"db-peer-tls", "db-server-tls"}
+    data = applied(new(tls=OWN), "ConfigMap")["data"]
+    assert "db-0=https://db-0.db.default.svc:2380" in data["ETCD_INITIAL_CLUSTER"]
+
+
+def test_without_tls_a_pod_is_as_it_always_was() -> None:
+    template = applied(new(), "StatefulSet")["spec"]["template"]
+    assert "annotations" not in template["metadata"]
+    assert "volumes" not in template["spec"]
+    assert "tls" not in str(template)
+    (claim,) = applied(new(), "StatefulSet")["spec"]["volumeClaimTemplates"]
+    assert claim["metadata"]["annotations"] == PRUNE_PROTECTION
+
+
+def test_only_members_are_admitted_as_members() -> None:
+    assert flags("3.4.23", **OWN)["peer-cert-allowed-hostname"] == "db-0.db.default.svc"
+    assert flags("3.5.35", **OWN)["experimental-peer-skip-client-san-verification"] == "true"
+    assert flags("3.6.16", **OWN)["peer-skip-client-san-verification"] == "true"
+    given = flags("3.6.16", mode="Secrets", peerSecret="p")
+    assert given["peer-cert-allowed-hostname"] == "db-0.db.default.svc"
+    assert "cert-file" not in given
+    assert not [f for f in flags("3.3.27", mode="Secrets", peerSecret="p") if "allowed" in f or "skip" in f]
+
+
+def test_where_clients_need_no_certificate_etcd_must_know_no_authority() -> None:
+    given = flags("3.6.16", mode="Own", clientAuthentication=False)
+    assert "trusted-ca-file" not in given
+    assert "client-cert-auth" not in given
+    assert given["peer-client-cert-auth"] == "true"
+
+
+@pytest.mark.parametrize(
+    ("holding", "wish"),
+    [
+        (TLS_OFF, {"mode": "Own"}),
+        (desired_tls_config("db", spec(tls=OWN).tls), {"mode": "Off"}),
+        (
+            desired_tls_config("db", spec(tls=OWN).tls),
+            {"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"},
+        ),
+    ],
+)
+def test_a_cluster_stays_as_it_was_made_and_says_so(holding: TlsConfig, wish: dict[str, Any]) -> None:
+    observed = made_with(holding, **wish)
+    assert observed.tls.config == holding
+    told = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
+    assert "spec.tls (the cluster was made" in told.message
+    assert TLS_ANNOTATION in applied(observed, "StatefulSet")["metadata"]["annotations"] or holding == TLS_OFF
+
+
+def test_a_new_cluster_is_encrypted_where_nothing_is_said_and_one_that_is_there_stays_as_it_is() -> None:
+    open_ = desired_tls_config("db", TLS())
+    assert (open_.mode, open_.peer_scheme, open_.client_scheme) == ("Own", "https", "https")
+    assert effective_tls_config(open_, TLS_OFF, None) == TLS_OFF
+    assert effective_tls_config(open_, None, False) == TLS_OFF
+    observed = made_with(TLS_OFF)
+    observed = msgspec.structs.replace(observed, spec=msgspec.structs.replace(observed.spec, tls=TLS()))
+    assert not any(c.type == "FieldsNotActedOn" for c in analyze(observed).conditions), "nobody asked for anything"
+
+
+def test_other_secrets_of_the_same_sort_are_taken() -> None:
+    before = desired_tls_config("db", spec(tls={"mode": "Secrets", "serverSecret": "old", "clientSecret": "c"}).tls)
+    observed = made_with(before, mode="Secrets", serverSecret="new", clientSecret="c")
+    assert observed.tls.config.server == "new"
+    assert not any(c.type == "FieldsNotActedOn" for c in analyze(observed).conditions)
+
+
+def test_what_is_written_down_is_read_back() -> None:
+    for tls in ({}, OWN, {"mode": "Secrets", "peerSecret": "p"}, {"mode": "Own", "clientAuthentication": False}):
+        wish = desired_tls_config("db", spec(tls=tls).tls)
+        assert decode_tls_config(encode_tls_config(wish)) == wish
+    assert decode_tls_config("") == decode_tls_config("nonsense") == TLS_OFF
+
+
+def claimed(by_tls: bool, **tls: Any) -> Observation:
+    claims = (ObservedPvc(name="data-db-0", pod="db-0", ordinal=0, uid="c", peers_by_tls=by_tls),)
+    wish = new(tls=tls)
+    agreed = effective_tls_config(wish.tls.config, None, by_tls)
+    return msgspec.structs.replace(wish, claims=claims, tls=TlsObservation(config=agreed))
+
+
+def test_members_on_old_volumes_are_spoken_to_as_they_were() -> None:
+    assert claimed(False, **OWN).tls.config == TLS_OFF
+    validate_retained_pvc_tls(claimed(True, **OWN))
+    with pytest.raises(Refused, match="speak TLS with each other"):
+        validate_retained_pvc_tls(claimed(True, mode="Off"))
+    claim = applied(new(tls=OWN), "StatefulSet")["spec"]["volumeClaimTemplates"][0]
+    assert claim["metadata"]["annotations"] == {**PRUNE_PROTECTION, TLS_ANNOTATION: PVC_PEER_TLS}
+
+
+@pytest.mark.parametrize(
+    ("tls", "said"),
+    [
+        ({"mode": "Secrets"}, "needs peerSecret"),
+        ({"mode": "Secrets", "serverSecret": "s"}, "spec.tls.clientSecret"),
+        ({"mode": "CertManager"}, "spec.tls.issuerRef"),
+        ({"mode": "Own", "names": ["a b"]}, "spec.tls.names"),
+        ({"mode": "Own", "names": ["x,DNS:evil"]}, "spec.tls.names"),
+        ({"mode": "Own", "validity": "10m"}, "spec.tls.validity"),
+    ],
+)
+def test_a_wish_that_cannot_be_is_refused(tls: dict[str, Any], said: str) -> None:
+    with pytest.raises(Refused, match=said):
+        validate_tls_spec(new(tls=tls))
+
+
+def test_names_and_addresses_of_any_sort_are_accepted() -> None:
+    validate_tls_spec(
+        new(tls={"mode": "Own", "names": ["etcd.example.com", "*.example.com", "192.0.2.7", "2001:db8::1"]})
+    )
+
+
+def test_before_3_4_a_client_could_pass_for_a_member() -> None:
+    with pytest.raises(Refused, match=r"needs etcd 3\.4 or later"):
+        validate_tls_spec(new(version="3.3.27", tls=OWN))
+    validate_tls_spec(new(version="3.3.27", tls={"mode": "Secrets", "peerSecret": "p"}))
+
+
+def test_a_variable_that_would_end_etcd_is_refused() -> None:
+    env = {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_TRUSTED_CA_FILE", "value": "/x"}]}]}}
+    with pytest.raises(Refused, match="ETCD_TRUSTED_CA_FILE"):
+        validate_tls_variables(new(podTemplate=env, tls=OWN))
+    validate_tls_variables(new(podTemplate=env))
+
+
+def test_a_job_gets_what_it_needs_and_no_more() -> None:
+    job = client_tls_mounts(new(tls=OWN).tls)
+    assert (job.scheme, job.folder, job.own) == ("https", "/etc/etcd/tls/client", True)
+    (volume,) = job.volumes
+    assert volume["secret"]["secretName"] == "db-client-tls"
+    assert client_tls_mounts(new().tls).scheme == "http"
+
+
+def test_a_certificate_that_is_not_renewed_is_news() -> None:
+    from common.certificates.observation import ObservedCertificate
+
+    day = 86400.0
+    leaf = ObservedCertificate(not_before=0.0, not_after=90 * day)
+    observed = TlsObservation(leaves={"peer": leaf})
+    assert not observed.expires_soon(61 * day)
+    assert observed.expires_soon(76 * day)
+    assert not TlsObservation(leaves={"peer": ObservedCertificate(not_before=0.0, not_after=3650 * day)}).expires_soon(
+        3600 * day
+    )

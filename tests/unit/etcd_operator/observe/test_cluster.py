@@ -1,0 +1,272 @@
+"""What is seen of pods: the kubelet's and etcd's own words."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.operator import World
+from common.control.plan import Plan
+from common.kube.lookup import Lookup
+from common.kube.objects import ObjectMeta, PersistentVolumeClaim, Pod, PVCSpec, RawObject, Requests
+from common.kube.resource import CONFIG_MAP, POD, PVC, SERVICE, STORAGE_CLASS, Resource
+from common.resources.decode import decode
+from common.workload.names import labels
+from common.workload.pvc_expansion import StorageClass
+from etcd_operator.analyze import analyze
+from etcd_operator.api import coreos_v1beta2, v1
+from etcd_operator.client.cluster import MemberListEntry, MemberStatus
+from etcd_operator.client.members import ClusterReport
+from etcd_operator.observation.state import ClusterRecord, MemberVolume, encode_record
+from etcd_operator.observe.cluster import _observe_members, observe, observe_live, pod_for_peer_url
+from etcd_operator.operator import OPERATOR
+from etcd_operator.watches import affected
+from tests.support.etcd.observations import KEY, cluster, next_actions
+from tests.support.etcd.resources import Cluster
+
+NOW = "1970-01-01T00:00:00Z"
+
+
+async def complaint(waiting: dict[str, Any], ended: dict[str, Any] | None = None, scheduled: str = NOW) -> str:
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0, offline=True)
+    manifest = {"metadata": {"name": "db", "namespace": "default", "uid": "u"}, "spec": {"version": "3.6.16"}}
+    container: dict[str, Any] = {"name": "etcd", "state": {"waiting": waiting}}
+    if ended is not None:
+        container["lastState"] = {"terminated": ended}
+    pod = {
+        "metadata": {
+            "name": "db-0", "namespace": "default", "uid": "p",
+            "labels": labels("etcd-operator", "etcd", KEY.kind, "db"),
+        },
+        "status": {
+            "phase": "Running", "containerStatuses": [container],
+            "conditions": [{"type": "PodScheduled", "status": "True", "lastTransitionTime": scheduled}],
+        },
+    }  # fmt: skip
+    world.store(POD).put(msgspec.convert(pod, Pod))
+    observed = await observe(KEY, decode(v1.KIND, manifest), world)
+    return observed.pods[0].complaint
+
+
+@pytest.mark.parametrize(("owner", "code"), [("uid-db", "RunByAnotherOperator"), ("another", "")])
+async def test_a_cluster_that_coreos_runs_is_not_replaced_by_an_empty_one(owner: str, code: str) -> None:
+    """Its pods are in no cache of ours, and the Services led to the new members at once."""
+    there = Cluster()
+    db = there.add(coreos_v1beta2.KIND, "db", {"size": 3, "version": "3.5.35"}, status={"phase": "Running"})
+    reference = {"apiVersion": "v1", "kind": "EtcdCluster", "name": "db", "uid": owner, "controller": True}
+    meta = {"name": "db-client", "namespace": "default", "labels": {"app": "etcd"}, "ownerReferences": [reference]}
+    there.world.store(SERVICE).put(msgspec.convert({"metadata": meta}, RawObject))
+    plan = await there.plan(db)
+    assert (plan.refused, plan.reasons[0].code if plan.refused else "") == (bool(code), code)
+    assert bool(plan.steps) is not plan.refused
+
+
+async def test_a_pod_that_never_ends_is_told_with_what_a_person_can_do() -> None:
+    """Its node is dead, and a restore waits for it."""
+    there = Cluster()
+    there.add(v1.KIND, "db", {"version": "3.6.16"})
+    for name, ends in (("db-0", "2026-11-25T09:45:00Z"), ("db-1", "2026-11-25T09:46:30Z")):
+        metadata = {"name": name, "namespace": "default", "labels": labels("etcd-operator", "etcd", KEY.kind, "db")}
+        pod = {"metadata": {**metadata, "deletionTimestamp": ends}, "spec": {"nodeName": "rack-7"}}
+        there.world.store(POD).put(msgspec.convert(pod, Pod))
+    resource = there.world.resource(KEY)
+    assert resource is not None
+    observed = await observe(KEY, resource, there.world)
+    assert observed.pod_problems.startswith("; db-0: it should have ended by now")
+    assert (
+        "kubectl taint nodes rack-7 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute" in observed.pod_problems
+    )
+    assert "db-1" not in observed.pod_problems
+    assert [pod.overdue for pod in observed.pods] == [True, False]
+
+
+@pytest.mark.parametrize(
+    ("log", "words"),
+    [
+        (
+            '{"level":"info","msg":"closed etcd server"}\n'
+            '{"level":"fatal","ts":"2026-01-01T00:00:00Z","caller":"etcdmain/etcd.go:183","msg":"discovery failed",'
+            '"error":"detected disallowed custom content in v2store","stacktrace":"main.main"}\n',
+            "CrashLoopBackOff: discovery failed: detected disallowed custom content in v2store",
+        ),
+        ("C | cluster cannot be downgraded\n", "CrashLoopBackOff: C | cluster cannot be downgraded"),
+        (
+            "panic: detected disallowed v2 WAL\n\ngoroutine 7 [running]:\nmain.main()\n\tmain.go:1 +0x5\n",
+            "CrashLoopBackOff: panic: detected disallowed v2 WAL",
+        ),
+        ("main.main()\n\tmain.go:1 +0x5\n", "CrashLoopBackOff: it panicked; its log says why"),
+        ('{"no":"message"}', 'CrashLoopBackOff: {"no":"message"}'),
+        ("", "CrashLoopBackOff: back-off 5m0s"),
+    ],
+)  # fmt: skip
+async def test_of_etcds_last_words_the_sentence_and_the_error_are_told(log: str, words: str) -> None:
+    waiting = {"reason": "CrashLoopBackOff", "message": "back-off 5m0s"}
+    assert await complaint(waiting, {"reason": "Error", "message": log}) == words
+
+
+async def test_who_was_killed_for_its_memory_is_not_told_by_what_it_logged() -> None:
+    """The last lines of a member that was well say nothing of it."""
+    waiting = {"reason": "CrashLoopBackOff", "message": "back-off 5m0s"}
+    ended = {"reason": "OOMKilled", "exitCode": 137, "message": '{"level":"info","msg":"compacted Raft logs"}\n'}
+    assert (await complaint(waiting, ended)).startswith("CrashLoopBackOff: OOMKilled: it needs more memory")
+
+
+async def test_a_container_that_is_not_made_for_minutes_is_told_and_then_made_otherwise() -> None:
+    """It may wait for a ConfigMap that nobody has. A pod that complains of nothing outlived its corrected template."""
+    said = await complaint({"reason": "ContainerCreating"}, scheduled="1969-12-31T23:55:00Z")
+    assert "kubectl describe pod db-0" in said
+    assert await complaint({"reason": "PodInitializing"}, scheduled="1969-12-31T00:00:00Z") == ""  # it restores
+    first = cluster("abc", known=False, outdated="abc", complaints={"a": said})
+    first = msgspec.structs.replace(first, record=ClusterRecord(()))
+    assert next_actions(first) == ["ConfirmClaimsStay", "Delete Pod db-0"]
+
+
+def test_pods_that_nobody_makes_are_told() -> None:
+    """A quota or a policy that refuses them shows in events of the StatefulSet alone."""
+    observed = cluster("abcd", learner="d", unstarted="d")
+    observed = msgspec.structs.replace(observed, pods=observed.pods[:3], now=1000.0, unsettled_since=900.0)
+    (reason,) = analyze(observed).reasons
+    assert "db-3 is not made: kubectl describe statefulset db says why" in reason.message
+    for since in (0.0, 990.0):  # it restarts
+        assert "not made" not in str(analyze(msgspec.structs.replace(observed, unsettled_since=since)).reasons)
+
+
+async def test_since_when_something_is_wrong_is_known_by_the_status() -> None:
+    there = Cluster()
+    said = [
+        {"type": "Available", "status": "True", "lastTransitionTime": "1970-01-01T00:00:10Z"},
+        {"type": "Degraded", "status": "True", "lastTransitionTime": "1970-01-01T00:00:50Z"},
+        {"type": "Progressing", "status": "False", "lastTransitionTime": "1970-01-01T00:00:20Z"},
+    ]
+    db = there.world.resource(there.add(v1.KIND, "db", {"version": "3.6.16"}, {"conditions": said}))
+    assert db is not None
+    assert (await observe(KEY, db, there.world)).unsettled_since == 50
+
+
+async def test_a_container_that_is_being_made_is_no_complaint() -> None:
+    assert await complaint({"reason": "ContainerCreating"}) == ""
+    assert await complaint({"reason": "ImagePullBackOff", "message": "no tag"}) == "ImagePullBackOff: no tag"
+
+
+@pytest.mark.parametrize(
+    ("url", "pod"),
+    [
+        ("http://db-1.db.default.svc:2380", "db-1"),
+        ("https://db-1.db.default.svc.cluster.local:2380", "db-1"),
+        ("http://db-1.db.elsewhere.svc:2380", ""),
+        ("http://db-1.example.com:2380", ""),
+        ("http://other-1.db.default.svc:2380", ""),
+        ("http://10.0.0.1:2380", ""),
+    ],
+)
+def test_a_member_of_a_cluster_of_the_same_name_elsewhere_is_not_ours(url: str, pod: str) -> None:
+    """Who moves a cluster adds such members. Taken for one of ours without its volume, it would be taken out."""
+    assert pod_for_peer_url(KEY, url) == pod
+
+
+def test_a_member_is_known_by_its_pod_also_when_somebody_changed_its_url() -> None:
+    """By `etcdctl member update`. Taken for a stranger, its volume was deleted as one that a former member had left."""
+    observed = cluster("a")
+    (member,) = observed.members
+    answer = MemberStatus(
+        address="x", member_id=member.id, cluster_id=7, leader_id=member.id, version="3.6.16", raft_index=1,
+        learner=False, revision=5,
+    )  # fmt: skip
+    listed = (MemberListEntry(member.id, ("http://10.0.0.9:2380",), False, True),)
+    for said in (ClusterReport(listed=listed, answers={"db-0": answer}), ClusterReport(listed=listed)):
+        (found,) = _observe_members(observed, said, {"db-0": 60.0}, ())
+        assert found.pod == "db-0"
+        assert next_actions(msgspec.structs.replace(observed, members=(found,))) == []
+
+
+@pytest.mark.parametrize(("older", "younger"), [("db", "db-client"), ("db-client", "db")])
+async def test_of_two_clusters_that_need_one_service_the_older_has_it(older: str, younger: str) -> None:
+    """That of `db` for clients has the name of `db-client`'s own, by which its members find each other."""
+    there = Cluster()
+    for day, name in enumerate((older, younger), 1):
+        made = {"name": name, "namespace": "default", "uid": name, "creationTimestamp": f"2026-11-0{day}T00:00:00Z"}
+        there.world.custom[v1.KIND.key].put(decode(v1.KIND, {"metadata": made, "spec": {"version": "3.6.16"}}))
+    assert not (await there.plan(KEY._replace(name=older))).refused
+    plan = await there.plan(KEY._replace(name=younger))
+    assert (plan.refused, plan.reasons[0].code) == (True, "NameTaken")
+    service = RawObject(metadata=ObjectMeta(name="db-client", namespace="default"))
+    assert KEY._replace(name=younger) in affected(SERVICE, service, None, there.world), "it may go on then"
+
+
+class Server:
+    """So much of a Client as a live look needs: one claim, and a class that lets it grow or not."""
+
+    def __init__(self) -> None:
+        self.grows = False
+
+    async def list_(self, resource: Any, *_: Any, **__: Any) -> tuple[list[PersistentVolumeClaim], str]:
+        if resource != PVC:
+            return [], "1"
+        spec = PVCSpec("fast", resources=Requests(requests={"storage": "1Gi"}))
+        return [PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-0"), spec=spec)], "1"
+
+    async def get_as(self, resource: Any, *_: Any) -> StorageClass | None:
+        if resource != STORAGE_CLASS:
+            return None
+        return StorageClass(metadata=ObjectMeta(name="fast"), allow_volume_expansion=self.grows)
+
+
+async def test_a_live_look_believes_no_earlier_answer() -> None:
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0, offline=True)
+    server: Any = Server()
+    world.lookup = Lookup(server)
+    resource = decode(v1.KIND, {"metadata": {"name": "db", "namespace": "default", "uid": "u"},
+                                "spec": {"version": "3.6.16", "storage": {"size": "2Gi"}}})  # fmt: skip
+    assert await world.lookup.get(STORAGE_CLASS, None, "fast", StorageClass) is not None
+    server.grows = True
+    assert (await observe_live(KEY, resource, world, server)).expandable is True
+
+
+class TestMadeAnew:
+    """`kubectl replace --force`: the garbage collector takes the objects of the former resource a moment later."""
+
+    MADE, BEFORE = "2026-11-25T12:00:00Z", "2026-11-25T11:00:00Z"
+
+    async def plan(self, *left: tuple[Resource, Any]) -> Plan:
+        world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 1.8e9, offline=True)
+        for kind, found in left:
+            world.store(kind).put(found)
+        manifest = {
+            "metadata": {"name": "db", "namespace": "default", "uid": "new", "creationTimestamp": self.MADE},
+            "spec": {"version": "3.6.16", "storage": {"ephemeral": True}},
+        }
+        return analyze(await observe(KEY, decode(v1.KIND, manifest), world))
+
+    def of(self, name: str, owner: str, **fields: Any) -> dict[str, Any]:
+        owners = [{"apiVersion": "v1", "kind": "k", "name": "db", "uid": owner, "controller": True}] if owner else []
+        return {
+            "metadata": {
+                "name": name, "namespace": "default", "uid": name, "creationTimestamp": self.BEFORE,
+                "ownerReferences": owners, "labels": labels("etcd-operator", "etcd", KEY.kind, "db"),
+            },
+            **fields,
+        }  # fmt: skip
+
+    def record(self, owner: str) -> tuple[Resource, Any]:
+        held = {f"db-{i}": MemberVolume(i + 1, f"pod-{i}") for i in range(3)}
+        data = encode_record(ClusterRecord((("member-1", "http://db-0.db.default.svc:2380"),), True, 7, held))
+        return CONFIG_MAP, msgspec.json.decode(
+            msgspec.json.encode(self.of("db-members", owner, data=data)), type=RawObject
+        )
+
+    async def test_what_was_written_down_of_the_former_cluster_is_not_taken_for_its_own(self) -> None:
+        plan = await self.plan(self.record("old"))
+        assert ([r.code for r in plan.reasons], plan.steps) == (["WaitingForFormer"], ())
+        assert plan.requeue_after
+        assert [r.code for r in (await self.plan(self.record("new"))).reasons] == ["DataLost"]
+        assert [r.code for r in (await self.plan(self.record(""))).reasons] == ["DataLost"], "orphans are adopted"
+
+    async def test_nor_are_its_pods(self) -> None:
+        def pod(name: str, owner: str) -> tuple[Resource, Any]:
+            return POD, msgspec.convert(self.of(name, owner), Pod)
+
+        assert [r.code for r in (await self.plan(pod("db-0", "old"))).reasons] == ["WaitingForFormer"]
+        for other in (pod("db-snapshot-1-x", "a-job"), pod("db-0", "")):
+            assert [r.code for r in (await self.plan(other)).reasons] == ["Creating"]

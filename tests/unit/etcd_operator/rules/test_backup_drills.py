@@ -1,0 +1,84 @@
+"""Restore drills: held by a CronJob, told by the status."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.plan import Delete
+from common.snapshot.observation import ObservedCronJob, ObservedDrills
+from etcd_operator.analyze import analyze
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.restore import ObservedRestoreJob, RestoreObservation
+from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
+from etcd_operator.observe.restore import observe_drill
+from tests.support.etcd.observations import applied, cluster
+
+CHOSEN = SelectedSnapshot(bucket="b", key="default/db/1.db", size=1, sha256="s", revision=41)
+
+
+def drilled(*runs: ObservedRestoreJob, drill: str | None = "@daily", **observed: Any) -> Observation:
+    schedule: dict[str, Any] = {
+        "name": "h",
+        "schedule": "@hourly",
+        "destination": {"bucket": "backups", "secretName": "s3"},
+    }
+    if drill is not None:
+        schedule["drill"] = drill
+    restores = RestoreObservation(
+        image="ours", drills=ObservedDrills(ended=tuple(map(observe_drill, runs)), **observed)
+    )
+    return msgspec.structs.replace(cluster("abc", snapshots=[schedule]), restores=restores)
+
+
+def run(at: float, **fields: Any) -> ObservedRestoreJob:
+    return ObservedRestoreJob(name=f"d{at}", id="", part="drill", schedule="h", ended=True, ended_at=at, **fields)
+
+
+def condition(observed: Observation) -> tuple[str, str]:
+    found = next(c for c in analyze(observed).conditions if c.type == "DrillFailed")
+    return found.status, found.reason
+
+
+def test_the_newest_snapshot_is_restored_by_the_version_of_the_cluster_and_compared() -> None:
+    spec = applied(drilled(), "CronJob", ["db-drill-snapshot-h"])["spec"]
+    assert spec["schedule"] == "@daily"
+    pod = spec["jobTemplate"]["spec"]["template"]["spec"]
+    bring, put, etcd = pod["initContainers"]
+    assert "--prefix=default/db" in bring["args"]
+    assert put["image"] == etcd["image"] == "quay.io/coreos/etcd:v3.6.16"
+    assert put["args"][:2] == ["snapshot", "restore"]
+    assert etcd["restartPolicy"] == "Always"
+    assert pod["containers"][0]["args"][:3] == ["etcd_operator", "restore", "compare"]
+    assert pod["volumes"][0] == {"name": "data", "emptyDir": {}}
+
+
+def test_no_drill_is_held_unasked_and_one_that_is_taken_out_goes() -> None:
+    observed = drilled(drill=None, cron_jobs=(ObservedCronJob("db-drill-snapshot-h", "u", "h"),))
+    gone = [s.action for s in analyze(observed).steps if isinstance(s.action, Delete)]
+    assert [(g.kind, g.name) for g in gone] == [("CronJob", "db-drill-snapshot-h")]
+    assert not any(c.type == "DrillFailed" for c in analyze(observed).conditions)
+
+
+def test_the_last_drill_is_told() -> None:
+    failed = run(100.0, outcome=RestoreResult(reason="ChecksumMismatch", message="it is cut"))
+    good = run(200.0, succeeded=True, outcome=RestoreResult(chosen=CHOSEN, revision=41))
+    assert condition(drilled()) == ("Unknown", "NoneYet")
+    assert condition(drilled(failed)) == ("True", "ChecksumMismatch")
+    assert condition(drilled(failed, good)) == ("False", "Restored")
+    assert analyze(drilled(good)).status["drill"]["key"] == "default/db/1.db"
+
+
+@pytest.mark.parametrize("succeeded", [True, False])
+def test_what_was_told_stays_when_the_job_is_gone(succeeded: bool) -> None:
+    told = {"time": "2026-11-25T03:00:00Z", "key": "k", "succeeded": succeeded, "message": "Reason: words"}
+    assert analyze(drilled(told=told)).status["drill"] == told
+    assert condition(drilled(told=told))[0] == ("False" if succeeded else "True")
+
+
+def test_a_schedule_that_is_none_is_told_and_not_applied() -> None:
+    observed = drilled(drill="whenever")
+    assert condition(observed) == ("Unknown", "InvalidSchedule")
+    assert "db-drill-snapshot-h" not in str(analyze(observed).steps)

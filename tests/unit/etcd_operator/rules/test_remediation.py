@@ -1,0 +1,222 @@
+"""Members whose data or volume cannot be used, by example. The last words are those of real members whose files were
+broken on purpose (3.5.35, 3.6.16, 3.7.3), as the kubelet keeps them."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.kube.objects import ContainerState, ContainerStates, ContainerStatus, ObjectMeta, Pod, PodStatus
+from etcd_operator.act.preconditions import unmet_precondition
+from etcd_operator.analyze import analyze
+from etcd_operator.client.members import diverged_members, majority_members
+from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import CORRUPT, Alarm, DataFault, VolumeState
+from etcd_operator.observation.state import Attempts, ClusterRecord, MaintenanceState, MemberVolume
+from etcd_operator.observe.pods import data_fault, required_minor
+from etcd_operator.rules.state import volume_state
+from tests.support.etcd.observations import cluster, next_actions, non_apply_steps, reasons
+
+NOW = 1_000_000.0
+MIB = 1 << 20
+
+
+def corrupt(*named: int, outvoted: tuple[int, ...] | None = None, members: str = "abc", **rest: Any) -> Observation:
+    """A cluster in which etcd found that data differ."""
+    alarms = tuple(Alarm(i, CORRUPT) for i in named)
+    return msgspec.structs.replace(cluster(members, **rest), alarms=alarms, outvoted=outvoted, now=NOW)
+
+
+def ending(signs: dict[str, DataFault], members: str = "abc", db_size: int = 0, **rest: Any) -> Observation:
+    """A cluster in which members end again and again."""
+    observed = cluster(members, down="".join(signs), **rest)
+    by_pod = {f"db-{ord(m) - ord('a')}": sign for m, sign in signs.items()}
+    pods = tuple(msgspec.structs.replace(p, sign=by_pod.get(p.name, DataFault.NONE)) for p in observed.pods)
+    sized = tuple(msgspec.structs.replace(m, db_size=db_size) for m in observed.members)
+    return msgspec.structs.replace(observed, pods=pods, members=sized, now=NOW)
+
+
+def test_the_member_that_an_alarm_names_is_replaced() -> None:
+    (step,) = non_apply_steps(analyze(corrupt(0x101)))
+    assert step.action == RemoveMember("db-1", 0x101, spoiled=True)
+
+
+def test_the_members_own_vote_counts_more_than_the_name_in_the_alarm() -> None:
+    assert next_actions(corrupt(0x101, outvoted=(0x102,))) == ["RemoveMember db-2"]
+    assert next_actions(corrupt(0, outvoted=(0x102,))) == ["RemoveMember db-2"]
+
+
+def test_a_member_that_was_blamed_wrongly_stays_when_the_corrupt_one_has_gone() -> None:
+    """Before 3.5.5 the alarm names another. Of three copies one was left."""
+    observed = corrupt(0x101, outvoted=(), members="bc", leader="c")
+    (step,) = non_apply_steps(analyze(msgspec.structs.replace(observed, alike=(0x101, 0x102))))
+    assert step.action == Disarm(Alarm(0x101, CORRUPT))
+    assert next_actions(msgspec.structs.replace(corrupt(0x101, outvoted=()), alike=(0x100, 0x102))) == [
+        "RemoveMember db-1"
+    ]
+
+
+def test_a_corrupt_leader_hands_over_to_a_member_that_is_sound() -> None:
+    observed = corrupt(0x100, 0x101, members="abcde")
+    assert next_actions(observed) == ["RemoveMember db-1"]
+    (step,) = non_apply_steps(analyze(corrupt(0x100, members="abc", behind="b")))
+    assert step.action == MoveLeader(0x100, 0x102, "db-2")
+
+
+@pytest.mark.parametrize(
+    "observed",
+    [
+        corrupt(0x101, 0x102),
+        corrupt(0x101, down="c"),
+        corrupt(0x100, 0x101, 0x102, members="abcde"),
+        corrupt(0x100, members="a"),
+    ],
+)
+def test_never_the_majority_nor_while_the_sound_ones_could_not_decide(observed: Observation) -> None:
+    assert next_actions(observed) == []
+    assert reasons(observed)[0] == "QuorumAtRisk"
+
+
+def test_the_alarm_of_a_member_that_has_gone_is_cleared_at_once() -> None:
+    observed = corrupt(0x999)
+    assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x999, CORRUPT))]
+
+
+def test_an_alarm_that_names_nobody_is_cleared_only_when_a_majority_agrees_and_nobody_differs() -> None:
+    assert [s.action for s in non_apply_steps(analyze(corrupt(0, outvoted=())))] == [Disarm(Alarm(0, CORRUPT))]
+    unclear = corrupt(0, outvoted=None)
+    assert next_actions(unclear) == []
+    assert reasons(unclear) == ["CorruptionUnclear"]
+
+
+@pytest.mark.parametrize("sign", [DataFault.BROKEN, DataFault.UNUSABLE])
+def test_a_member_that_ends_over_its_data_is_replaced(sign: DataFault) -> None:
+    assert next_actions(ending({"b": sign})) == ["RemoveMember db-1"]
+
+
+def test_a_full_volume_is_cleared_where_it_is_not_the_data_that_fills_it() -> None:
+    assert next_actions(ending({"b": DataFault.FULL}, db_size=100 * MIB)) == ["RemoveMember db-1"]
+    data = ending({"b": DataFault.FULL}, db_size=5000 * MIB)
+    assert next_actions(data) == []
+    assert "VolumeFull" in reasons(data)
+
+
+def test_a_member_that_answers_is_not_replaced_for_what_it_said_before() -> None:
+    observed = ending({"b": DataFault.BROKEN})
+    alive = tuple(msgspec.structs.replace(m, alive=True) for m in observed.members)
+    assert next_actions(msgspec.structs.replace(observed, members=alive)) == []
+
+
+def test_that_a_member_was_replaced_is_noted_and_the_next_times_wait_longer() -> None:
+    plan = analyze(ending({"b": DataFault.BROKEN}))
+    assert '"db-1":{"count":1,"last":1000000.0}' in str(plan.steps[-1].action)
+    once = msgspec.structs.replace(
+        cluster("ac", size=3), notes=MaintenanceState(tries={"db-1": Attempts(1, NOW - 1)}), now=NOW
+    )
+    assert next_actions(once) == ["AddLearner db-1"]
+    twice = msgspec.structs.replace(once, notes=MaintenanceState(tries={"db-1": Attempts(2, NOW - 59)}))
+    assert next_actions(twice) == []
+    assert reasons(twice) == ["LearnerStuck"]
+    assert next_actions(msgspec.structs.replace(twice, now=NOW + 2)) == ["AddLearner db-1"]
+
+
+def test_what_a_replacement_rests_on_is_looked_at_again() -> None:
+    call = RemoveMember("db-1", 0x101, spoiled=True)
+    assert unmet_precondition(call, corrupt(0x101)) == ""
+    assert "well again" in unmet_precondition(call, cluster("abc"))
+    assert "sound" in unmet_precondition(call, corrupt(0x101, down="c"))
+    assert "leads" in unmet_precondition(call, corrupt(0x101, leader="b"))
+
+
+@pytest.mark.parametrize(
+    ("hashes", "voters", "odd"),
+    [
+        ({1: (7, 5), 2: (7, 5), 3: (8, 5)}, 3, (3,)),
+        ({1: (7, 5), 2: (7, 5), 3: (7, 5)}, 3, ()),
+        ({1: (7, 5), 2: (7, 5), 3: (8, 4)}, 3, ()),  # compacted elsewhere: it cannot be compared
+        ({1: (7, 5), 2: (8, 5)}, 3, None),
+        ({1: (7, 5), 2: (7, 5)}, 5, None),
+        ({1: (7, 5)}, 1, ()),
+        ({}, 3, None),
+    ],
+)
+def test_whose_data_differs_is_a_vote(
+    hashes: dict[int, tuple[int, int]], voters: int, odd: tuple[int, ...] | None
+) -> None:
+    assert diverged_members(hashes, voters) == odd
+    assert bool(majority_members(hashes, voters)) is (odd is not None)
+
+
+def said(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> DataFault:
+    """The sign of a pod whose container ended with these words."""
+    return data_fault(ended(message, exit_code, restarts, running=running))
+
+
+def ended(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> Pod:
+    """A pod whose container ended with these words."""
+    last = ContainerState(message=message, exit_code=exit_code)
+    state = ContainerStates(running=ContainerState()) if running else ContainerStates(waiting=ContainerState())
+    etcd = ContainerStatus("etcd", restart_count=restarts, state=state, last_state=ContainerStates(terminated=last))
+    return Pod(metadata=ObjectMeta(name="db-1"), status=PodStatus(container_statuses=(etcd,)))
+
+
+@pytest.mark.parametrize(
+    ("message", "exit_code", "sign"),
+    [
+        ('"msg":"discovery failed","error":"c2156da2df8eef18 found data inconsistency with peers"', 1,
+         DataFault.BROKEN),
+        ('"error":"walpb: crc mismatch: expected: fd3b4d86 computed: d955eba8: in file', 1, DataFault.BROKEN),
+        ("panic: tocommit(38) is out of range [lastIndex(0)]. Was the raft log corrupted, truncated, or lost?", 2,
+         DataFault.BROKEN),
+        ('"msg":"failed to open database","error":"invalid database"}\npanic: failed to open database', 2,
+         DataFault.BROKEN),
+        ("14, but self identifies as 15365826056672773284\n\ngoroutine 129 [running]:", 2, DataFault.BROKEN),
+        ("created by go.etcd.io/bbolt.(*DB).freepages in goroutine 138\n\tgo.etcd.io/bbolt@v1.3.12/db.go:1202", 2,
+         DataFault.BROKEN),
+        ("go.etcd.io/bbolt.Open({0x77b9d295bc0, 0x29}, 0x180)", 137, DataFault.NONE),
+        ('"msg":"failed to open database","error":"permission denied"}\npanic: failed to open database', 2,
+         DataFault.NONE),
+        ('"error":"write /var/etcd/data/member/wal/0.tmp: no space left on device"', 1, DataFault.FULL),
+        ('"error":"open /var/etcd/data/member/snap/db: read-only file system"', 1, DataFault.UNUSABLE),
+        ('"error":"couldn\'t find local name \\"db-1\\" in the initial cluster configuration","stacktrace"', 1,
+         DataFault.EMPTY),
+        ("", 0, DataFault.NONE),
+    ],
+)  # fmt: skip
+def test_what_a_members_last_words_mean(message: str, exit_code: int, sign: DataFault) -> None:
+    assert said(message, exit_code) is sign
+
+
+@pytest.mark.parametrize(
+    ("message", "line"),
+    [
+        ('{"level":"fatal","caller":"membership/downgrade.go:69","msg":"invalid downgrade; server version is lower '
+         'than determined cluster version","current-server-version":"3.5.35","determined-cluster-version":"3.6"}',
+         (3, 6)),
+        ('"msg":"discovery failed","error":"version \\"3.7.0\\" is not supported","stacktrace":"go.etcd.io', (3, 7)),
+        ("cluster cannot be downgraded (current version: 3.3.27 is lower than determined cluster version: 3.4).",
+         (3, 4)),
+        ('"msg":"set initial cluster version","cluster-version":"3.6"', None),
+    ],
+)  # fmt: skip
+def test_a_member_that_is_older_than_its_data_says_which_minor_that_asks_for(
+    message: str, line: tuple[int, int] | None
+) -> None:
+    assert required_minor(ended(message)) == line
+    assert required_minor(ended(message, running=True)) is None
+
+
+def test_a_member_that_finds_no_data_has_lost_it_whatever_is_written_down() -> None:
+    kept = ClusterRecord((), True, 7, {"db-1": MemberVolume(0x101, "claim-b")})
+    assert volume_state(kept, "db-1", 0x101, "claim-b", started=True, alive=False) is VolumeState.THERE
+    assert volume_state(kept, "db-1", 0x101, "claim-b", started=True, alive=False, empty=True) is VolumeState.GONE
+    assert volume_state(None, "db-1", 0x101, "claim-b", started=True, alive=False, empty=True) is VolumeState.GONE
+    assert volume_state(None, "db-1", 0x101, "claim-b", started=False, alive=False, empty=True) is VolumeState.THERE
+
+
+def test_one_end_is_no_sign_yet_and_neither_is_one_of_long_ago() -> None:
+    assert said("walpb: crc mismatch", restarts=1) is DataFault.NONE
+    assert said("walpb: crc mismatch", running=True) is DataFault.NONE

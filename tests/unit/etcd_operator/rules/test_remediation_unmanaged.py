@@ -1,0 +1,130 @@
+"""Members that somebody else added or took out, and learners that never become voters."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+
+from common.control.plan import Apply
+from etcd_operator.act.preconditions import unmet_precondition
+from etcd_operator.analyze import analyze
+from etcd_operator.observation.calls import RemoveMember
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.members import Member
+from etcd_operator.observation.state import Attempts, MaintenanceState, decode_maintenance_state
+from etcd_operator.rules.remediation import UNSTARTED_TIMEOUT_SECONDS
+from etcd_operator.rules.scaling import CATCH_UP_BASE_SECONDS, MIN_SYNC_BYTES_PER_SECOND
+from tests.support.etcd.observations import cluster, next_actions, non_apply_steps, reasons
+
+NOW = 1_000_000.0
+URL = "http://elsewhere:2380"
+
+
+def with_stranger(*, started: bool, learner: bool = False, since: float | None = None, **rest: Any) -> Observation:
+    """A cluster to which somebody added a member of his own."""
+    observed = cluster("abc", **rest)
+    stranger = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
+    notes = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
+    return msgspec.structs.replace(observed, members=(*observed.members, stranger), notes=notes, now=NOW)
+
+
+def noted(observed: Observation) -> MaintenanceState | None:
+    found = [s.action.object for s in analyze(observed).steps if isinstance(s.action, Apply)]
+    manifest = next((m for m in found if m["metadata"]["name"] == "db-care"), None)
+    return None if manifest is None else decode_maintenance_state(manifest["data"])
+
+
+def said(observed: Observation) -> str:
+    return next(r.message for r in analyze(observed).reasons if r.code == "ForeignMember")
+
+
+def test_a_stranger_that_has_started_is_told_of_and_never_touched() -> None:
+    observed = with_stranger(started=True)
+    assert next_actions(observed) == []
+    assert "left alone" in said(observed)
+    assert "etcdctl member remove 1f" in said(observed)
+    degraded = next(c for c in analyze(observed).conditions if c.type == "Degraded")
+    assert degraded.reason == "ForeignMember"
+
+
+def test_since_when_a_stranger_has_not_started_is_noted_once() -> None:
+    assert noted(with_stranger(started=False)) == MaintenanceState(unstarted={"1f": NOW})
+    assert noted(with_stranger(started=False, since=5)) is None
+
+
+def test_a_note_of_a_stranger_that_started_or_left_goes() -> None:
+    assert noted(with_stranger(started=True, since=5)) == MaintenanceState()
+    assert (
+        noted(msgspec.structs.replace(cluster("abc"), notes=MaintenanceState(unstarted={"1f": 1.0})))
+        == MaintenanceState()
+    )
+    unknown = msgspec.structs.replace(cluster("abc", known=False), notes=MaintenanceState(unstarted={"1f": 1.0}))
+    assert noted(unknown) is None
+
+
+def test_a_stranger_that_never_started_is_taken_out_after_a_while() -> None:
+    assert next_actions(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS - 1)) == []
+    (step,) = non_apply_steps(analyze(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS)))
+    assert step.action == RemoveMember(URL, 0x1F, unstarted=True)
+    assert non_apply_steps(analyze(with_stranger(started=False, learner=True, since=UNSTARTED_TIMEOUT_SECONDS)))
+    assert next_actions(with_stranger(started=True, since=UNSTARTED_TIMEOUT_SECONDS)) == []  # it came after all
+
+
+def test_not_while_the_others_could_not_decide_and_never_when_it_has_started_meanwhile() -> None:
+    call = RemoveMember(URL, 0x1F, unstarted=True)
+    assert unmet_precondition(call, with_stranger(started=False)) == ""
+    assert "has started" in unmet_precondition(call, with_stranger(started=True))
+    risky = with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS, down="bc")
+    assert next_actions(risky) == []
+    assert "no majority" in unmet_precondition(call, risky)
+
+
+def test_a_strange_learner_holds_the_only_place_and_is_not_promoted() -> None:
+    observed = with_stranger(started=True, learner=True, size=5)
+    assert next_actions(observed) == []
+    assert {"Joining", "ForeignMember"} <= set(reasons(observed))
+    assert URL in next(r.message for r in analyze(observed).reasons if r.code == "Joining")
+
+
+def test_a_changed_template_rolls_on_beside_a_stranger() -> None:
+    assert next_actions(with_stranger(started=True, outdated="c")) == ["RestartMember db-2"]
+
+
+def test_a_member_taken_out_by_hand_comes_back_as_a_learner_on_a_cleared_volume() -> None:
+    assert next_actions(cluster("ac", size=3, dirty="b")) == [
+        "Delete PersistentVolumeClaim data-db-1",
+        "Delete Pod db-1",
+    ]
+    assert next_actions(cluster("ac", size=3)) == ["AddLearner db-1"]
+
+
+def lagging(seconds: float, db_size: int = 0) -> Observation:
+    """A learner that answers, and lacks much."""
+    observed = cluster("abcd", learner="d", behind="d")
+    aged = tuple(
+        msgspec.structs.replace(m, pod_seconds=seconds if m.learner else 9e9, db_size=db_size) for m in observed.members
+    )
+    return msgspec.structs.replace(observed, members=aged, now=NOW)
+
+
+def test_a_learner_that_never_catches_up_is_tried_again() -> None:
+    assert next_actions(lagging(CATCH_UP_BASE_SECONDS - 1)) == []
+    assert next_actions(lagging(CATCH_UP_BASE_SECONDS)) == ["RemoveMember db-3"]
+    notes = noted(lagging(CATCH_UP_BASE_SECONDS))
+    assert notes is not None
+    assert notes.tries == {"db-3": Attempts(1, NOW)}
+
+
+def test_a_large_database_is_given_longer() -> None:
+    assert next_actions(lagging(CATCH_UP_BASE_SECONDS + 99, db_size=100 * MIN_SYNC_BYTES_PER_SECOND)) == []
+    assert next_actions(lagging(CATCH_UP_BASE_SECONDS + 100, db_size=100 * MIN_SYNC_BYTES_PER_SECOND)) == [
+        "RemoveMember db-3"
+    ]
+
+
+def test_that_a_learner_does_not_start_is_noted() -> None:
+    observed = msgspec.structs.replace(cluster("abcd", learner="d", silent="d"), now=NOW)
+    notes = noted(observed)
+    assert notes is not None
+    assert notes.tries == {"db-3": Attempts(1, NOW)}

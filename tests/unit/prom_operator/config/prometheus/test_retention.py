@@ -1,0 +1,146 @@
+"""A handover from prometheus-operator, or an operator upgrade, never shortens how long data is kept."""
+
+import base64
+import gzip
+
+import pytest
+import yaml
+
+from common.control.plan import Delete
+from common.kube.resource import STATEFUL_SET
+from tests.support.prom.handover import AdoptedCluster
+from tests.support.prom.observations import (
+    EVERYTHING,
+    Cluster,
+    configured,
+    find_applied,
+    parsed_config,
+    prometheus,
+    refusal,
+)
+from tests.unit.prom_operator.server.rules.test_rollout import Running, sets
+
+NEW, OLD = "v3.14.0", "v3.5.0"
+VERSION_LABEL = "app.kubernetes.io/version"
+RETAIN = {"shardRetentionPolicy": {"whenScaled": "Retain"}}
+
+
+def retention(configuration):
+    return configuration.get("storage", {}).get("tsdb", {}).get("retention")
+
+
+def adopted(**spec):
+    """The StatefulSet is that of prometheus-operator 0.92: Prometheus 3.14 without retention flags."""
+    world = AdoptedCluster("Prometheus", {**EVERYTHING, **spec})
+    live = world.live["StatefulSet", "prometheus-x"]
+    template = live["spec"]["template"]
+    template["metadata"]["labels"][VERSION_LABEL] = "3.14.0"
+    server = template["spec"]["containers"][0]
+    server["args"] = [arg for arg in server["args"] if "retention" not in arg]
+    world.write(live)
+    return world
+
+
+def stored_retention(world):
+    data = world.live["Secret", "prometheus-x"]["data"]["prometheus.yaml.gz"]
+    return retention(yaml.safe_load(gzip.decompress(base64.b64decode(data))))
+
+
+@pytest.mark.parametrize("version", [{"version": NEW}, {}], ids=["version set", "each operator's default version"])
+def test_adopted_pods_keep_their_retention(version):
+    world = adopted(retention="1y", retentionSize="400GB", **version)
+    world.look()
+    assert world.theirs() == ["prometheus-x"]
+    assert stored_retention(world) == {"time": "1y", "size": "400GB"}
+
+
+@pytest.mark.parametrize(
+    ("spec", "expected"),
+    [
+        ({}, {"time": "24h"}),
+        ({"retentionSize": "1GB"}, {"size": "1GB"}),
+        ({"retentionPercentage": 80}, {"percentage": 80}),
+        ({"retentionPercentage": "80500m", "retention": "1y"}, {"time": "1y", "percentage": 80.5}),
+        ({"retentionPercentage": "0"}, {"time": "24h"}),
+        ({"version": "v3.11.0", "retention": "1y"}, {"time": "1y"}),
+        ({"version": "v3.10.0", "retention": "1y", "retentionPercentage": 80}, None),
+    ],
+)
+def test_the_file_sets_the_retention_from_3_11_on(spec, expected):
+    assert retention(configured(**{"version": NEW, **spec})) == expected
+
+
+def test_other_tsdb_settings_stay():
+    tsdb = configured(version=NEW, tsdb={"outOfOrderTimeWindow": "1h"})["storage"]["tsdb"]
+    assert tsdb == {"out_of_order_time_window": "1h", "retention": {"time": "24h"}}
+
+
+@pytest.mark.parametrize(
+    ("spec", "expected"),
+    [
+        ({"additionalArgs": [{"name": "storage.tsdb.retention.size", "value": "9GB"}]}, {"time": "24h", "size": "9GB"}),
+        (
+            {"retention": "1d", "containers": [{"name": "prometheus", "args": ["--storage.tsdb.retention.time=5y"]}]},
+            None,
+        ),
+        ({"containers": [{"name": "prometheus", "args": ["--config.file=/mine.yaml"]}]}, None),
+    ],
+)
+def test_the_file_does_not_override_the_users_command_line(spec, expected):
+    assert retention(configured(version=NEW, **spec)) == expected
+
+
+@pytest.mark.parametrize("value", [101, -1, "most"])
+def test_an_invalid_percentage_is_refused(value):
+    assert refusal(version=NEW, retentionPercentage=value).startswith("InvalidSpec: spec.retentionPercentage")
+
+
+def test_our_pods_keep_the_flags_for_the_way_back_to_an_older_prometheus_operator():
+    stateful_set = find_applied(Cluster(prometheus(version=NEW, retention="1y")).plan(), "StatefulSet", "prometheus-p")
+    assert "--storage.tsdb.retention.time=1y" in stateful_set["spec"]["template"]["spec"]["containers"][0]["args"]
+
+
+def test_the_section_waits_until_no_older_pod_could_fail_on_it():
+    world = Running(version=OLD, **EVERYTHING)
+    plan = world.edit(version=NEW, **EVERYTHING)
+    assert retention(parsed_config(plan)) is None
+    world.reports("prometheus-p", plan=plan)
+    assert retention(parsed_config(world.plan())) == {"time": "24h"}
+
+
+def test_a_percentage_does_not_wait_because_the_flags_would_keep_only_a_day():
+    plan = Running(version=OLD, retention="1y", **EVERYTHING).edit(version=NEW, retentionPercentage=80, **EVERYTHING)
+    assert retention(parsed_config(plan)) == {"percentage": 80}
+
+
+@pytest.mark.parametrize(
+    ("spec", "edit"), [({"version": NEW}, {"version": OLD}), ({}, {"logLevel": "debug"}), ({}, {"shards": 2})]
+)
+def test_older_pods_are_not_started_beside_pods_without_flags(spec, edit):
+    world = adopted(retention="1y", **spec)
+    world.look()
+    world.edit(**edit)
+    plan = world.plan("x")
+    assert plan.refused
+    assert "Set spec.version to v3.14.0" in plan.reasons[0].message
+
+
+def test_a_pod_without_flags_counts_after_its_stateful_set_was_replaced():
+    world = adopted(version=NEW, retention="1y")
+    labels = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]["metadata"]["labels"]
+    metadata = {"name": "prometheus-x-0", "namespace": "default", "uid": "u", "labels": labels}
+    world.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Pending"}})
+    world.world.store(STATEFUL_SET).discard("default", "prometheus-x")
+    world.edit(version=OLD)
+    assert world.plan("x").reasons[0].code == "DowngradeNotPossible"
+
+
+def test_retained_shards_are_not_deleted():
+    plan = Running(shards=2, **RETAIN).edit(shards=1, **RETAIN)
+    assert not [step for step in plan.steps if isinstance(step.action, Delete)]
+
+
+def test_a_retained_shard_that_is_down_does_not_block_a_rollout():
+    world = Running(shards=2, **RETAIN)
+    world.reports("prometheus-p-shard-1", ready=0)
+    assert sets(world.edit(shards=1, logLevel="debug", **RETAIN)) == ["prometheus-p"]

@@ -1,0 +1,27 @@
+"""What Go takes for a URL, as promtool has judged each of these."""
+
+import pytest
+
+from prom_operator.config.syntax import parse_url
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "http://proxy:3128", "http://me:p%40ss@proxy", "http://[::1]:80/a%20b?c={d}", "http://a_b/{c}", "http://$(HOST)/",
+        "http://h/?q=%", "http://bücher.example.com",
+    ],
+)  # fmt: skip
+def test_urls(text: str) -> None:
+    assert parse_url(text) is not None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "http://{{host}}/", "http://${host}/", "http://me:50%off@proxy", "http://me:a{b@proxy", "http://h/100%",
+        "http://h%41/", "http://h:port", "http://[::1", "http://h/\n", "http://h/#%",
+    ],
+)  # fmt: skip
+def test_what_is_none(text: str) -> None:
+    assert parse_url(text) is None

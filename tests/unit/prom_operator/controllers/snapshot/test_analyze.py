@@ -1,0 +1,202 @@
+"""PrometheusSnapshot: what stands in its way, what is made of it, and what is said of its Jobs."""
+
+from __future__ import annotations
+
+import json
+from typing import Any
+
+import pytest
+
+from common.control.plan import Delete, Plan
+from prom_operator.api.v1_snapshot import KIND
+from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary, encode_snapshot_result
+from tests.support.prom.observations import Cluster, Manifest, applied, prometheus, resource
+
+PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}
+STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "50Gi"}}}}}
+READY: dict[str, Any] = {"enableAdminAPI": True, "storage": STORAGE}
+
+
+def snapshot(name: str = "s", **spec: Any) -> Manifest:
+    return resource("PrometheusSnapshot", name, {"prometheusName": "p", "destination": PLACE, **spec})
+
+
+def world(server: Manifest | None, *others: Manifest) -> Cluster:
+    """With the pods of the server's first replicas, all of them ready."""
+    cluster = Cluster(*((server,) if server is not None else ()), *others)
+    cluster.secret_there("s3")
+    if server is not None:
+        for made in applied(cluster.settle()):
+            if made["kind"] == "StatefulSet":
+                cluster.put(pod(f"{made['metadata']['name']}-0"))
+    return cluster
+
+
+def pod(name: str, ready: str = "True") -> Manifest:
+    metadata = {"name": name, "namespace": "default", "uid": name, "resourceVersion": "1" if ready == "True" else "2"}
+    return {
+        "apiVersion": "v1", "kind": "Pod", "metadata": metadata,
+        "status": {"conditions": [{"type": "Ready", "status": ready}]},
+    }  # fmt: skip
+
+
+def look(cluster: Cluster, name: str = "s") -> Plan:
+    return cluster.plan(name, kind="PrometheusSnapshot")
+
+
+def condition(plan: Plan, type_: str) -> tuple[str, str]:
+    return next(((c.status, c.reason) for c in plan.conditions if c.type == type_), ("", ""))
+
+
+def pod_of(manifest: Manifest) -> Any:
+    spec = manifest["spec"].get("jobTemplate", manifest)["spec"]
+    return spec["template"]["spec"]
+
+
+def job(manifest: Manifest, result: bytes, *, succeeded: bool = True, ended: bool = True) -> list[Manifest]:
+    """A Job as the API server has it some time later, and its pod."""
+    version = "8" if ended else "7"
+    meta = {**manifest["metadata"], "uid": "j", "resourceVersion": version, "creationTimestamp": "2026-01-01T00:00:00Z"}
+    ends = {
+        "type": "Complete" if succeeded else "Failed",
+        "status": "True",
+        "lastTransitionTime": "2026-01-01T00:02:00Z",
+    }
+    state = {"terminated": {"exitCode": 0, "message": result.decode()}}
+    labels = {**manifest["metadata"]["labels"], "batch.kubernetes.io/job-name": meta["name"]}
+    pod = {
+        "apiVersion": "v1", "kind": "Pod", "metadata": {**meta, "name": f"{meta['name']}-x", "labels": labels},
+        "status": {"containerStatuses": [{"name": "snapshot", "state": state}]},
+    }  # fmt: skip
+    status = {"startTime": "2026-01-01T00:00:00Z", "conditions": [ends] if ended else []}
+    return [{**manifest, "metadata": meta, "status": status}, pod]
+
+
+@pytest.mark.parametrize(
+    ("server", "reason"),
+    [
+        (None, "PrometheusMissing"),
+        (prometheus(enableAdminAPI=True), "NoVolume"),
+        (prometheus(enableAdminAPI=True, storage={"emptyDir": {}}), "NoVolume"),
+        (
+            prometheus(
+                enableAdminAPI=True,
+                storage={"volumeClaimTemplate": {"spec": {"accessModes": ["ReadWriteOncePod"]}}},
+            ),
+            "VolumeNotShared",
+        ),
+        (prometheus(storage=STORAGE), "AdminAPIOff"),
+        (prometheus(**READY, listenLocal=True), "ListensLocally"),
+    ],
+)
+@pytest.mark.parametrize("schedule", [None, "@hourly"])
+def test_what_a_person_must_change_first_is_named_and_nothing_is_made(
+    server: Manifest | None, reason: str, schedule: str | None
+) -> None:
+    plan = look(world(server, snapshot(schedule=schedule)))
+    assert condition(plan, "Possible") == ("False", reason)
+    assert plan.steps == ()
+    assert plan.requeue_after is not None, "it goes on by itself when that is mended"
+
+
+def test_it_waits_until_the_pods_have_the_admin_api() -> None:
+    """Asked before, one that restarts for it would say no, and a single snapshot is not tried again."""
+    cluster = world(prometheus(storage=STORAGE), snapshot())
+    cluster.put(prometheus(**READY))
+    assert (look(cluster).reasons[0].code, look(cluster).steps) == ("PodsNotReady", ())
+    cluster.settle()
+    assert applied(look(cluster))
+    cluster.put(pod("prometheus-p-0", ready="False"))
+    assert look(cluster).steps == ()
+
+
+def test_a_missing_secret_and_a_schedule_that_is_none() -> None:
+    cluster = Cluster(prometheus(**READY), snapshot(), snapshot("t", schedule="61 * * * *"))
+    assert condition(look(cluster), "Possible") == ("False", "SecretMissing")
+    assert condition(look(cluster, "t"), "Possible") == ("False", "InvalidSchedule")
+
+
+def test_each_shard_has_a_job_beside_its_first_replica_with_the_same_volume_and_user() -> None:
+    cluster = world(prometheus(**READY, shards=2, replicas=2, routePrefix="/m"), snapshot())
+    first, second = applied(look(cluster))
+    pod = pod_of(second)
+    assert pod["securityContext"]["runAsUser"] == 1000, "whoever wrote the files may delete them"
+    claim = "prometheus-p-db-prometheus-p-shard-1-0"
+    assert {"name": "data", "persistentVolumeClaim": {"claimName": claim}} in pod["volumes"]
+    mounts = {m["mountPath"]: m for m in pod["containers"][0]["volumeMounts"]}
+    assert mounts["/prometheus"]["subPath"] == "prometheus-db"
+    assert mounts["/var/run/triad/s3"]["readOnly"]
+    (term,) = pod["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
+    assert term["labelSelector"]["matchLabels"] == {"statefulset.kubernetes.io/pod-name": "prometheus-p-shard-1-0"}
+    words = pod["containers"][0]["args"]
+    assert "--url=http://prometheus-p-shard-1-0.prometheus-operated.default.svc:9090/m" in words
+    assert {"--prefix=default/p/shard-1", "--owner-uid=uid-p", "--label=s", "--path-style"} <= set(words)
+    assert "--prefix=default/p/shard-0" in pod_of(first)["containers"][0]["args"]
+
+
+def test_a_user_without_a_group_can_read_the_keys_all_the_same() -> None:
+    cluster = world(prometheus(**READY, securityContext={"runAsNonRoot": True}), snapshot())
+    pod = pod_of(applied(look(cluster))[0])
+    assert pod["securityContext"]["runAsUser"] == 65534
+    assert next(v for v in pod["volumes"] if v["name"] == "s3")["secret"]["defaultMode"] == 0o444
+
+
+def test_a_schedule_needs_no_operator_and_goes_with_its_shard() -> None:
+    request = snapshot(schedule="@daily", retention={"count": 7, "maxAge": "240h"})
+    cluster = world(prometheus(**READY, shards=2), request)
+    made = applied(cluster.settle("s", "PrometheusSnapshot"))
+    assert [m["metadata"]["name"] for m in made] == ["s-snapshot-shard-0", "s-snapshot-shard-1"]
+    assert {"--schedule=s", "--keep=7", "--max-age=864000"} <= set(pod_of(made[0])["containers"][0]["args"])
+    cluster.put(prometheus(**READY))
+    gone = [s.action.name for s in look(cluster).steps if isinstance(s.action, Delete)]
+    assert gone == ["s-snapshot-shard-1"]
+
+
+def test_it_succeeds_when_every_shard_has_and_that_stands_for_ever() -> None:
+    cluster = world(prometheus(**READY, shards=2), snapshot())
+    jobs = applied(look(cluster))
+    for shard, item in enumerate(jobs):
+        taken = SnapshotSummary(f"default/p/shard-{shard}/x.tar", "2026-01-01T00:00:00Z", 9, 1_000, 61_001, "3.5.0")
+        for manifest in job(
+            item, encode_snapshot_result(SnapshotResult(bucket="backups", shard=shard, taken=taken)), ended=shard == 0
+        ):
+            cluster.put(manifest)
+    assert look(cluster).status["phase"] == "Running"
+    for manifest in job(jobs[1], encode_snapshot_result(SnapshotResult(bucket="backups", shard=1, taken=taken))):
+        cluster.put(manifest)
+    plan = look(cluster)
+    assert (plan.status["phase"], plan.status["bucket"]) == ("Succeeded", "backups")
+    assert {(s["shard"], s["samplesUntil"]) for s in plan.status["snapshots"]} == {
+        (0, "1970-01-01T00:01:01Z"),
+        (1, "1970-01-01T00:01:01Z"),
+    }
+    assert [n.reason for n in plan.events] == ["SnapshotTaken", "SnapshotTaken"]
+    alone = Cluster({**snapshot(), "status": json.loads(json.dumps(dict(plan.status)))})
+    assert look(alone).status == plan.status, "also when everything else is gone"
+
+
+def test_a_failure_is_told_in_the_words_of_its_job() -> None:
+    cluster = world(prometheus(**READY), snapshot())
+    (item,) = applied(look(cluster))
+    result = encode_snapshot_result(SnapshotResult(reason="PrefixTaken", message="backups/default/p holds others'"))
+    for manifest in job(item, result, succeeded=False):
+        cluster.put(manifest)
+    plan = look(cluster)
+    assert condition(plan, "Succeeded") == ("False", "PrefixTaken")
+    assert plan.status["message"] == "PrefixTaken: backups/default/p holds others'"
+
+
+@pytest.mark.parametrize("name", ["a.b.c", "x" * 63, "a-snapshot-b"])
+@pytest.mark.parametrize("schedule", [None, "@daily"])
+def test_any_name_that_the_api_server_takes_gives_objects_that_it_takes(name: str, schedule: str | None) -> None:
+    cluster = world(prometheus(**READY), snapshot(name, schedule=schedule))
+    (made,) = applied(look(cluster, name))
+    assert len(made["metadata"]["name"]) <= (63 if schedule is None else 52)
+
+
+def test_a_name_that_is_no_label_is_refused() -> None:
+    assert condition(look(world(prometheus(**READY), snapshot("x" * 64)), "x" * 64), "Possible")[1] == "NameTooLong"
+
+
+def test_the_kind_is_no_rival_of_a_prometheus_of_its_name() -> None:
+    assert KIND.family == "snapshot"

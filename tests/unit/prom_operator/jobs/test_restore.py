@@ -1,0 +1,54 @@
+"""Half a restore is no reason for the next try to give up."""
+
+import shutil
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+
+from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.s3 import BucketConfig
+from prom_operator.jobs import restore as module
+from prom_operator.jobs.restore import IN_PROGRESS_FILE, RestoreRequest, restore_snapshot
+
+VOLUME = 100  # bytes
+
+
+class Reached(Exception):
+    """The snapshot is fetched."""
+
+
+class Usage(NamedTuple):
+    free: int
+
+
+class Reachable:
+    """A bucket with one snapshot, of more than half of the volume."""
+
+    name = "b"
+
+    def __init__(self, _: BucketConfig) -> None:
+        """It is there."""
+
+    def folders(self, _: str) -> list[str]:
+        return ["shard-0"]
+
+    def stream(self, _: str) -> Any:
+        raise Reached
+
+
+def test_what_was_left_of_a_run_that_was_cut_off_takes_no_room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Its node was drained: the pod after it would find too little room, and the restore would have failed for ever."""
+    chosen = Manifest(key="k", time="2026-01-02T03:04:05Z", size=60, sha256="", owner=Owner(uid="u"))
+    block = tmp_path / "01KDXXXXXXXXXXXXXXXXXXXXXX"
+    block.mkdir()
+    (block / "index").write_bytes(bytes(50))
+    (tmp_path / IN_PROGRESS_FILE).touch()
+    monkeypatch.setattr(module, "Bucket", Reachable)
+    monkeypatch.setattr(module, "choose_snapshot", lambda *_: chosen)
+    monkeypatch.setattr(
+        shutil, "disk_usage",
+        lambda data: Usage(VOLUME - sum(p.stat().st_size for p in data.rglob("*") if p.is_file())),
+    )  # fmt: skip
+    with pytest.raises(Reached):
+        restore_snapshot(RestoreRequest(data=tmp_path, place=BucketConfig(bucket="b"), prefix="p"))

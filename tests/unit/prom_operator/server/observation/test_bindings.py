@@ -1,0 +1,106 @@
+"""Who wrote a monitor learns from the monitor why it is left out."""
+
+import asyncio
+from typing import Any
+
+import msgspec
+
+from common.control.key import Key
+from common.kube.errors import Forbidden
+from prom_operator.api.v1 import KIND
+from prom_operator.config.errors import ResourceRef
+from prom_operator.server.act import write_binding
+from prom_operator.server.observation.bindings import BindingState, with_binding
+from prom_operator.server.observation.calls import TellVerdicts
+from tests.support.prom.observations import EVERYTHING, Cluster, Manifest, pod_monitor, prometheus, service_monitor
+
+WRONG = [{"port": "("}]
+
+
+def told(cluster: Cluster) -> dict[ResourceRef, BindingState | None]:
+    calls = [s.action for s in cluster.plan().steps if isinstance(s.action, TellVerdicts)]
+    return dict(calls[0].verdicts) if calls else {}
+
+
+def knowing(cluster: Cluster, monitor: Manifest, verdict: BindingState) -> None:
+    """The monitor's status says so already."""
+    key = Key(KIND.key, "default", "p")
+    status = {"bindings": with_binding(key, verdict, [], 1, "now")}
+    cluster.put({**monitor, "status": status})
+
+
+def test_a_wrong_monitor_is_told_once() -> None:
+    cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG), service_monitor("right"))
+    ((who, verdict),) = told(cluster).items()
+    assert who == ResourceRef("ServiceMonitor", "default", "wrong")
+    assert verdict is not None
+    assert (verdict.accepted, verdict.reason) == (False, "InvalidRelabeling")
+    knowing(cluster, service_monitor("wrong", WRONG), verdict)
+    assert told(cluster) == {}
+
+
+def test_a_mended_monitor_is_told_so() -> None:
+    cluster = Cluster(prometheus(**EVERYTHING))
+    knowing(cluster, pod_monitor("m"), BindingState(False, "InvalidRelabeling", "x"))
+    assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): BindingState(True)}
+    knowing(cluster, pod_monitor("m"), BindingState(True))
+    assert told(cluster) == {}
+
+
+def test_the_word_is_taken_back_where_it_is_no_longer_selected() -> None:
+    cluster = Cluster(prometheus(podMonitorSelector={"matchLabels": {"a": "b"}}))
+    knowing(cluster, pod_monitor("m"), BindingState(True))
+    assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): None}
+
+
+class Locked:
+    """Monitors that nobody may write to, until that is allowed."""
+
+    open = False
+
+    async def get_as(self, resource: Any, namespace: str, name: str, type_: Any) -> Any:
+        return msgspec.convert({"metadata": {"name": name, "namespace": namespace}}, type_)
+
+    async def merge_patch(self, *_: Any) -> None:
+        if not self.open:
+            raise Forbidden(403, "Forbidden", "a policy says no")
+
+    async def create(self, _: Any) -> None:
+        """An event."""
+
+
+def test_one_that_cannot_be_told_holds_nothing_up() -> None:
+    """Else every look at its Prometheus would fail, and the status of that would never tell anything again."""
+    cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
+    ((who, verdict),) = told(cluster).items()
+    client: Any = Locked()
+    asyncio.run(write_binding(Key(KIND.key, "default", "p"), who, verdict, client, cluster.cache, 0.0))
+    assert told(cluster) == {}
+
+
+def test_one_that_can_be_told_at_last_is_told_once() -> None:
+    """What was remembered meanwhile would be taken back again and again once it is no longer selected."""
+    cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
+    ((who, verdict),) = told(cluster).items()
+    client: Any = Locked()
+    key = Key(KIND.key, "default", "p")
+    asyncio.run(write_binding(key, who, verdict, client, cluster.cache, 0.0))
+    client.open = True
+    cluster.put(prometheus())
+    assert told(cluster) == {who: None}
+    asyncio.run(write_binding(key, who, None, client, cluster.cache, 0.0))
+    assert told(cluster) == {}
+
+
+def test_what_others_say_stays() -> None:
+    other: dict[str, Any] = {
+        "group": "monitoring.coreos.com",
+        "resource": "prometheuses",
+        "namespace": "x",
+        "name": "p",
+    }
+    key = Key(KIND.key, "default", "p")
+    result = with_binding(key, BindingState(False, "R", "m"), [other], 3, "now")
+    assert result[0] == other
+    assert result[1]["conditions"][0]["message"] == "m"
+    assert with_binding(key, None, result, 3, "now") == [other]

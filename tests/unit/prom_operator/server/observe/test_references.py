@@ -1,0 +1,312 @@
+"""Secrets that monitors refer to: read when needed, by key, and never more."""
+
+import base64
+import time
+from typing import Any
+
+import pytest
+import yaml
+from hypothesis import given
+from hypothesis import strategies as st
+
+from common.certificates.generate import generate_ca, issue_certificate
+from common.certificates.spec import Subject
+from common.control.key import Key
+from common.control.plan import Call, Plan
+from common.kube.resource import SECRET
+from prom_operator.config.references import Reference
+from prom_operator.server.observation.calls import ReadReferences, TellVerdicts
+from prom_operator.server.observe.references import ReferenceCache, ReferencedData
+from prom_operator.server.observe.views import REFERENCED_SECRET, ReferencedView
+from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS
+from tests.support.prom.observations import (
+    EVERYTHING,
+    Cluster,
+    applied,
+    config_text,
+    find_applied,
+    prometheus,
+    service_monitor,
+)
+
+BASIC = {"port": "web", "basicAuth": {"username": {"name": "s", "key": "u"}, "password": {"name": "s", "key": "p"}}}
+TLS = {
+    "port": "web",
+    "tlsConfig": {
+        "ca": {"configMap": {"name": "c", "key": "ca.crt"}},
+        "cert": {"secret": {"name": "s", "key": "c"}},
+        "keySecret": {"name": "s", "key": "k"},
+    },
+}
+
+
+class Reading(Cluster):
+    """A cluster whose Secrets can be read."""
+
+    def answer(self, plan: Plan, version: int = 1, /, **data: str) -> None:
+        """What the API server answers to a plan's reads."""
+        (call,) = calls(plan)
+        assert isinstance(call, ReadReferences)
+        for reference in call.references:
+            metadata = {
+                "name": reference.name,
+                "namespace": reference.namespace,
+                "uid": f"uid-{reference.name}",
+                "resourceVersion": str(version),
+            }
+            encoded = (
+                data
+                if reference.source == "ConfigMap"
+                else {k: base64.b64encode(v.encode()).decode() for k, v in data.items()}
+            )
+            import msgspec
+
+            self.cache.store([reference], msgspec.convert({"metadata": metadata, "data": encoded}, ReferencedData))
+
+
+def calls(plan: Plan) -> list[Call]:
+    """Reads of Secrets, and whatever else; what monitors are told is another test's."""
+    return [s.action for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, TellVerdicts)]
+
+
+def test_a_secret_is_read_first_and_nothing_is_written_meanwhile() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    plan = cluster.plan()
+    assert calls(plan) == [
+        ReadReferences((Reference("Secret", "default", "s", "p"), Reference("Secret", "default", "s", "u")))
+    ]
+    assert applied(plan) == []
+    assert plan.requeue_after == REQUEUE_NOW_SECONDS
+    cluster.answer(plan, u="me", p='pass"word')
+    assert 'username: me\n    password: "pass\\"word"' in config_text(cluster.plan())
+
+
+def test_a_value_appears_in_the_configuration_secret_only() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    cluster.answer(cluster.plan(), u="me", p="swordfish")
+    plan = cluster.plan()
+    told = (plan.conditions, plan.status, plan.reasons, [s.why for s in plan.steps])
+    others = [m for m in applied(plan) if m["metadata"]["name"] != "prometheus-p"]
+    assert "swordfish" in config_text(plan)
+    assert "swordfish" not in repr(told) + repr(others)
+
+
+def test_a_missing_secret_leaves_its_monitor_out_and_its_coming_brings_it_in() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor("a", endpoints=[BASIC]), service_monitor("b"))
+    plan = cluster.plan()
+    assert config_text(plan).count("job_name:") == 1
+    condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
+    assert (condition.status, condition.reason) == ("False", "ReferenceMissing")
+    assert "basicAuth.username: Secret default/s, key u" in condition.message
+    cluster.secret_there("s")
+    cluster.answer(cluster.plan(), u="me", p="x")
+    assert config_text(cluster.plan()).count("job_name:") == 2
+
+
+def test_a_missing_key_leaves_its_monitor_out() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    cluster.answer(cluster.plan(), u="me")
+    assert "Secret default/s, key p" in repr(cluster.plan().conditions)
+
+
+def test_a_secret_that_went_meanwhile_is_not_asked_for_again() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    (call,) = calls(cluster.plan())
+    assert isinstance(call, ReadReferences)
+    cluster.cache.store(call.references, None, cluster.world.store(REFERENCED_SECRET).get("default", "s"))
+    plan = cluster.plan()
+    assert calls(plan) == []
+    assert "ReferenceMissing" in repr(plan.conditions)
+    cluster.secret_there("s", version=2)
+    assert calls(cluster.plan()) == [call]
+
+
+def test_a_secret_with_the_label_of_ours_is_seen_too() -> None:
+    """Some put one label on all that belongs to their monitoring."""
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    labels = {"app.kubernetes.io/managed-by": "prometheus-operator"}
+    metadata = {"name": "s", "namespace": "default", "uid": "uid-s", "resourceVersion": "1", "labels": labels}
+    cluster.put({"apiVersion": "v1", "kind": "Secret", "metadata": metadata})
+    cluster.answer(cluster.plan(), u="me", p="x")
+    assert "username: me" in config_text(cluster.plan())
+    observed = cluster.world.store(SECRET).get("default", "s")
+    assert [k.name for k in cluster.operator.affected(SECRET, observed, observed, cluster.world)] == ["p"]
+
+
+def test_a_changed_secret_is_read_again() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    cluster.answer(cluster.plan(), u="me", p="old")
+    cluster.secret_there("s", version=2)
+    cluster.answer(cluster.plan(), 2, u="me", p="new")
+    assert "password: new" in config_text(cluster.plan())
+
+
+def test_an_answer_ahead_of_the_cache_is_taken() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s", version=1)
+    cluster.answer(cluster.plan(), 2, u="me", p="new")
+    assert calls(cluster.plan()) == []
+
+
+def test_tls_files() -> None:
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[TLS]))
+    cluster.secret_there("s")
+    cluster.secret_there("c", kind="ConfigMap")
+    authority = generate_ca("test", time.time())
+    pair = issue_certificate(authority, Subject(common_name="p", client=True), time.time(), 3600)
+    held = {"ca.crt": authority.certificate.decode(), "c": pair.certificate.decode(), "k": pair.key.decode()}
+    cluster.answer(cluster.plan(), 1, **held)
+    plan = cluster.plan()
+    files = {
+        n: base64.b64decode(v).decode()
+        for n, v in find_applied(plan, "Secret", "prometheus-p-tls-assets-0")["data"].items()
+    }
+    assert files == {"1_default_c_ca.crt": held["ca.crt"], "0_default_s_c": held["c"], "0_default_s_k": held["k"]}
+    assert "/etc/prometheus/certs/1_default_c_ca.crt" in config_text(plan)
+    cluster.secret_there("s", 2)
+    cluster.answer(cluster.plan(), 2, **{**held, "k": authority.key.decode()})
+    assert "the key is not the certificate's" in repr(cluster.plan().conditions)
+
+
+def test_an_authority_is_read_as_prometheus_reads_it() -> None:
+    """The bundles of distributions name authorities in their own languages, between the certificates."""
+    end = {"port": "web", "tlsConfig": {"ca": {"configMap": {"name": "c", "key": "ca.crt"}}}}
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[end]))
+    cluster.secret_there("c", kind="ConfigMap")
+    sound = generate_ca("test", time.time()).certificate.decode()
+    odd = "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"
+    cluster.answer(cluster.plan(), **{"ca.crt": f"# Főtanúsítvány\n{odd}{sound}"})
+    assert "/etc/prometheus/certs/1_default_c_ca.crt" in config_text(cluster.plan())
+    cluster.secret_there("c", 2, kind="ConfigMap")
+    cluster.answer(cluster.plan(), 2, **{"ca.crt": odd})
+    assert "it holds no certificate" in repr(cluster.plan().conditions)
+
+
+def test_the_tls_volume_is_there_from_the_start() -> None:
+    """So that the first monitor with TLS does not restart the servers."""
+    plan = Cluster(prometheus()).plan()
+    volumes = find_applied(plan, "StatefulSet", "prometheus-p")["spec"]["template"]["spec"]["volumes"]
+    assert {
+        "name": "tls-assets",
+        "projected": {"sources": [{"secret": {"name": "prometheus-p-tls-assets-0", "optional": True}}]},
+    } in volumes
+
+
+def test_additional_scrape_configs() -> None:
+    spec: dict[str, Any] = {"additionalScrapeConfigs": {"name": "s", "key": "more"}, **EVERYTHING}
+    cluster = Reading(prometheus(**spec), service_monitor())
+    cluster.secret_there("s")
+    cluster.answer(cluster.plan(), more="- job_name: mine\n  static_configs:\n  - targets: [a:1]\n")
+    assert "- job_name: mine" in config_text(cluster.plan())
+
+
+@pytest.mark.parametrize("word", ["007", "1_000", "12:30", "0x1F", "1.50", ".inf", "yes", "1e3", "2026-01-01"])
+def test_words_without_quotes_mean_there_what_prometheus_makes_of_them(word: str) -> None:
+    """It reads 007 as a password where one is asked for; 7 would not let it in."""
+    cluster = Reading(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
+    cluster.secret_there("s")
+    cluster.answer(
+        cluster.plan(), more=f"- job_name: {word}\n  basic_auth: {{username: a, password: {word}}}\n  sample_limit: 5\n"
+    )
+    text = config_text(cluster.plan())
+    assert "sample_limit: 5\n" in text
+    (job,) = yaml.load(text, yaml.BaseLoader)["scrape_configs"]
+    assert (job["job_name"], job["basic_auth"]["password"]) == (word, word)
+
+
+@pytest.mark.parametrize(
+    ("said", "written"),
+    [("1e3", "1e3"), ("08", "08"), ("-.5", "-.5"), ("y", "y"), ('"y"', '"y"'), ("'08'", '"08"'), ('!!int "8"', "8")],
+)
+def test_a_number_to_go_is_no_text(said: str, written: str) -> None:
+    """Python has other numbers and switches. In quotes, Prometheus refuses its whole file for one."""
+    cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
+    cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
+    assert f"  said: {written}\n" in config_text(cluster.plan())
+
+
+@pytest.mark.parametrize("said", ["!!int {a: [b]}", '!!float "[1"', '!!bool "a: b"', '!!int ""'])
+def test_what_is_not_what_its_tag_says_is_told(said: str) -> None:
+    """As it stands it would make the whole file unreadable."""
+    cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
+    cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
+    assert "not YAML in line 2" in cluster.plan().reasons[0].message
+
+
+def test_many_additional_scrape_configs_may_share_what_they_say() -> None:
+    spec: dict[str, Any] = {"additionalScrapeConfigs": {"name": "s", "key": "more"}, **EVERYTHING}
+    cluster = Reading(prometheus(**spec))
+    cluster.secret_there("s")
+    jobs = (f"- {{<<: *all, job_name: j{n}}}" for n in range(200))
+    cluster.answer(cluster.plan(), more="\n".join(["- &all {job_name: j, scheme: https}", *jobs]))
+    assert config_text(cluster.plan()).count("scheme: https") == 201
+
+
+def test_wrong_additional_scrape_configs_are_refused() -> None:
+    bomb = "a0: &a0 [x]\n" + "".join(f"a{n + 1}: &a{n + 1} [{','.join([f'*a{n}'] * 10)}]\n" for n in range(9))
+    endless = "- &a {job_name: x, static_configs: [*a]}"
+    for text in ("{", "a: b", "- a", "- x: y", "- job_name: serviceMonitor/default/m/0", bomb, endless):
+        cluster = Reading(
+            prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING), service_monitor()
+        )
+        cluster.secret_there("s")
+        cluster.answer(cluster.plan(), more=text)
+        plan = cluster.plan()
+        assert plan.refused, text
+        assert "spec.additionalScrapeConfigs: " in plan.reasons[0].message
+
+
+def test_a_missing_secret_of_the_prometheus_itself_is_refused() -> None:
+    plan = Reading(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"})).plan()
+    assert plan.refused
+    assert plan.reasons[0].code == "ReferenceMissing"
+
+
+keys = st.sampled_from([Key("Prometheus", "default", n) for n in "abc"])
+some_references = st.sets(
+    st.builds(Reference, st.just("Secret"), st.just("default"), st.sampled_from("xyz"), st.just("k"))
+)
+
+
+@given(st.lists(st.tuples(keys, some_references)))
+def test_the_index_tells_who_refers_to_what(history: list[tuple[Key, set[Reference]]]) -> None:
+    cache = ReferenceCache()
+    now: dict[Key, set[Reference]] = {}
+    for key, references in history:
+        cache.track(key, references)
+        now[key] = references
+    for name in "xyz":
+        desired = {key for key, references in now.items() if any(r.name == name for r in references)}
+        assert cache.referrers("Secret", "default", name) == desired
+    cache.retain([])
+    assert not any(cache.referrers("Secret", "default", name) for name in "xyz")
+
+
+def test_annotations_of_secrets_are_not_kept() -> None:
+    """`kubectl apply` leaves the whole Secret in one."""
+    import msgspec
+
+    observed = msgspec.json.decode(
+        b'{"metadata": {"name": "s", "uid": "u", "annotations": {"kubectl.kubernetes.io/last-applied": "secret"}}}',
+        type=ReferencedView,
+    )
+    assert "secret" not in repr(observed)
+
+
+def test_while_it_reads_it_says_what_it_said_before() -> None:
+    """A restart reads all credentials anew; nothing has changed, and nothing is to be written."""
+    cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
+    cluster.secret_there("s")
+    result = {"type": "Reconciled", "status": "True", "reason": "Applied", "message": "1 scrape jobs, 0 rule files"}
+    cluster.put({**prometheus(**EVERYTHING), "status": {"conditions": [result]}})
+    plan = cluster.plan()
+    assert calls(plan)
+    assert [(c.type, c.status, c.reason) for c in plan.conditions] == [
+        ("Available", "False", "NoPodReady"),
+        ("Reconciled", "True", "Applied"),
+    ]

@@ -1,0 +1,172 @@
+"""Pods of prometheus-operator run on as they are, until somebody wants them otherwise."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from common.control.plan import Delete
+from prom_operator.server.observation.calls import RefreshPods
+from tests.support.prom.handover import AdoptedCluster
+from tests.support.prom.observations import EVERYTHING, rules, service_monitor
+
+SPECS: dict[str, dict[str, Any]] = {
+    "Prometheus": {**EVERYTHING, "replicas": 2},
+    "Alertmanager": {"replicas": 3},
+    "ThanosRuler": {"ruleSelector": {}, "queryEndpoints": ["http://query:9090"], "replicas": 2},
+}
+EDITS: dict[str, Any] = {
+    "image": "registry.example.com/mine:v3.5.0",
+    "resources": {"requests": {"memory": "1Gi"}},
+    "podMetadata": {"annotations": {"a": "b"}},
+    "web": {"httpConfig": {"http2": False}},
+}
+RECORD = {"record": "a", "expr": "1"}
+
+
+def stack(kind: str = "Prometheus", **spec: Any) -> AdoptedCluster:
+    return AdoptedCluster(kind, {**SPECS[kind], **spec}, service_monitor("m"), rules("r", RECORD))
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_nothing_restarts_and_the_plan_says_until_when(kind: str) -> None:
+    world = stack(kind)
+    before = {at: live["spec"] for at, live in world.live.items() if at[0] == "StatefulSet"}
+    plan = world.look()
+    assert {at: live["spec"] for at, live in world.live.items() if at[0] == "StatefulSet"} == before
+    assert [reason.code for reason in plan.reasons] == ["PodsKept"]
+    assert next(c for c in plan.conditions if c.type == "Reconciled").status == "True"
+
+
+@pytest.mark.parametrize("kind", SPECS)
+@pytest.mark.parametrize("field", EDITS)
+def test_an_edit_that_changes_pods_brings_ours(kind: str, field: str) -> None:
+    world = stack(kind)
+    world.look()
+    world.edit(**{field: EDITS[field]})
+    plan = world.look()
+    assert world.theirs() == []
+    assert plan.reasons == ()
+
+
+@pytest.mark.parametrize("kind", SPECS)
+def test_replicas_come_and_go_without_it(kind: str) -> None:
+    world = stack(kind)
+    world.look()
+    world.edit(replicas=4)
+    world.look()
+    (name,) = world.theirs()
+    assert world.live["StatefulSet", name]["spec"]["replicas"] == 4
+
+
+def test_an_edit_while_no_operator_ran_is_not_forgotten() -> None:
+    world = stack()
+    world.edit(image=EDITS["image"])
+    world.look()
+    assert world.theirs() == []
+
+
+def test_nor_is_one_that_was_made_while_it_was_paused() -> None:
+    world = AdoptedCluster("Prometheus", SPECS["Prometheus"], paused=True)
+    world.look()
+    assert world.theirs() == []
+
+
+def test_new_monitors_and_rules_need_no_other_pods() -> None:
+    world = stack()
+    world.look()
+    world.put(service_monitor("another"))
+    world.put(rules("another", RECORD))
+    world.look()
+    assert world.theirs() == ["prometheus-x"]
+    assert len(world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"]) == 2
+
+
+def test_its_pods_hear_of_a_new_configuration_at_once() -> None:
+    world = stack()
+    template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]
+    metadata = {"name": "prometheus-x-0", "namespace": "default", "uid": "u", "labels": template["metadata"]["labels"]}
+    world.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"}})
+    world.look()
+    told = [step.action.pods for step in world.plan("x").steps if isinstance(step.action, RefreshPods)]
+    assert told == [(("prometheus-x-0", "u"),)]
+
+
+def test_rules_that_do_not_fit_into_what_is_mounted_do() -> None:
+    world = stack()
+    world.look()
+    for i in range(2):
+        world.put(rules(f"long{i}", {**RECORD, "labels": {"a": str(i) * 400_000}}))
+    world.look()
+    assert world.theirs() == []
+
+
+def test_rules_that_are_divided_otherwise_are_not_lost() -> None:
+    world = stack()
+    template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]["spec"]
+    template["volumes"] = [v for v in template["volumes"] if v["name"] != "prometheus-x-rulefiles-0"]
+    world.write(world.live["StatefulSet", "prometheus-x"])
+    world.look()
+    assert world.theirs() == []
+
+
+def test_a_deleted_rule_goes_though_another_operator_wrote_it() -> None:
+    world = stack()
+    world.look()
+    gone = rules("r", RECORD)
+    gone["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    world.put(gone)
+    world.look()
+    assert world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"] == {}
+
+
+def test_pods_change_one_shard_after_the_other_the_one_that_is_not_well_first() -> None:
+    world = stack(shards=3)
+    world.look()
+    sick = {**world.live["StatefulSet", "prometheus-x-shard-1"], "status": {"replicas": 2, "updatedReplicas": 2}}
+    sick["metadata"]["resourceVersion"] = "999999"
+    world.put(sick)
+    world.edit(image=EDITS["image"])
+    (step,) = world.plan("x").steps
+    assert isinstance(step.action, Delete)
+    assert (step.action.name, step.action.propagation) == ("prometheus-x-shard-1", "Orphan")
+    assert step.action.successor is not None
+    assert step.action.successor["metadata"]["name"] == "prometheus-x-shard-1"
+
+
+def test_an_edit_mends_shards_of_which_none_is_well() -> None:
+    world = stack(shards=2)
+    world.look()
+    world.pods_follow = False
+    for name in world.theirs():
+        world.write(world.live["StatefulSet", name])
+    world.edit(image=EDITS["image"])
+    assert [type(step.action) for step in world.plan("x").steps] == [Delete]
+
+
+def test_what_prometheus_operator_writes_later_is_looked_at_anew() -> None:
+    world = stack()
+    world.look()
+    world.edit_under_theirs(image=EDITS["image"])
+    world.look()
+    assert world.theirs() == ["prometheus-x"]
+
+
+def test_templates_for_notifications_in_its_copy_stay_until_the_secret_changes() -> None:
+    world = stack("Alertmanager")
+    world.secret_there("alertmanager-x", version=1)
+    copy = world.live["Secret", "alertmanager-x-generated"]
+    world.write({**copy, "data": {**copy["data"], "mine.tmpl": ""}})
+    world.look()
+    assert world.theirs() == ["alertmanager-x"]
+    assert "mine.tmpl" in world.live["Secret", "alertmanager-x-generated"]["data"]
+    world.secret_there("alertmanager-x", version=2)
+    world.pods_follow = False
+    world.look()
+    assert world.theirs() == []
+    assert "mine.tmpl" in world.live["Secret", "alertmanager-x-generated"]["data"], "some pods still need it"
+    world.pods_follow = True
+    world.write(world.live["StatefulSet", "alertmanager-x"])
+    world.look()
+    assert "mine.tmpl" not in world.live["Secret", "alertmanager-x-generated"]["data"]

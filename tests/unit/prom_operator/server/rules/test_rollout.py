@@ -1,0 +1,216 @@
+"""Shards and volumes that change, one after the other, while the servers run on."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import msgspec
+import pytest
+
+from common.control.plan import Delete, Plan
+from common.kube.lookup import LookupForbidden
+from common.workload.pvc_expansion import StorageClass
+from prom_operator.server.observation.calls import ConfirmClaims, GrowClaim
+from tests.support.prom.observations import Cluster, applied, find_applied, prometheus
+
+Sizes = dict[str, tuple[str, str]]
+
+
+def claims(size: str) -> dict[str, Any]:
+    return {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": size}}}}}
+
+
+class Running(Cluster):
+    """A Prometheus whose StatefulSets and claims are there."""
+
+    def __init__(self, **spec: Any) -> None:
+        super().__init__(prometheus(**spec))
+        self.reports(*(m["metadata"]["name"] for m in applied(self.plan()) if m["kind"] == "StatefulSet"))
+
+    def edit(self, **spec: Any) -> Plan:
+        """Somebody edits the resource."""
+        self.put(prometheus(**spec))
+        return self.plan()
+
+    def reports(self, *names: str, ready: int = 1, plan: Plan | None = None) -> None:
+        """The StatefulSet controller has done what was applied; so many pods are ready."""
+        for name in names:
+            live = find_applied(plan or self.plan(), "StatefulSet", name)
+            metadata = {**live["metadata"], "uid": f"uid-{name}", "generation": 1}
+            counts = {"replicas": 1, "updatedReplicas": ready, "availableReplicas": ready}
+            self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
+
+    def forget_notes(self, name: str) -> None:
+        """Its StatefulSet is of an earlier release."""
+        live = find_applied(self.plan(), "StatefulSet", name)
+        metadata = {**live["metadata"], "annotations": {}, "uid": f"uid-{name}", "generation": 1}
+        counts = {"replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
+        self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
+
+    def claim(self, name: str, asked: str, has: str) -> None:
+        """A claim and its volume."""
+        labels = {"app.kubernetes.io/managed-by": "prometheus-operator"}
+        metadata = {"name": name, "namespace": "default", "uid": f"uid-{name}", "labels": labels}
+        spec = {"resources": {"requests": {"storage": asked}}, "storageClassName": "standard"}
+        status = {"phase": "Bound", "capacity": {"storage": has}}
+        self.put(
+            {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": metadata, "spec": spec, "status": status}
+        )
+
+
+def sets(plan: Plan) -> list[str]:
+    return [m["metadata"]["name"] for m in applied(plan) if m["kind"] == "StatefulSet"]
+
+
+def test_new_shards_come_together() -> None:
+    assert sets(Cluster(prometheus(shards=3)).plan()) == [
+        "prometheus-p", "prometheus-p-shard-1", "prometheus-p-shard-2",
+    ]  # fmt: skip
+
+
+def test_shards_restart_one_after_the_other() -> None:
+    made = Running(shards=3)
+    plan = made.edit(shards=3, version="v3.6.0")
+    assert sets(plan) == ["prometheus-p"]
+    assert plan.reasons[0].code == "RollingShards"
+    made.reports("prometheus-p", ready=0, plan=plan)
+    assert sets(made.plan()) == ["prometheus-p"], "its pod is not ready"
+    made.reports("prometheus-p")
+    assert sets(made.plan()) == ["prometheus-p", "prometheus-p-shard-1"]
+
+
+def test_a_shard_that_is_not_well_is_mended_first() -> None:
+    made = Running(shards=3)
+    made.reports("prometheus-p-shard-1", ready=0)
+    assert sets(made.edit(shards=3, version="v3.6.0")) == ["prometheus-p-shard-1"]
+
+
+def test_replicas_come_to_all_shards_at_once() -> None:
+    made = Running(shards=2)
+    assert sets(made.edit(shards=2, replicas=2)) == ["prometheus-p", "prometheus-p-shard-1"]
+
+
+def test_files_stay_while_an_older_pod_may_look_for_them() -> None:
+    made = Running()
+    old = {
+        "apiVersion": "v1", "kind": "ConfigMap",
+        "metadata": {
+            "name": "prometheus-p-rulefiles-0", "namespace": "default", "uid": "u",
+            "labels": {"triad.dev/kind": "Prometheus.monitoring.coreos.com", "app.kubernetes.io/instance": "p"},
+        },
+    }  # fmt: skip
+    made.put(old)
+
+    def deleted(plan: Plan) -> bool:
+        return any(isinstance(s.action, Delete) for s in plan.steps)
+
+    plan = made.edit(version="v3.6.0")
+    assert not deleted(plan)
+    made.reports("prometheus-p", plan=plan)
+    assert deleted(made.plan())
+
+
+def grown(plan: Plan) -> list[str]:
+    return [s.action.claim for s in plan.steps if isinstance(s.action, GrowClaim)]
+
+
+def test_volumes_grow_one_after_the_other() -> None:
+    made = Running(replicas=2, storage=claims("2Gi"))
+    for i in range(2):
+        made.claim(f"prometheus-p-db-prometheus-p-{i}", "1Gi", "1Gi")
+    plan = made.plan()
+    assert grown(plan) == ["prometheus-p-db-prometheus-p-0"]
+    assert next(c for c in plan.conditions if c.type == "Reconciled").reason == "GrowingVolumes"
+    made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "1Gi")
+    assert grown(made.plan()) == [], "the first has yet to show that it can"
+    made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
+    assert grown(made.plan()) == ["prometheus-p-db-prometheus-p-1"]
+    made.claim("prometheus-p-db-prometheus-p-1", "2Gi", "2Gi")
+    assert grown(made.plan()) == []
+
+
+def test_a_claim_without_a_volume_cannot_ask_for_more() -> None:
+    made = Running(storage=claims("2Gi"))
+    made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "0")
+    assert grown(made.plan()) == []
+
+
+class Classes:
+    """StorageClasses that all say the same; None: nobody may read them."""
+
+    def __init__(self, expandable: bool | None) -> None:
+        self.expandable = expandable
+
+    async def get(self, *_: Any) -> StorageClass:
+        if self.expandable is None:
+            raise LookupForbidden
+        return msgspec.convert({"metadata": {"name": "x"}, "allowVolumeExpansion": self.expandable}, StorageClass)
+
+
+@pytest.mark.parametrize(
+    ("expandable", "reason"), [(True, "GrowingVolumes"), (None, "GrowingVolumes"), (False, "VolumesCannotGrow")]
+)
+def test_a_class_that_does_not_let_volumes_grow_is_named(expandable: bool | None, reason: str) -> None:
+    made = Running(storage=claims("2Gi"))
+    made.world.lookup = Classes(expandable)
+    made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
+    plan = made.plan()
+    assert plan.reasons[0].code == reason
+    assert bool(grown(plan)) is (expandable is not False)
+
+
+def test_another_claim_takes_the_stateful_sets_away_one_after_the_other() -> None:
+    made = Running(shards=2, storage=claims("1Gi"))
+    plan = made.edit(shards=2, storage=claims("2Gi"))
+    check, step = plan.steps
+    assert check.action == ConfirmClaims(("prometheus-p-db-prometheus-p-0",))
+    assert isinstance(step.action, Delete)
+    assert (step.action.name, step.action.propagation) == ("prometheus-p", "Orphan")
+    assert step.action.successor is not None, "the API server may refuse it"
+    (claim,) = step.action.successor["spec"]["volumeClaimTemplates"]
+    assert claim["spec"]["resources"]["requests"]["storage"] == "2Gi"
+    made.reports("prometheus-p-shard-1", ready=0, plan=Cluster(prometheus(shards=2, storage=claims("1Gi"))).plan())
+    assert "prometheus-p-shard-1" not in sets(made.plan()), "the API server would refuse it"
+
+
+def test_pods_without_the_volume_go_with_their_stateful_set() -> None:
+    """A new one would never come to restart them, whatever changes later: it cannot give them a volume."""
+    (deleted,) = [s.action for s in Running().edit(storage=claims("1Gi")).steps if isinstance(s.action, Delete)]
+    assert deleted.propagation == "Foreground"
+
+
+def test_what_is_refused_costs_no_stateful_set() -> None:
+    """Nobody would make it anew, and its pods had nobody who looks after them."""
+    password = {"username": {"name": "gone", "key": "u"}, "password": {"name": "gone", "key": "p"}}
+    there = Running(storage=claims("1Gi"))
+    plan = there.edit(storage=claims("2Gi"), remoteWrite=[{"url": "http://x/", "basicAuth": password}])
+    assert (plan.refused, plan.steps) == (True, ())
+
+
+def test_a_size_that_no_volume_came_to_have_can_be_taken_back() -> None:
+    """As the status advises where the StorageClass lets none grow."""
+    there = Running(storage=claims("2Gi"))
+    there.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
+    assert not there.edit(storage=claims("1Gi")).refused
+    there.claim("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
+    assert there.plan().refused
+
+
+def test_what_a_claim_no_longer_says_makes_the_stateful_set_anew() -> None:
+    """The API server would refuse the change, and with it every later one."""
+    template = claims("1Gi")["volumeClaimTemplate"]
+    made = Running(storage={"volumeClaimTemplate": {**template, "metadata": {"labels": {"a": "b"}}}})
+    check, step = made.edit(storage=claims("1Gi")).steps
+    assert isinstance(check.action, ConfirmClaims)
+    assert isinstance(step.action, Delete) and step.action.propagation == "Orphan"
+
+
+def test_a_volume_that_the_server_spells_otherwise_is_no_other() -> None:
+    """Else the StatefulSet would be made anew for ever."""
+    made = Running(storage=claims("1536Gi"))
+    made.forget_notes("prometheus-p")
+    desired = {"requests": {"storage": "1.5Ti"}, "limits": {}}
+    plan = made.edit(storage={"volumeClaimTemplate": {"spec": {"resources": desired}}})
+    assert not [s for s in plan.steps if isinstance(s.action, Delete)]
+    other_class = made.edit(storage={"volumeClaimTemplate": {"spec": {"resources": desired, "storageClassName": ""}}})
+    assert [s for s in other_class.steps if isinstance(s.action, Delete)]

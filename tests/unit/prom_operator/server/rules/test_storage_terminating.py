@@ -1,0 +1,147 @@
+"""The operator stops no pod whose PVC is being deleted, and deletes no PVC as a side effect."""
+
+import pytest
+
+from common.control.key import Key
+from common.control.plan import Apply, Delete
+from common.kube.errors import Conflict
+from common.kube.objects import Object, ObjectMeta
+from prom_operator.server.act import act
+from prom_operator.server.names import PAUSED_ROLLOUT
+from prom_operator.server.observation.calls import (
+    ConfirmClaims,
+    CreateConfiguration,
+    KeepPods,
+    PauseRollout,
+    ResumeRollout,
+)
+from tests.support.prom.deployed import SPECS, STORAGE, Deployed, actions, condition
+from tests.support.prom.handover import AdoptedCluster
+from tests.support.prom.observations import applied
+from tests.unit.prom_operator.server.rules.test_rollout import sets
+
+every_kind = pytest.mark.parametrize("kind", SPECS)
+RESTART = {"podMetadata": {"labels": {"team": "a"}}}
+EDITS = {"template": RESTART, "scale down": {"replicas": 1}, "new StatefulSet": {"serviceName": "other"}}
+RENAMED = {"volumeClaimTemplate": {**STORAGE["volumeClaimTemplate"], "metadata": {"name": "other"}}}
+
+
+@every_kind
+@pytest.mark.parametrize("edit", EDITS)
+def test_a_stateful_set_with_a_terminating_claim_is_not_changed(kind, edit):
+    world = Deployed(kind)
+    claim = world.delete_claim()
+    plan = world.edit(**EDITS[edit])
+    assert (sets(plan), actions(plan, Delete)) == ([], [])
+    assert applied(plan), "the configuration is still written"
+    at_risk = condition(plan, "AtRisk")
+    assert (at_risk.status, at_risk.reason) == ("True", "PVCTerminating")
+    assert claim in at_risk.message
+    assert condition(plan, "Reconciled").status == "Unknown"
+
+
+def test_a_surplus_shard_with_a_terminating_claim_is_not_deleted():
+    world = Deployed(shards=3)
+    world.delete_claim("prometheus-x-shard-1-0")
+    assert [item.name for item in actions(world.edit(shards=1), Delete)] == ["prometheus-x-shard-2"]
+
+
+def test_orphaned_pods_with_a_terminating_claim_are_not_adopted():
+    world = Deployed()
+    world.delete_claim()
+    world.orphan_pods()
+    assert sets(world.edit(**RESTART)) == []
+
+
+@every_kind
+def test_a_rollout_is_paused_once_and_resumed_where_it_was(kind):
+    world = Deployed(kind)
+    world.change_stateful_set(spec={"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}})
+    claim = world.delete_claim()
+    (pause,) = actions(world.next_plan(), PauseRollout)
+    assert (pause.stateful_set, pause.partition, pause.previous) == (world.name, 2, 1)
+    paused = {"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}}
+    world.change_stateful_set(annotations={PAUSED_ROLLOUT: "1"}, spec=paused)
+    assert actions(world.next_plan(), PauseRollout, ResumeRollout) == []
+    world.remove_claim(claim)
+    plan = world.edit(**RESTART)
+    assert [item.partition for item in actions(plan, ResumeRollout)] == [1]
+    assert sets(plan) == [world.name]
+
+
+def test_a_stateful_set_that_does_not_roll_by_itself_gets_no_partition():
+    world = Deployed(updateStrategy={"type": "OnDelete"})
+    world.delete_claim()
+    assert actions(world.next_plan(), PauseRollout) == []
+
+
+@pytest.mark.parametrize(("edit", "pauses"), [({"version": "nonsense"}, 1), ({"paused": True}, 0)])
+def test_the_risk_is_reported_while_the_spec_is_invalid_or_paused(edit, pauses):
+    world = Deployed()
+    world.delete_claim()
+    plan = world.edit(**edit)
+    assert condition(plan, "AtRisk").status == "True"
+    assert len(plan.steps) == len(actions(plan, PauseRollout)) == pauses
+
+
+def test_the_condition_clears_when_the_claim_is_gone():
+    world = Deployed()
+    world.status = {"conditions": [{"type": "AtRisk", "status": "True", "reason": "PVCTerminating"}]}
+    assert condition(world.edit(), "AtRisk").status == "False"
+
+
+def test_adopted_pods_with_a_terminating_claim_keep_their_web_configuration():
+    world = AdoptedCluster("Prometheus", {"serviceMonitorSelector": {}, "storage": STORAGE, "replicas": 2})
+    world.look()
+    labels = world.live["StatefulSet", "prometheus-x"]["spec"]["selector"]["matchLabels"]
+    metadata = {"name": "prometheus-x-db-prometheus-x-1", "namespace": "default", "deletionTimestamp": "now"}
+    world.put({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {**metadata, "labels": labels}})
+    world.edit(replicas=1, web={"httpConfig": {"http2": False}})
+    plan = world.plan("x")
+    assert actions(plan, Delete, KeepPods) == []
+    assert [item["metadata"]["name"] for item in applied(plan)] == ["prometheus-x", "prometheus-operated"]
+
+
+@every_kind
+@pytest.mark.parametrize("edit", EDITS)
+def test_the_claims_are_read_live_right_before_pods_are_stopped(kind, edit):
+    world = Deployed(kind)
+    assert actions(world.next_plan(), ConfirmClaims) == []
+    steps = [step.action for step in world.edit(**EDITS[edit]).steps]
+    check = ConfirmClaims(tuple(item["metadata"]["name"] for item in world.claims.values()))
+    following = steps[steps.index(check) + 1]
+    assert (following.object["kind"] if isinstance(following, Apply) else following.kind) == "StatefulSet"
+
+
+async def test_the_live_read_stops_the_plan_at_a_terminating_claim():
+    class Api:
+        async def get_as(self, resource, namespace, name, view):
+            deleted = "2026-01-01T00:00:00Z" if name == "terminating" else None
+            return None if name == "missing" else Object(metadata=ObjectMeta(name=name, deletion_timestamp=deleted))
+
+    key = Key("Prometheus.monitoring.coreos.com", "default", "x")
+    await act(ConfirmClaims(("bound", "missing")), key, None, Api(), None)
+    with pytest.raises(Conflict, match="PVC terminating"):
+        await act(ConfirmClaims(("bound", "terminating")), key, None, Api(), None)
+
+
+@pytest.mark.parametrize("kind", ["Prometheus", "PrometheusAgent", "Alertmanager"])
+def test_renaming_the_volume_does_not_delete_the_old_claims(kind):
+    plan = Deployed(kind, persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}).edit(storage=RENAMED)
+    assert (plan.reasons[0].code, plan.steps) == ("WouldDeleteVolumes", ())
+    assert [item.propagation for item in actions(Deployed(kind).edit(storage=RENAMED), Delete)] == ["Foreground"]
+
+
+@every_kind
+def test_the_core_finds_the_claims_to_protect_them_from_pruning(kind):
+    world = Deployed(kind)
+    found = [item.metadata.name for _, item in world.operator.state(world.key, world.world)]
+    assert found == [item["metadata"]["name"] for item in world.claims.values()]
+
+
+def test_a_configuration_that_the_user_writes_is_state_too():
+    world = Deployed(serviceMonitorSelector=None)
+    world.put(actions(world.next_plan(), CreateConfiguration)[0].secret)
+    assert ("Secret", "prometheus-x") in [
+        (resource.kind, item.metadata.name) for resource, item in world.operator.state(world.key, world.world)
+    ]

@@ -1,0 +1,69 @@
+"""Rules, object builders, observations and API types do no I/O and read no clock, directly or through an import."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.support.purity import must_be_pure, read_modules, violations
+
+MODULES = read_modules(Path(__file__).parents[3])
+ALLOWED = {
+    ("common.kube.objects", "sys"),  # interns strings
+    ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
+    ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
+    ("prom_operator.config.errors", "pathlib"),
+    ("prom_operator.config.prometheus.http_client", "ssl"),  # these three parse PEM text in memory
+    ("prom_operator.config.prometheus.http_client", "cryptography"),
+    ("prom_operator.config.prometheus.http_client", "cryptography.hazmat.primitives.serialization"),
+}
+SETUP = {"common", "common.compat"}  # The import hook runs once, before any rule.
+RULES = (
+    "etcd_operator.rules.scaling",
+    "es_operator.rules.drain",
+    "prom_operator.controllers.prometheus.rules",
+    "prom_operator.controllers.alertmanager.rules",
+    "prom_operator.controllers.thanos_ruler.rules",
+    "prom_operator.controllers.snapshot.analyze",
+    "prom_operator.config.alertmanager.routes",
+    "common.control.plan",
+)
+IMPURITIES = {
+    "from etcd_operator.client.cluster import Session": "imports aetcd",
+    "from datetime import datetime\ndef rule(): return datetime.now()": "reads the clock",
+    "def rule():\n    import time": "imports time",
+    "from common.kube import client": "awaits",
+    "import httpx": "imports httpx",
+    "import random": "imports random",
+    "def rule(): return open('/etc/hostname').read()": "calls open()",
+}
+
+
+def check(changes):
+    return violations({**MODULES, **dict.fromkeys(SETUP, ""), **changes}, ALLOWED)
+
+
+def test_the_pure_modules_are_pure():
+    assert check({}) == []
+
+
+def test_every_allowance_is_needed():
+    found = violations({**MODULES, **dict.fromkeys(SETUP, "")})
+    assert {(line.split(":")[0].split()[-1], line.split()[-1]) for line in found} == ALLOWED
+
+
+@pytest.mark.parametrize("module", RULES)
+def test_every_workload_and_the_core_are_checked(module):
+    found = check({module: MODULES[module] + "\ndef rule(): return datetime.now()"})
+    assert [line for line in found if f"{module}:" in line and line.endswith("reads the clock")]
+
+
+@pytest.mark.parametrize(("code", "problem"), IMPURITIES.items())
+def test_an_impure_rule_is_found(code, problem):
+    assert [line for line in check({"etcd_operator.rules.new": code}) if problem in line]
+
+
+def test_only_the_effectful_phases_are_exempt():
+    assert must_be_pure("prom_operator.controllers.new_workload.rules")
+    assert must_be_pure("es_operator.new_folder.anything")
+    assert not must_be_pure("prom_operator.controllers.alertmanager.observe")
+    assert not must_be_pure("es_operator.act.scaling")

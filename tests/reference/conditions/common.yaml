@@ -1,0 +1,116 @@
+- title: Condition types of all operators
+  column: Type
+  entries:
+    Accepted: Whether the spec is valid. While it is `False`, an existing cluster is still reconciled with the last
+      accepted spec, if there is one.
+    Available: Whether the application serves requests. That means a quorum for etcd, green or yellow health for
+      Elasticsearch, and that all desired pods are available for Prometheus, Alertmanager and ThanosRuler.
+    Progressing: For etcd and Elasticsearch, `True` while the operator makes a change or waits for one. The reason says
+      which.
+    Degraded: For etcd and Elasticsearch, `True` when there is a fault, even if the cluster is still available.
+    AtRisk: Set to `True` when a PVC is being deleted. etcd also reports risky configurations here.
+    FieldsNotActedOn: Set to `True` when the spec has fields that have no effect. The message lists them.
+    SnapshotsSucceed: Whether the scheduled snapshots work. Only resources with a schedule have it.
+    DrillFailed: For etcd and Elasticsearch, `True` when the last restore drill failed. Only clusters with a drill have
+      it.
+    Succeeded: The result of a snapshot or restore resource. It is `Unknown` until the run has ended.
+- title: Reasons of all operators
+  entries:
+    Valid: The spec is accepted.
+    InvalidSpec: A field has an invalid value, or the API server rejects the StatefulSet that results from the spec. |
+      Correct the field that the message names.
+    NameTaken: An object that this resource needs belongs to another resource or was created by another tool. | Use
+      another name, or delete the other owner.
+    NameTooLong: The name is too long for the labels or object names that are derived from it. | Recreate the resource
+      with a shorter name.
+    NameNotUsable: The name is not valid as part of a Service or pod name. | Recreate the resource with lower-case
+      letters, digits and `-`, starting with a letter.
+    SecretMissing: A Secret that the spec refers to does not exist. | Create it in the namespace of the resource.
+    StorageShrinks: The requested volume size is smaller than the current one. | Restore the previous size. Volumes
+      cannot shrink.
+    GrowingVolumes: PVCs are being expanded.
+    VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
+      supports it, or restore the previous size.
+    PVCTerminating: A PVC is being deleted, and its data can be lost as soon as its pod stops. | Take a snapshot at
+      once, then follow [Data safety](../data-safety.md).
+    NotObserved: The operator cannot observe the application, so its health is `Unknown`. | Read the message and the
+      `Accepted` condition.
+    AwaitingImport: The resource was imported, and the operator waits a limited time for its PVCs, Secrets and
+      ConfigMaps to be imported too. | To continue without them, remove the annotation that the message names.
+    Applied: Objects were created or updated. As the reason of `Reconciled`, the configuration is applied.
+    Deleted: The operator deleted an object.
+    Invalid: The API server rejected an object as invalid. A request that RBAC, a quota or an admission policy denies is
+      usually reported as `Forbidden`. | Fix the cause that the event names. The operator retries.
+- title: Snapshots and restores
+  text: >-
+    These reasons appear on `Succeeded`, `SnapshotsSucceed` and `DrillFailed`, and in events. A one-time snapshot or a
+    restore in the phase `Failed` is not retried, so create a new one after you have fixed the cause.
+  entries:
+    Pending: The restore has not started. The message says what it waits for.
+    Starting: The snapshot Job is being created.
+    Running: The snapshot Job is running.
+    Restoring: The snapshot is being restored.
+    NoneYet: No snapshot or drill has finished yet.
+    Verified: The snapshot was stored and verified.
+    Restored: The restore or drill succeeded.
+    SnapshotTaken: A snapshot was stored (event).
+    SnapshotFailed: A scheduled snapshot failed (event), or Elasticsearch reports the snapshot as failed. | The message
+      gives the cause.
+    RetentionFailed: A snapshot was stored, but expired ones could not be deleted (event). | Check that the keys may
+      list and delete objects.
+    Failed: The run failed without a more specific reason. | Read the logs of the Job.
+    InvalidSchedule: The schedule of a snapshot or drill is not a valid cron expression. | Use a value such as `0 3 * *
+      *` or `@daily`.
+    DoesNotStart: The pod of the Job cannot start. | Describe the pod, and check its image, volumes and scheduling.
+    ClusterMissing: The cluster that the snapshot names does not exist. | Correct `spec.clusterName`, or create the
+      cluster.
+    ClusterInvalid: The spec of the cluster that the snapshot names cannot be read. | Check the conditions of that
+      cluster.
+    NoDestination: Neither the snapshot nor a schedule of its cluster has a destination. | Set `spec.destination`.
+    SnapshotMissing: No usable snapshot matches the source of the restore. | Check the bucket, prefix, key and time
+      limit.
+    AlreadyRestored: The same restore has already succeeded. It is blocked because it would overwrite newer data. |
+      Delete it, or set the annotation `triad.dev/run` to a new value to run it again.
+    Imported: The restore was imported by a backup tool and may have run before, so it is blocked. | Delete it, or set
+      the annotation `triad.dev/run` to a new value to run it.
+    BucketMissing: The bucket does not exist. | Create it. The operators never create buckets.
+    AccessDenied: The object store rejects the keys. | Check the Secret of the destination and the bucket policy.
+    CredentialsMissing: The Job has no complete S3 credentials. | Check the Secret of the destination.
+    EndpointUnreachable: The object store does not respond. | Check the endpoint, DNS and network policies.
+    StorageFull: The object store is full, or its quota is exceeded. | Free space, or keep fewer snapshots.
+    StorageError: The object store returned another error. | Read the message.
+    ObjectMissing: An object that the run needs is not in the bucket. | Check the key, or choose another snapshot.
+    PrefixTaken: The prefix or key holds snapshots of another cluster, or its owner record is unreadable. | Use another
+      prefix, or delete the owner record that the message names.
+    ChecksumMismatch: The size or checksum of the snapshot differs from the recorded one. | Take a new snapshot, or
+      restore another one.
+    VolumeTooSmall: The volume has too little free space for the snapshot. | Increase the volume size.
+    Interrupted: The pod of the Job was terminated before it finished.
+    ResultLost: The Job failed and left no result. | Read the logs and events of the Job.
+    ResultTooLarge: The result did not fit into the termination message of the pod. | Read the logs of the Job.
+    Unexpected: The Job failed with an unhandled error. | Report a bug, with the logs of the Job.
+- title: Certificates
+  text: The etcd and Elasticsearch operators report these reasons.
+  entries:
+    MakeAuthority: The operator creates the CA of the cluster (step).
+    RotateAuthority: The operator creates a new CA. Both CAs are trusted during the rotation (step).
+    DropAuthority: The operator removes the previous CA (step).
+    Certify: The operator issues new keys and certificates (step).
+    Trust: The operator updates the trusted CAs and keeps the certificates (step).
+    RotatingAuthority: The CA rotation waits until every pod trusts the new CA and serves a new certificate.
+    CertificateExpires: A certificate expires soon. | Renew it.
+    CertificateUnusable: A certificate in a Secret that you supplied cannot be used. | Replace it. The message says what
+      is wrong.
+    SecretTaken: A Secret that the operator needs to manage already exists and belongs to something else. | Delete or
+      rename that Secret.
+- title: Command-line errors
+  text: The `plan` and `why` commands print these reasons on standard error.
+  entries:
+    FileUnreadable: A file cannot be read. | Check the path and its permissions.
+    FileInvalid: A file is not YAML, or contains a malformed object. | Give every object `apiVersion`, `kind` and
+      `metadata.name`, and correct what the message names.
+    NothingToPlan: The files contain no resource of this operator. | Use the operator that serves the kind.
+    EnvironmentInvalid: An environment variable for the registry mirror or pull secrets is invalid. | Correct the
+      variable that the message names.
+    NotFound: No resource matches. | Check the name and `--namespace`.
+    Unreadable: The resources cannot be read from the API server. | Check the kubeconfig, connectivity and RBAC.

@@ -1,0 +1,195 @@
+- title: Elasticsearch condition types
+  column: Type
+  text: Except for `Encrypted`, each of these is present only while there is something to report.
+  entries:
+    Encrypted: Whether the cluster uses TLS.
+    Paused: Set to `True` while `spec.paused` is set. It is also the reason of `Progressing` then.
+    ElasticsearchStarts: Set to `False` when a node exits during startup.
+    NodesLetIn: Set to `False` when a node is too old to join.
+    NodesTakeShards: Set to `False` when a node was manually excluded from allocation.
+    MasterLossSurvivable: Set to `False` when the cluster cannot survive the loss of one master-eligible node.
+    VersionAsAsked: Set to `False` while a version change is blocked or waiting.
+    VersionTested: Set to `False` when the version is older than the oldest tested one.
+    ZonesFound: Set to `False` when a zone has no Kubernetes node.
+    StorageAsAsked: Reports that the requested StorageClass is not in use, or cannot be checked.
+    VolumesAsAsked: Set to `False` when a volume cannot be expanded to the requested size.
+    VolumesInUse: Set to `False` when an unused PVC may hold data that the cluster lacks.
+    DisksHaveRoom: Set to `False` when disks are nearly full.
+    MemoryMapped: Set to `False` when memory mapping is disabled.
+    CertificatesAsAsked: Set to `False` when a certificate is unusable or expires soon.
+    UsersAsAsked: Set to `False` when a user or role cannot be configured as specified.
+    CredentialsInSecrets: Set to `False` when a legacy resource contains credentials in plain text.
+- title: Elasticsearch rejected specs
+  text: These are reasons of `Accepted=False`.
+  entries:
+    VersionUnknown: The version is not a valid Elasticsearch or OpenSearch version. | Use a full version, such as
+      `8.19.0`.
+    VersionTooOld: The version is older than the oldest that the operator can run. | Use a newer version.
+    NoMasters: No node can be elected master. | Add master-eligible nodes, preferably three.
+    NoDataNodes: No node can hold ordinary indices. | Give a node set the role `data` or `data_content`.
+    RoleUnknown: This version does not have a requested node role. | Remove the role, or upgrade first.
+    RoleIncomplete: A node set has the role `voting_only` without `master`. | Add the role `master`.
+    DataRoleStays: Nodes that have held data would not start without the role `data` or `master`. | Revert the roles,
+      add a new node set, then remove the old one.
+    NamesCollide: Two node sets or zones result in the same name. | Rename one of them.
+    NameInvalid: A field does not contain a valid name. | Correct the field that the message names.
+    AmountInvalid: A resource quantity is invalid. | Use a value such as `512Mi`, `10Gi` or `500m`.
+    HeapTooLarge: The heap does not fit into the memory limit. | Set the heap to half of the limit.
+    SettingReserved: The configuration contains a setting that the operator manages. | Remove the setting.
+    SecurityNotPossible: This version or image does not support TLS and authentication. | Use another version, or set
+      `spec.tls.mode` to `Off`.
+    AuthNotPossible: Authentication is requested for a cluster without TLS. | Remove `spec.auth`, or use a cluster with
+      TLS.
+    ReclaimPolicyUnknown: The `volume-reclaim-policy` of a legacy resource is invalid. | Use `Delete` or `Retain`.
+    RunByAnotherOperator: The legacy operator created this cluster, and it is still running. | Migrate it. See [Legacy
+      API](../elasticsearch/legacy-api.md).
+- title: Elasticsearch normal operation
+  entries:
+    Answering: Every shard has a started copy.
+    AsExpected: The cluster is not degraded.
+    Running: The cluster matches the spec.
+    Creating: The cluster has not formed yet.
+    Forming: The first master-eligible nodes have not elected a master yet.
+    FormerClusterGoes: Objects of a deleted cluster with the same name are still being removed.
+    WaitingForPods: No pod is ready yet.
+    WaitingForNodes: Fewer nodes have joined than the spec requests.
+    NodesStart: Nodes are starting.
+    PodsNotReady: A node has joined, but its pod is not ready yet.
+    Rolling: Nodes are being restarted to apply a new pod template.
+    RestartUnderWay: A node is restarting.
+    Recovering: The next restart waits for shards to recover or relocate.
+    SnapshotRuns: The next restart waits for a running snapshot.
+    OthersFirst: A master-eligible node waits until other nodes are upgraded or have become master-eligible.
+    UpgradeWaits: The upgrade waits for a precondition, such as a snapshot or the migration of system indices.
+    Draining: Shards are moving off nodes.
+    WaitingForPodToGo: The pod of a removed node is terminating.
+    PasswordSpreads: The nodes have not loaded the new password of the operator yet.
+    SecureSettingsChanged: Secure settings are being written to the keystore.
+    SpecPaused: Reconciliation is paused by `spec.paused`.
+    ByTLS: Connections use TLS.
+    TurnedOff: TLS is disabled by `spec.tls.mode`.
+- title: Elasticsearch faults and risks
+  entries:
+    Yellow: Some replica shards are not allocated. | If it lasts, check `_cluster/allocation/explain`.
+    Red: Some shards have no started copy, so restarts and node removals are blocked. | Bring the missing nodes back, or
+      restore the affected indices.
+    NotAnswering: No node or no elected master responds. | Check the pods and network policies.
+    NoMaster: No master is elected. | Bring a majority of the master-eligible nodes back.
+    NoMasterElected: A majority of the master-eligible nodes has been running for a while without electing a master. |
+      If their volumes were lost, bring them back or restore a snapshot into a new cluster.
+    NothingToFormFrom: The nodes hold no cluster state, although this is not the first start. | If the PVCs hold nothing
+      that you need, delete the cluster and its PVCs and create it again.
+    NodesDown: A node has left the cluster. | If it lasts, check its pod.
+    NodesMissing: A node has not joined in the expected time, or its pod has a problem. | Check the events and logs of
+      the pod.
+    PodsDoNotStart: No pod is ready, and at least one cannot start. | Fix the cause in the message.
+    PodCannotEnd: A pod is stuck terminating on a Kubernetes node that does not respond. | Bring the node back. Only if
+      it is powered off, apply the out-of-service taint from the message.
+    SettingRefused: Elasticsearch exits during startup because of a setting. | Correct the setting that the message
+      names.
+    EndsAtStart: Elasticsearch exits during startup. | Read the message and the logs of the pod.
+    OlderThanTheOthers: A node of a removed node set is too old to join the upgraded cluster. | Add the node set to the
+      spec again.
+    NodeSetMissing: The PVC of a removed node set may hold data that the cluster lacks. | Add the node set to the spec
+      again.
+    DrainImpossible: The remaining nodes cannot take the shards, or an index is closed. | Follow the message. Add
+      capacity, lower the replica count, or revert the scale-down.
+    DrainStuck: Elasticsearch cannot move the remaining shards off a node. | Fix the allocation rule that the message
+      names.
+    LastMaster: A node is not removed because no other master-eligible node has joined. | Bring another one up.
+    MastersMissing: A master-eligible node is not removed while another one is missing. | Bring the missing node back.
+    LastShardCopy: A node is not restarted because it holds the only started copy of a replicated shard. | Check
+      `_cluster/allocation/explain`, or set `number_of_replicas` of the index to 0.
+    AllocationDisabled: Shard allocation was disabled manually, which blocks restarts. | Set
+      `cluster.routing.allocation.enable` to null.
+    ExcludedByHand: A node was manually excluded from allocation. | Remove the exclusion, or make room for its shards
+      elsewhere.
+    TooFewMasters: The cluster stops if one master-eligible node fails. | Run at least three.
+    NoMachineInZone: No Kubernetes node has the zone in its `topology.kubernetes.io/zone` label. | Correct the zones, or
+      add nodes there.
+    UpgradeRefused: There is no supported upgrade path to the requested version. | See the message and
+      [Upgrades](../elasticsearch/upgrades.md).
+    DowngradeRefused: The requested version is older than one that a node has run. | Revert `spec.version`. To go back,
+      restore a snapshot into a new cluster.
+    DeprecationsCritical: Critical deprecations block the major upgrade. | Resolve what `GET _migration/deprecations`
+      lists.
+    IndicesTooOld: Old indices block the major upgrade. | Reindex or delete them. For an upgrade to 9, a write block is
+      also enough.
+    FeatureMigrationFailed: The migration of system indices failed. | Check `GET _migration/system_features`, and retry
+      with `POST`.
+    OlderThanTested: The version is older than the oldest tested one. | Upgrade when you can.
+    LowWatermark: A volume is nearly full and cannot grow. | Raise `storage.maxSize`, add nodes, or delete indices.
+    FloodStage: Indices are read-only because a disk was nearly full. | Raise `storage.size`, add nodes, or delete
+      indices. Writes then resume automatically.
+    VolumesDoNotGrow: A volume expansion failed. | Check the events of the PVC.
+    StorageClassStays: The StorageClass of existing volumes cannot change. | Rename the node set too, which moves its
+      shards to new volumes.
+    ProvisionerMissing: The CSI driver for a legacy provisioner is missing, so new volumes use the default StorageClass.
+      | Install the driver if you need it.
+    StorageClassesNotReadable: The operator may not list StorageClasses or CSIDrivers, so it creates no StorageClass. |
+      Create the classes that the message lists.
+    NoPVCTerminating: No PVC is being deleted.
+    NotAllowed: Memory mapping is disabled, which can slow searches. | Raise `vm.max_map_count` on all Kubernetes nodes,
+      then set `spec.allowMmap`.
+    NotLetIn: The nodes respond, but reject the password of the operator. | If it lasts, see `PasswordRejected`.
+    PasswordRejected: The nodes still reject the user of the operator after they had time to load it. | Check that
+      `spec.config` keeps the file realm enabled, or delete the Secret that the message names.
+    PasswordMissing: A password Secret or its key is missing. Existing users keep their password. | Add it.
+    PrivilegeUnknown: A role has a privilege that the operator does not know. | Check its spelling.
+    KeptAsMade: The cluster keeps the TLS state that it was created with. | To change it, restore a snapshot into a new
+      cluster.
+    VersionWithout: This version or image has no TLS support, so connections use plain HTTP.
+    PlainText: A legacy resource contains credentials in plain text. | Remove them from the resource and rotate them.
+    NotActedOn: The fields that the message lists have no effect. | Remove them.
+- title: Elasticsearch snapshots and restores
+  entries:
+    ClusterStarts: The snapshot waits until the cluster has a keystore.
+    KeysMissing: The S3 keys are being added to the keystore.
+    PluginUnconfirmed: The S3 keys are added once every node has joined and has the `repository-s3` plugin.
+    PluginMissing: A node does not have the `repository-s3` plugin. | Use an image that includes it.
+    SecretIncomplete: The Secret of the destination has no usable S3 keys. | Add what the message names.
+    KeysNotRead: The nodes do not find the S3 keys in their keystore. | Check whether the image contains a keystore of
+      its own.
+    Busy: Another operation is using the repository. | Try again when it has finished.
+    ElasticsearchUnreachable: The Job cannot reach the cluster. | Check the cluster and network policies.
+    ElasticsearchRefused: Elasticsearch rejected a request of the Job. | Read its response in the message.
+    SnapshotPartial: Some shards are missing from the snapshot. | Fix the shards that the message lists, and take
+      another snapshot.
+    IndexExists: An open index has the name of one that is to be restored. | Delete it, or set `spec.rename`.
+    RestoreIncomplete: Some indices were not restored completely. | Check `_cluster/allocation/explain`. The message
+      names the safety snapshot, if there is one.
+    SafetySnapshotFailed: Nothing was restored because the safety snapshot failed. | Fix the cause, or set
+      `spec.skipSafetySnapshot` in a new restore.
+    FeatureStatesUnsupported: Feature states need Elasticsearch 7.12 or later. | Use `spec.indices` instead.
+- title: Elasticsearch steps
+  column: Step
+  entries:
+    ExcludeFromAllocation: Sets the nodes that shards must move off. Manual exclusions are kept.
+    ExcludeFromVoting: Removes a master-eligible node from the voting configuration.
+    ClearVotingExclusions: Clears the voting configuration exclusions.
+    EnableAllocation: Restricts shard allocation for a restart, or enables it again.
+    RetryAllocation: Retries shard allocations that have failed.
+    SetAwareness: Sets or resets the attribute for shard allocation awareness.
+    SetMinimumMasters: Sets `minimum_master_nodes` before version 7, or removes it afterwards.
+    MigrateFeatures: Migrates system indices for the next major version.
+    LetWriteAgain: Removes the read-only block that a full disk caused.
+    Flush: Flushes the indices before a restart.
+    RestartNode: Deletes a pod so that it starts from the current template.
+    ReplaceBrokenPod: Deletes a pod that never started successfully.
+    ReplaceShutOutNode: Deletes the pod of a node that the cluster does not admit.
+    LowerReplicas: Scales a StatefulSet down after its last nodes were drained.
+    GiveUpMasters: Deletes a StatefulSet of master-eligible nodes that never ran.
+    RenewStatefulSet: Deletes a StatefulSet in order to recreate it. Its pods keep running.
+    GrowClaim: Expands a PVC.
+    DeleteDrainedClaim: Deletes the PVC of a node that was drained and removed.
+    KeepClaim: Removes the mark that allows a PVC to be deleted.
+    KeepVolumes: Resets the `whenScaled` PVC retention policy that release 0.1.0 left on a StatefulSet.
+    RecordOnClaims: Copies the cluster record to the PVCs, which outlive its ConfigMap.
+    WriteUsers: Writes users, roles and password hashes to the Secret of the file realm.
+    CopyCertificate: Copies a certificate that you supplied to the Secret that the pods mount.
+    TellPods: Updates pods so that the kubelet refreshes their certificates and users at once.
+    SetSecretOwners: Adds or removes the owner references of Secrets.
+    KeepKeys: Updates the keystore with the current S3 keys and secure settings.
+    MoveKeys: Copies plain-text S3 keys from a legacy resource to a Secret.
+    AskForRestore: Creates the ElasticsearchRestore that a new cluster starts from.
+    CreateCluster: Creates the cluster from the template of a restore.

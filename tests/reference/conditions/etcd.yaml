@@ -1,0 +1,150 @@
+- title: etcd condition types
+  column: Type
+  text: Each of these is present only while it is `True`, and has a reason of the same name.
+  entries:
+    QuorumLost: So many members have lost their data that the rest cannot form a quorum. | Restore a snapshot, or allow
+      a rebuild from a survivor. See [Failure modes](../etcd/failure-modes.md).
+    DataLost: The data of all members is gone. | [Restore a snapshot](../etcd/restore.md).
+- title: etcd rejected specs
+  text: These are reasons of `Accepted=False`.
+  entries:
+    UnsupportedVersion: The operator does not support this etcd version. | Set `spec.version` to a supported 3.x
+      release.
+    ReservedLabel: The spec sets a pod label that the operator manages. | Remove the label.
+    ReservedVariable: The spec sets an environment variable that the operator manages. | Remove the variable.
+    AuthNotPossible: Authentication cannot be enabled with this version or TLS configuration. | See the message and
+      [Authentication](../etcd/authentication.md).
+    CertManagerMissing: The TLS mode is `CertManager`, but cert-manager is not installed. | Install cert-manager, or use
+      the mode `Own`.
+    VolumesWithTLS: Retained volumes belong to an earlier cluster with peer TLS, but the spec has none. | Set
+      `spec.tls.mode` to its previous value, or delete the PVCs to start empty.
+    RunByAnotherOperator: The cluster was created by coreos/etcd-operator and may still be running. | Migrate it with a
+      snapshot. See [Legacy APIs](../etcd/legacy-apis.md).
+    SelfHostedNotSupported: Self-hosted etcd is not supported. | Remove `spec.selfHosted`.
+    NoEndpoints: An EtcdBackup has no endpoints. | Set `spec.etcdEndpoints`.
+    StorageNotSupported: An EtcdBackup uses a storage type other than S3. | Set `spec.storageType` to `S3`.
+- title: etcd normal operation
+  entries:
+    QuorumAnswers: A quorum responds.
+    Healthy: No member is down.
+    Settled: The cluster matches the spec.
+    Paused: Reconciliation is paused by `spec.paused`.
+    Creating: The cluster is starting for the first time.
+    Starting: Pods that cannot start from an outdated template are being recreated.
+    MembersStarting: Some members have not responded since their first start.
+    WaitingForFormer: Objects of a deleted cluster with the same name are still being removed.
+    WaitingForCertificates: cert-manager has not issued the certificates yet.
+    Resizing: A member is being added or removed to reach `spec.size`.
+    Joining: A new member joins as a learner and catches up before it is promoted.
+    Replacing: A lost or corrupt member is being replaced, or an unmanaged member that never started is being removed.
+    Rolling: Members are restarted one at a time to apply a new pod template.
+    Upgrading: Members are moving to a newer version.
+    UpgradeWaits: The version change waits for a precondition, such as healthy members or a snapshot.
+    Downgrading: Members are moving to an older version.
+    RenewingStatefulSet: The StatefulSet is being recreated. Its pods keep running.
+    Authenticating: Users and roles are being updated.
+    Defragmenting: Members are defragmented one at a time.
+    MakingRoom: The operator compacts and defragments the database to clear a NOSPACE alarm.
+    Verifying: The snapshot for a restore is being selected and verified.
+    SafetySnapshot: A snapshot of the current data is being taken before a restore.
+    Stopping: All members are stopping for a restore.
+    TidyingUp: The data from before the restore is being removed from the volumes.
+    Rebuilding: The cluster is being rebuilt from a surviving member after quorum loss.
+    QuorumBack: The quorum returned, so the rebuild was cancelled.
+    Waiting: An EtcdBackup has not taken its snapshot yet.
+- title: etcd faults and risks
+  entries:
+    NoLeader: No leader responds. | Check the pods and the network between them.
+    MembersDown: Some members do not respond, or the cluster has fewer voters than desired. | If it lasts, check the
+      pods and their nodes.
+    WaitingForMembers: No quorum responds, but the volumes may still hold the data, so the operator waits. | Fix what
+      keeps the pods from starting.
+    QuorumAtRisk: A member is not removed because that would endanger the quorum. | Bring the other members back.
+    RestartWouldLoseData: A pod is not restarted because data that the cluster needs would be lost with it. | Add
+      members if storage is ephemeral. For a PVC that is being deleted, see `PVCTerminating`.
+    LearnerStuck: A new member failed to join several times. The operator retries at the time in the message. | Check
+      the logs and the volume of its pod.
+    RollStalled: A pod does not become healthy with the new template, so the rollout has stopped. | Correct or revert
+      the edit.
+    UpgradeStalled: A pod does not become healthy with the new version, so the upgrade has stopped. | Correct
+      `spec.version`, or revert it if the message offers that.
+    UpgradeRefused: The requested version cannot be reached safely, or the image runs another version. | Correct
+      `spec.version`. See [Upgrades](../etcd/upgrades.md).
+    Alarm: etcd has raised an alarm and rejects writes. | If it lasts, see `status.alarms` and
+      [Maintenance](../etcd/maintenance.md).
+    NoSpace: The database has reached its quota, and automatic remediation is off or did not help. | Raise
+      `spec.etcd.quotaBackend` or delete keys. If `healNoSpace` is off, also run `etcdctl alarm disarm`.
+    VolumeFull: The volume of a member is full. | Raise `spec.storage.size`.
+    CorruptionUnclear: The data of the members differs, and no majority agrees. | Compare them with `etcdctl endpoint
+      hashkv`, or restore a snapshot.
+    ForeignData: A pod serves the data of another cluster. | If you restored that data manually, delete the ConfigMap
+      `<name>-members` to adopt it.
+    ForeignMember: The member list contains a member that the operator does not manage. | If it is not needed, remove it
+      with `etcdctl member remove`.
+    OperatorDenied: Authentication was enabled manually, and the operator has no access. | Run `etcdctl --user root auth
+      disable`, then use `spec.auth`.
+    PasswordMissing: A password Secret lacks the key that `spec.auth` refers to. | Add the key.
+    InvalidPermission: A role has a permission without a valid key range. | Set `key`, and a `rangeEnd` that sorts after
+      it.
+    RestoreFailed: The snapshot that the cluster should start from cannot be selected or verified. | Fix the source that
+      the message names.
+    RebuildFailed: The Job that rebuilds the cluster from a survivor failed. | Read its logs, or restore a snapshot.
+    TidyingFailed: The data from before a restore could not be removed from a volume. | Read the logs of the Job.
+    DataRolledBack: A restore or rebuild may have discarded writes (event). The message gives the revisions.
+    EphemeralStorage: The data is in emptyDir volumes, and is lost if a majority of the pods is deleted at once. | Use
+      persistent storage for data that you need.
+    EvenSize: An even number of members tolerates no more failures than one member fewer. | Use an odd `spec.size`.
+    VersionDiffers: The image runs another version than `spec.version` says. | Set `spec.version` to the version of the
+      image.
+    UnknownVersion: The version is newer than any that the operator was tested with.
+    DataAtRisk: This etcd release can lose or corrupt data when a member is killed. | Upgrade to the release that the
+      message names.
+    NotSupportedYet: The fields that the message lists have no effect. | Remove or revert them.
+- title: etcd snapshot and restore failures
+  entries:
+    EtcdUnreachable: No member responds to the Job, or the restored member does not serve. | Check the cluster, network
+      policies and the logs of the Job.
+    NoQuorum: No member that responds has a leader, so a snapshot could miss acknowledged writes. | Restore the quorum
+      first.
+    EtcdRefused: etcd denied the snapshot request. | Check the client certificate and its permissions.
+    TLSSecretInvalid: The client TLS Secret is incomplete. | Add the keys that the message lists.
+    StreamCut: The snapshot stream ended early. | If it recurs, check the logs of the member.
+    NotAnEtcdSnapshot: The object is not an etcd database. | Check the key.
+    SnapshotTooNew: The snapshot comes from a newer minor version than the cluster runs. | Restore it with the version
+      that took it.
+    SnapshotTooOld: The snapshot is more than one minor version older than the cluster. | Restore it with the version
+      that took it, then upgrade.
+    DrillDiffers: The revision or hash of the restored data differs from that of the snapshot. | Take a new snapshot,
+      and do not rely on this one.
+    RestoreNotPending: A pod started for a restore that the member record does not list as pending.
+    NotRestored: The new cluster started from retained volumes instead of the snapshot. | Create another EtcdRestore to
+      overwrite them.
+    NameDiffers: A legacy EtcdRestore does not have the name of its cluster. | Make `metadata.name` and
+      `spec.etcdCluster.name` equal.
+    NotServed: The source of a legacy EtcdRestore is unsupported or invalid. | Use an S3 source.
+- title: etcd steps
+  column: Step
+  entries:
+    AddLearner: Adds a member as a non-voting learner.
+    PromoteMember: Promotes a learner that has caught up.
+    RemoveMember: Removes a member from the cluster.
+    MoveLeader: Transfers leadership to another member.
+    RestartMember: Deletes the pod of a member so that it starts from the current template.
+    EnableDowngrade: Starts the downgrade of the cluster to the previous minor version.
+    CancelDowngrade: Cancels a downgrade.
+    TurnLog: Advances the Raft log past v2 API entries before a version change.
+    Compact: Discards the history before a revision.
+    Defragment: Defragments one member, which serves no requests meanwhile.
+    Disarm: Clears an alarm whose cause is fixed.
+    GrowClaim: Expands a PVC.
+    MakeRootPassword: Generates the password of the root user.
+    ChangeAuth: Updates users and roles, and enables or disables authentication.
+    SetSecretOwner: Adds or removes the owner reference of a Secret.
+    CreateCluster: Creates the cluster from the template of a restore.
+    ConfirmNoVolume: Checks with the API server that no member ever had a volume.
+    ConfirmNothingLeft: Checks that no member record, StatefulSet or PVC of an earlier cluster exists.
+    ConfirmClaimsStay: Checks that the PVCs of the affected pods are not being deleted.
+    ConfirmRestore: Checks that the restore has not started and that no other one is running.
+    ConfirmStopped: Checks that the members have stopped.
+    ConfirmLoss: Checks that the data and the quorum are really lost before a rebuild.
+    ConfirmVolume: Checks that the survivor still has the PVC that it was selected for.

@@ -1,0 +1,19 @@
+# CamelCase strings in the source that are neither a condition type, a reason nor a step.
+# The kinds and enum values of the CRDs need no entry.
+condition statuses and event fields: ["True", "False", Unknown, Normal, Warning, Act, Configure]
+status values: [Follower, Leader, Learner, Unreachable, Forcing, OneAtATime, Restart, Upgrade, Reason]
+internal API errors: [Changed, Gone, Unauthorized, Unmet]
+Kubernetes: [
+  ConfigMap, CronJob, Deployment, Job, Node, PersistentVolumeClaim, Pod, Secret, StatefulSet, All, Always, Background,
+  ContainerCannotRun, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
+]
+schemas and HTTP: [Items, Length, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
+etcd: [
+  AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,
+  RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole,
+]
+Elasticsearch: [
+  Elasticsearch, OpenSearch, ConnectException, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,
+  UnknownHostException,
+]
+Prometheus: [Underscores, VectorSelector]

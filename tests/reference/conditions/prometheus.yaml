@@ -1,0 +1,132 @@
+- title: Prometheus condition types
+  column: Type
+  entries:
+    Reconciled: Whether the spec is applied to a Prometheus, PrometheusAgent, Alertmanager or ThanosRuler. It is
+      `Unknown` while the operator waits.
+    ConfigurationComplete: Whether every selected monitor, rule and AlertmanagerConfig is part of the configuration.
+    Configured: Whether an Alertmanager has the base configuration that its spec refers to.
+    SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
+      `triad.dev/last-accepted-spec`.
+    Possible: Whether a PrometheusSnapshot can be taken from its Prometheus.
+- title: Prometheus rejected specs
+  text: These are reasons of `Accepted=False`.
+  entries:
+    UnsupportedVersion: The version is not supported, or lacks a feature that the spec uses. | Use the version that the
+      message names.
+    DowngradeNotPossible: The older version could not read the data, or would start with the wrong retention. | Follow
+      the steps in the message. See [Upgrades](../prometheus/upgrades.md).
+    ArgumentTaken: An additional argument is one that the operator sets. | Use the corresponding spec field instead.
+    ConfigurationTooLarge: The compressed configuration does not fit into a Secret. | Select fewer resources, or divide
+      them among several instances.
+    WouldDeleteVolumes: A new volume name would recreate the StatefulSet and delete its PVCs. | First set
+      `spec.persistentVolumeClaimRetentionPolicy.whenDeleted` to `Retain` in a separate edit.
+    OutdatedSpec: The last accepted spec is older than the one that prometheus-operator applied, so it is not used as a
+      fallback. | Correct the current spec.
+- title: Prometheus workloads
+  entries:
+    AllPodsReady: All desired pods are available.
+    SomePodsNotReady: Only some of the desired pods are available. | If it lasts, check the events and logs of the other
+      pods.
+    NoPodReady: No pod is available. | If it lasts, check the events and logs of the pods.
+    Annotated: The last accepted spec is recorded.
+    SpecRejected: The last edit is not applied. | See the `Accepted` condition.
+    Paused: Reconciliation is paused by `spec.paused`.
+    Recreating: A StatefulSet is being recreated because an immutable field changed.
+    RollingShards: Further shards are updated when all pods of the current shard are ready.
+    PodsKept: Pods adopted from prometheus-operator keep their template until an edit changes it.
+    ConfigurationUnmanaged: No monitor selector is set, so the operator generates no configuration. | Write the
+      configuration Secret yourself, or set a selector.
+    AsWritten: The Alertmanager uses the base configuration that you supplied.
+    NothingLeftOut: Every selected resource is part of the configuration.
+    SomeLeftOut: Selected resources were skipped for different reasons. | See the message, and the events of those
+      resources.
+    NoPVCTerminating: No PVC is being deleted.
+    NotActedOn: The fields that the message lists have no effect. | Remove them.
+- title: Prometheus configuration errors
+  text: >-
+    The operator skips a selected monitor, rule or AlertmanagerConfig that has one of these errors, and reports it on
+    `ConfigurationComplete`. An error in the spec of the workload itself rejects that spec. In both cases, correct the
+    field that the message names.
+  entries:
+    ReferenceMissing: A referenced Secret, ConfigMap, key or AlertmanagerConfig does not exist.
+    InvalidReference: A reference to a Secret or ConfigMap is incomplete or ambiguous.
+    FileAccessDenied: A monitor refers to a file although `arbitraryFSAccessThroughSMs.deny` is set.
+    ConflictingCredentials: Several mutually exclusive credentials are set.
+    InvalidAuthorization: The authorization or OAuth 2.0 settings are invalid.
+    InvalidTLS: The TLS settings are inconsistent, for example a certificate without a key.
+    InvalidProxy: The proxy settings are inconsistent.
+    InvalidHeader: An HTTP header is reserved or invalid.
+    InvalidURL: A URL is invalid.
+    InvalidScheme: The scheme is neither `http` nor `https`.
+    InvalidDuration: A duration is invalid. A valid one is `5m`.
+    InvalidTimeout: The scrape timeout is longer than the scrape interval.
+    InvalidLimit: A limit is out of range.
+    InvalidNumber: A number is out of range.
+    InvalidLabelName: A label name is invalid or reserved.
+    InvalidNames: The name validation or escaping scheme is invalid.
+    InvalidRegex: A regular expression is invalid.
+    InvalidRelabeling: A relabeling rule is invalid.
+    InvalidSelector: A selector is invalid, or the Prometheus version does not support its mechanism.
+    InvalidDiscovery: A service discovery is invalid, or the Prometheus version does not support it.
+    InvalidScrapeProtocol: A scrape protocol is unknown or listed twice.
+    InvalidScrapeConfig: An additional scrape configuration is malformed.
+    InvalidScrapeClass: The scrape classes are inconsistent, for example several are the default.
+    UnknownScrapeClass: The Prometheus does not define the requested scrape class.
+    UnknownVariable: A value contains a `$(NAME)` variable that the config reloader cannot expand.
+    InvalidProber: The prober URL of a Probe is not a host with an optional port.
+    NoTargets: A Probe has neither static nor Ingress targets.
+    InvalidRemote: A remote write or remote read entry is invalid.
+    InvalidOTLP: The OTLP settings are invalid for this Prometheus version.
+    InvalidTracing: The tracing settings are invalid.
+    InvalidRuleGroup: A rule group has an invalid name or setting.
+    InvalidRule: A rule is neither a valid recording rule nor a valid alerting rule.
+    InvalidExpression: A PromQL expression is invalid.
+    InvalidTemplate: A template in a label or annotation is invalid. On a PrometheusRestore, `spec.template` is invalid.
+    InvalidAnnotation: An annotation name is invalid.
+    NotConfined: The enforced namespace label cannot be added to an expression. Simplify the expression.
+    InvalidReceiver: An Alertmanager receiver is invalid.
+    UnsupportedReceiver: A receiver or one of its fields needs a newer Alertmanager.
+    InvalidRoute: An Alertmanager route is invalid, for example because its receiver does not exist.
+    InvalidMatcher: An Alertmanager matcher is invalid.
+    InvalidTimeInterval: An Alertmanager time interval is invalid.
+    InvalidYAML: Configuration that you supplied as YAML cannot be parsed or merged.
+    TooLarge: The output for one resource does not fit into a Secret or ConfigMap. Split the resource.
+    NotUnderstood: The operator failed to process the resource. Report this as a bug.
+- title: Prometheus snapshots and restores
+  entries:
+    NothingInTheWay: Snapshots can be taken.
+    Taken: The snapshots of all shards were stored.
+    PodsNotReady: The snapshot waits for a ready replica of every shard.
+    PrometheusMissing: The Prometheus does not exist, or its spec cannot be read. | Check `spec.prometheusName`.
+    AdminAPIOff: The admin API is disabled. | Set `spec.enableAdminAPI` on the Prometheus, which restarts its pods.
+    ListensLocally: The Prometheus listens only on localhost. | Unset its `spec.listenLocal`.
+    NoVolume: The Prometheus has no PVC that a Job could mount. | Set its `spec.storage.volumeClaimTemplate`.
+    VolumeNotShared: The volumes are `ReadWriteOncePod`, so a Job cannot mount them. | Use `ReadWriteOnce`.
+    PrometheusUnreachable: The Job cannot reach the replica. | Check the pod and network policies.
+    SnapshotRefused: Prometheus rejected the snapshot request. | Read its response in the message.
+    NoSamplesYet: The Prometheus has no samples yet. | Try again after it has scraped a target.
+    NotItsVolume: The snapshot is not on the volume that the Job mounted. | Check for overrides of the data directory or
+      its mount.
+    SnapshotChanged: A file changed during the upload. | Take another snapshot.
+    GaveWay: The Job stopped because Prometheus is down and may need its volume on another node. | Try again when
+      Prometheus is running.
+    SourceMissing: The source of the restore cannot be resolved yet. | Check `spec.source`.
+    PrometheusExists: A restore creates a new Prometheus, but the name is in use. | Use another `spec.prometheusName`.
+    VolumeNotEmpty: The target volume already contains data. | Restore under another name, or delete the PVC.
+    OtherShards: The snapshots have another number of shards. | Set `spec.template.shards` to that number.
+    NotBlocks: The object is not an archive of Prometheus blocks. | Check the key.
+- title: Prometheus steps
+  column: Step
+  entries:
+    ReadReferences: Reads the Secret and ConfigMap keys that the configuration refers to.
+    CreateConfiguration: Creates an empty configuration Secret for you to manage.
+    TellVerdicts: Reports on monitors and rules whether they were accepted or skipped.
+    RefreshPods: Updates pods so that the kubelet refreshes their mounted files at once.
+    GrowClaim: Expands a PVC.
+    CreateClaim: Creates a PVC for a restore.
+    ConfirmClaims: Checks with the API server that no PVC is being deleted.
+    PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.
+    ResumeRollout: Resumes a paused rollout.
+    KeepPods: Records that an adopted StatefulSet keeps its pod template.
+    DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
+    CreateCluster: Creates the Prometheus from the template of a restore.

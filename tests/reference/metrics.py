@@ -27,9 +27,9 @@ class _EveryValue(dict[str, float]):
 def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
     """The name, type, labels and help of one operator's metrics. The registry is global, so use a new process."""
     import_module(f"{package}.operator")
-    core = import_module("common.control.metrics")
-    core.FIGURES.show(("kind", "namespace", "name"), _EveryValue(any=0.0))  # it omits families without samples
-    for collector in core.REGISTRY._collector_to_names:
+    for collector in import_module("common.control.metrics").REGISTRY._collector_to_names:
+        if update := getattr(collector, "update", None) or getattr(collector, "show", None):
+            update(("kind", "namespace", "name"), _EveryValue(any=0.0))  # it omits families without samples
         for family in () if isinstance(collector, ProcessCollector) else collector.collect():
             if family.name.startswith("triad_etcd_") and package != "etcd_operator":
                 continue

@@ -81,6 +81,10 @@ format: venv ## Format the code and apply ruff's fixes
 	$(BIN)/ruff check --fix-only --quiet .
 	$(BIN)/ruff format .
 
+.PHONY: docs
+docs: venv ## Regenerate the pages under docs/reference
+	$(BIN)/python -m tests.reference
+
 .PHONY: unit
 unit: venv ## Run the unit tests, which need no cluster or network
 	$(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)

@@ -57,7 +57,7 @@ RELEASE = (
     Stage("installation", "make install-test", ("tests/installation",)),
     Stage("upgrade", "make upgrade-test", ("tests/upgrade",)),
     Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three")),
-    _e2e("etcd-clusters", "etcd", "etcd coreos_cases healing maintenance forward"),
+    _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward"),
     _e2e("etcd-backup-security", "etcd", "snapshots restore tls auth data_safety"),
     _e2e("etcd-upgrades", "etcd", "upgrade legacy_versions figures"),
     _e2e("es-clusters", "es", "clusters extras"),

@@ -5,13 +5,18 @@ import dataclasses
 import importlib
 import inspect
 import json
+import re
 import sys
 from pathlib import Path
 from typing import TypeVar
 
 import msgspec
 
-OPERATOR_MODULES = ("api", "observation", "observe", "analyze", "act", "client", "operator")
+# The modules of docs/reference/python.md, and where 0.1.0 had them.
+PUBLIC = re.compile(
+    r"common/.*|\w+/(api/.*|operator|server/act"
+    r"|(controllers/prometheus/)?(observation|observe|analyze|act|client)(/cluster)?)"
+)
 
 
 def parameters(function):
@@ -68,7 +73,7 @@ def _defined(path):
 def surface():
     for path in sorted([*Path().glob("common/**/*.py"), *Path().glob("*_operator/**/*.py")]):
         parts = path.with_suffix("").parts
-        if parts[0] == "common" or parts[1] in OPERATOR_MODULES:
+        if PUBLIC.fullmatch("/".join(parts)):
             module = importlib.import_module(".".join(parts).removesuffix(".__init__"))
             public = {name: getattr(module, name) for name in _defined(path) if not name.startswith("_")}
             names = {name: describe(value) for name, value in public.items() if not isinstance(value, TypeVar)}

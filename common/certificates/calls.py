@@ -1,4 +1,4 @@
-"""What is done about the certificates that an operator makes. desk.py carries it out; a plan shows no key."""
+"""Certificate operations that a plan can contain. Issuer executes them, so a plan never includes a key."""
 
 from __future__ import annotations
 
@@ -6,21 +6,18 @@ from common.control.plan import Call
 
 
 class TlsCall(Call, frozen=True):
-    """What desk.Desk carries out."""
+    """Base class of the calls that Issuer executes."""
 
 
 class MakeAuthority(TlsCall, frozen=True):
-    """Make the authority of a cluster, where there is none.
-
-    What nodes trust by then stays trusted: an authority that was deleted is taken over from.
-    """
+    """Create the cluster's CA. If it replaces a deleted CA, the certificates that pods already trust stay trusted."""
 
     secret: str
     trust: int
 
 
 class RotateAuthority(TlsCall, frozen=True):
-    """Make a new authority beside the present one. Both are trusted from then on, the former still certifies."""
+    """Add a new CA. Both are trusted, and the previous one keeps issuing until every pod trusts the new one."""
 
     secret: str
     from_key_id: str
@@ -28,25 +25,25 @@ class RotateAuthority(TlsCall, frozen=True):
 
 
 class DropAuthority(TlsCall, frozen=True):
-    """Trust the newest authority alone."""
+    """Remove the previous CA from the trust bundle."""
 
     secret: str
     keep_key_id: str
 
 
 class Certify(TlsCall, frozen=True):
-    """New keys and certificates."""
+    """Issue new keys and certificates."""
 
     secrets: tuple[str, ...]
     parts: tuple[str, ...]
     instead_of: tuple[str, ...]
-    """Fingerprints of those that were seen; empty where there was none."""
+    """Fingerprints of the certificates to replace; an empty string for one that does not exist yet."""
     by_newest: bool = True
-    """False while nodes do not trust the newest authority yet: then by the former."""
+    """Whether the newest CA signs. The previous CA signs until every pod trusts the newest."""
 
 
 class Trust(TlsCall, frozen=True):
-    """Put the authorities that are trusted now beside certificates that stay."""
+    """Update the CA bundle in certificate Secrets without reissuing the certificates."""
 
     secrets: tuple[str, ...]
     parts: tuple[str, ...]

@@ -1,4 +1,4 @@
-"""Making authorities and certificates. Slow enough (a key, a signature) to be done off the event loop."""
+"""Generates CAs and certificates. Key generation and signing block, so call these functions in a thread."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ if TYPE_CHECKING:
     from cryptography import x509
     from cryptography.hazmat.primitives.asymmetric.ec import EllipticCurvePrivateKey
 
-CA_LIFETIME_SECONDS = 10 * 365 * 86400.0  # seconds
+CA_LIFETIME_SECONDS = 10 * 365 * 86400.0
 
 
 def generate_ca(name: str, now: float, lifetime: float = CA_LIFETIME_SECONDS) -> KeyPair:
-    """An authority of its own, which certifies leaves only. `now` in seconds since the epoch."""
+    """Generate a self-signed CA that can issue only leaf certificates. `now` is a Unix timestamp."""
     from cryptography import x509
 
     key = _new_key()
@@ -28,7 +28,7 @@ def generate_ca(name: str, now: float, lifetime: float = CA_LIFETIME_SECONDS) ->
 
 
 def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float) -> KeyPair:
-    """A new key and its certificate. It never outlives the authority, without which it is worth nothing."""
+    """Generate a key and a certificate that expires no later than its CA."""
     from cryptography import x509
     from cryptography.hazmat.primitives.serialization import load_pem_private_key
     from cryptography.x509.oid import ExtendedKeyUsageOID
@@ -46,9 +46,9 @@ def issue_certificate(ca: KeyPair, subject: Subject, now: float, lifetime: float
         builder = builder.add_extension(
             x509.SubjectAlternativeName([_subject_alt_name(name) for name in subject.names]), critical=False
         )
-    known_by = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
+    issuer_key_id = issuer.extensions.get_extension_for_class(x509.SubjectKeyIdentifier).value
     builder = builder.add_extension(
-        x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(known_by), critical=False
+        x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(issuer_key_id), critical=False
     )
     return _sign(builder, key, signer)  # type: ignore[arg-type]
 
@@ -60,7 +60,7 @@ def _subject_alt_name(name: str) -> x509.GeneralName:
 
 
 def _new_key() -> EllipticCurvePrivateKey:
-    """P-256: a thousandth of the time that an RSA key takes, and every TLS library knows it."""
+    """Generate a P-256 key, which every TLS library supports and which is about 1,000 times faster than RSA."""
     from cryptography.hazmat.primitives.asymmetric import ec
 
     return ec.generate_private_key(ec.SECP256R1())

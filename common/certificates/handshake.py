@@ -1,4 +1,4 @@
-"""Which certificates nodes really present: read off the wire, since a file that was renewed is not yet one in use."""
+"""Checks by TLS handshake which certificates pods serve, because a pod may not have loaded a renewed file yet."""
 
 from __future__ import annotations
 
@@ -17,9 +17,7 @@ HANDSHAKE_TIMEOUT_SECONDS = 2.0
 async def pods_with_stale_certificates(
     addresses: Mapping[str, str], leaves: Mapping[str, ObservedCertificate], ports: Mapping[str, int]
 ) -> tuple[str, ...]:
-    """Pods that present another certificate than the Secrets hold, at any of the `ports` by what a certificate is for,
-    or that cannot be asked.
-    """
+    """Return the pods that are unreachable or serve an outdated certificate. `ports` is keyed like `leaves`."""
     desired = {port: leaves[part].fingerprint for part, port in ports.items() if part in leaves}
     targets = [(pod, address, port) for pod, address in addresses.items() for port in desired]
     found = await asyncio.gather(*(served_fingerprint(address, port) for _, address, port in targets))
@@ -30,10 +28,9 @@ async def pods_with_stale_certificates(
 
 
 async def served_fingerprint(address: str, port: int, client_pair: KeyPair | None = None) -> str | None:
-    """Fingerprint of the certificate that is presented at a port; None where there is no answer.
+    """Return the fingerprint of the certificate served on a port, or None if the handshake fails.
 
-    With `shown`, None also where the server does not admit who shows that certificate: the one proof that it trusts an
-    authority, since a file that was changed is not yet one that was read.
+    With `client_pair`, a successful handshake also proves that the server has loaded and trusts that pair's CA.
     """
     try:
         async with asyncio.timeout(HANDSHAKE_TIMEOUT_SECONDS):
@@ -48,14 +45,14 @@ async def served_fingerprint(address: str, port: int, client_pair: KeyPair | Non
 
 
 def _context(client_pair: KeyPair | None) -> ssl.SSLContext:
-    """Nothing is trusted and nothing is sent. With TLS 1.3 a server shows its certificate before it asks for one."""
+    """Return a context that verifies nothing. A TLS 1.3 handshake completes even without a client certificate."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname = False
     context.verify_mode = ssl.CERT_NONE
     if client_pair is None:
         return context
-    context.maximum_version = ssl.TLSVersion.TLSv1_2  # with 1.3 the handshake ends before the server has looked
-    memory = os.memfd_create("pair")  # the standard library reads keys from files only; this one is on no disk
+    context.maximum_version = ssl.TLSVersion.TLSv1_2  # a 1.3 handshake ends before the server verifies the client
+    memory = os.memfd_create("pair")  # ssl loads keys only from files; this keeps the key off the disk
     try:
         os.write(memory, client_pair.certificate + client_pair.key)
         context.load_cert_chain(f"/proc/self/fd/{memory}")

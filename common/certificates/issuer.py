@@ -1,7 +1,7 @@
-"""Carries out what is decided about certificates: reads the Secrets as they are now, makes keys, writes.
+"""Executes certificate calls: reads the current Secrets, generates keys in a thread, and writes the result.
 
-A Secret is created only where there is none, and changed only in the state that was read, so that no two writers undo
-each other and a step that was cut off can be taken again. Keys are made in a thread: they take the loop's time.
+Every write is a create or has a resourceVersion precondition, so writers cannot overwrite each other and an interrupted
+step can be retried.
 """
 
 from __future__ import annotations
@@ -27,14 +27,14 @@ from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
 
 PREVIOUS_CA_CERTIFICATE, PREVIOUS_CA_KEY = "former.crt", "former.key"
-"""In the authority's Secret while another takes over from it."""
+"""Keys that the CA Secret has only during a rotation."""
 
 SecretBuilder = Callable[[str, Mapping[str, str], Mapping[str, str]], dict[str, Any]]
-"""From name, annotations and data to the whole Secret, with the operator's labels and owner."""
+"""Builds a Secret manifest with the operator's labels and owner from a name, annotations and data."""
 
 
 class Issuer:
-    """Does one call for one cluster."""
+    """Executes the certificate calls of one cluster."""
 
     def __init__(
         self, operator: str, key: Key, resource: CustomResource, desired: DesiredCertificates,
@@ -49,7 +49,7 @@ class Issuer:
         self._client = client
 
     async def do(self, call: TlsCall) -> None:
-        """Carry it out. Raises Conflict where things are not (any more) as it was decided on."""
+        """Execute a call. Raises Conflict if a Secret has changed since the call was planned."""
         match call:
             case MakeAuthority():
                 await self._create_ca(call)
@@ -65,7 +65,7 @@ class Issuer:
                 ca = await self._read_ca()
                 await asyncio.gather(*(self._update_trust(ca, name) for name in call.secrets))
             case _:
-                raise TypeError(f"there is no call {type(call).__name__} about certificates")
+                raise TypeError(f"Unknown certificate call {type(call).__name__}")
 
     async def _create_ca(self, call: MakeAuthority) -> None:
         present = await self._read(call.secret)
@@ -80,10 +80,10 @@ class Issuer:
         await self._write_ca(call.secret, None, pair, [*trusted, pair.certificate], call.trust, "")
 
     async def _restore_annotations(self, present: Secret, call: MakeAuthority) -> None:
-        """There is one, of which the caches do not know yet; or somebody took its annotations away."""
+        """Handle an existing CA Secret that is not cached yet or whose annotations were removed."""
         owner = present.metadata.controller
         if owner is not None and owner.uid != self._resource.metadata.uid:
-            raise _conflict(call.secret)  # an earlier cluster's, which is about to go
+            raise _conflict(call.secret)  # it belongs to a deleted cluster and will be garbage collected
         if secret_annotations.parse_ca(present.metadata.annotations) is None:
             trusted = [present.data[CA_BUNDLE]]
             await self._write_ca(call.secret, present, _key_pair(present), trusted, call.trust, "")
@@ -126,13 +126,13 @@ class Issuer:
             secret_annotations.ca_annotations(parse_certificate(pair.certificate), ids, trust, request),
         )
 
-    async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, instead_of: str) -> None:
+    async def _issue(self, ca: Secret, by_newest: bool, name: str, part: str, replaces: str) -> None:
         subject = self._desired.subjects[part]
         previous = KeyPair(ca.data.get(PREVIOUS_CA_CERTIFICATE, b""), ca.data.get(PREVIOUS_CA_KEY, b""))
         signer = _key_pair(ca) if by_newest or not previous.key else previous
-        # Of a new cluster nothing is known: then creating it is the test whether there is one all the same.
-        before = await self._read(name) if instead_of or self._is_cached(name) else None
-        if before is not None and before.metadata.annotations.get(secret_annotations.FINGERPRINT, "") != instead_of:
+        # Skip the read for a new cluster: the create fails with a conflict if the Secret exists after all.
+        before = await self._read(name) if replaces or self._is_cached(name) else None
+        if before is not None and before.metadata.annotations.get(secret_annotations.FINGERPRINT, "") != replaces:
             raise _conflict(name)
         pair = await asyncio.to_thread(issue_certificate, signer, subject, self._world.now, self._desired.life)
         data = {CERTIFICATE: pair.certificate, KEY: pair.key, CA_BUNDLE: ca.data[CA_BUNDLE]}
@@ -189,4 +189,4 @@ def _trust_revision(ca: Secret) -> int:
 
 
 def _conflict(name: str) -> Conflict:
-    return Conflict(409, "Changed", f"the Secret {name} changed meanwhile")
+    return Conflict(409, "Changed", f"Secret {name} changed after it was observed")

@@ -7,22 +7,22 @@ from collections.abc import Iterator, Mapping
 from msgspec import Struct, field
 
 EXPIRY_WARNING_SECONDS = 30 * 86400.0
-"""Seconds before the end of a certificate of a long life from which on it is news; of a shorter one, a sixth of it."""
+"""How long before expiry to warn. For short-lived certificates, the last sixth of the lifetime applies instead."""
 
 
 class ObservedCA(Struct, frozen=True, kw_only=True):
-    """The authority that the operator made for a cluster, from its Secret's annotations."""
+    """A CA that the operator manages, as described by the annotations of its Secret."""
 
     key_id: str
-    """Of the newest one, which is to certify."""
+    """Key ID of the newest CA."""
     trusted: tuple[str, ...]
-    """Key IDs of all that are trusted: two while one takes over from the other."""
+    """Key IDs of all trusted CAs. There are two during a rotation."""
     trust: int
-    """Goes up whenever `trusted` changes."""
+    """Trust revision, incremented whenever `trusted` changes."""
     not_before: float
     not_after: float
     rotation: str = ""
-    """The request that the newest one was made for."""
+    """Value of the rotation annotation when the newest CA was created."""
 
 
 class ObservedCertificate(Struct, frozen=True, kw_only=True):
@@ -33,35 +33,34 @@ class ObservedCertificate(Struct, frozen=True, kw_only=True):
     not_before: float = 0.0
     not_after: float = 0.0
     issuer: str = ""
-    """Key ID of the authority that certified it."""
+    """Key ID of the issuing CA."""
     fingerprint: str = ""
     subject: str = ""
-    """Digest of the subject that it was made for, where the operator made it."""
+    """Subject.digest of a certificate that the operator issued."""
     trust: str = ""
-    """Which authorities stand beside it: their revision, or a digest of those in a user's Secret."""
+    """Identifies the Secret's CA bundle: the trust revision, or the bundle's digest for a user-provided Secret."""
 
 
 class ObservedCertificates(Struct, frozen=True, kw_only=True):
-    """The certificates of one cluster at one moment, by what they are for."""
+    """The CA and the leaf certificates of one cluster. Leaves are keyed by purpose."""
 
     authority: ObservedCA | None = None
     leaves: Mapping[str, ObservedCertificate] = field(default_factory=dict)
     stale: tuple[str, ...] = ()
-    """Pods that still present another certificate than their Secrets hold, or could not be asked; looked at only while
-    one authority takes over from another."""
+    """Pods that serve an outdated certificate or are unreachable. Checked only during a CA rotation."""
 
     @property
     def rotating(self) -> bool:
-        """One authority takes over from another."""
+        """Whether a CA rotation is in progress."""
         return self.authority is not None and len(self.authority.trusted) > 1
 
     @property
     def expires(self) -> float:
-        """When the first of them does, in seconds since the epoch; 0 where none is known."""
+        """The earliest expiry as a Unix timestamp, or 0 if none is known."""
         return min((end for _, end in self._validity_periods()), default=0.0)
 
     def expires_soon(self, now: float) -> bool:
-        """One is nearer to its end than any that renews by itself ever comes."""
+        """Whether a certificate is so close to expiry that automatic renewal should already have replaced it."""
         return any(
             now >= max(end - EXPIRY_WARNING_SECONDS, end - (end - begin) / 6) for begin, end in self._validity_periods()
         )
@@ -74,33 +73,30 @@ class ObservedCertificates(Struct, frozen=True, kw_only=True):
 
 
 class RotationContext(Struct, frozen=True, kw_only=True):
-    """How things stand around the certificates of one cluster."""
+    """The cluster state that certificate rules depend on."""
 
     now: float
-    """Seconds since the epoch."""
+    """Unix timestamp."""
     notes: Mapping[str, str]
-    """Annotations of the resource, by which a person asks for another authority."""
+    """Annotations of the custom resource, which can request a CA rotation."""
     all_trust: bool
-    """Every node trusts all authorities that are to be trusted now."""
+    """Whether every pod has loaded the current CA bundle."""
     at_rest: bool
-    """Nothing else is under way that a change of authority could disturb."""
+    """Whether the cluster has no operation in progress that a CA rotation could disrupt."""
     trust_before: str = ""
-    """The last known revision of what is trusted, for when the authority was deleted."""
+    """The last known trust revision, from which counting continues if the CA Secret was deleted."""
 
 
 class CertificateInfo(Struct, frozen=True, kw_only=True):
-    """What a certificate says."""
+    """The parsed fields of an X.509 certificate. Times are Unix timestamps."""
 
     common_name: str
     names: tuple[str, ...]
     not_before: float
-    """Seconds since the epoch."""
     not_after: float
     fingerprint: str
-    """Of the certificate itself."""
     key_id: str
-    """Of its key."""
     issuer_key_id: str
-    """Of the key that signed it; empty where it does not say."""
+    """The authority key identifier, or an empty string if the extension is missing."""
     certifies: bool
-    """It is an authority's."""
+    """Whether this is a CA certificate."""

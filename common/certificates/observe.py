@@ -1,4 +1,4 @@
-"""Seeing certificates: those that an operator made by their annotations, a user's by the certificate itself."""
+"""Observes managed certificates through their Secrets' annotations, and user-provided ones by parsing them."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ from common.resources.kind import CustomResource
 
 
 class ManagedCertificates(Struct, frozen=True, kw_only=True):
-    """What there is of the certificates that the operator makes."""
+    """The existing CA and certificates that the operator manages."""
 
     authority: ObservedCA | None = None
     leaves: Mapping[str, ObservedCertificate] = field(default_factory=dict)
     taken: tuple[str, ...] = ()
-    """Secrets of the names that it needs, which are somebody else's."""
+    """Names of required Secrets that exist but do not belong to this cluster."""
 
 
 def observe_managed(
     key: Key, resource: CustomResource, desired: DesiredCertificates, labels: Mapping[str, str], world: World
 ) -> ManagedCertificates:
-    """From the caches. `labels` are those of the operator's Secrets for this cluster."""
+    """Observe the managed certificates from the cache. `labels` identify the Secrets of this cluster."""
     names = (desired.authority, *desired.secrets.values())
     found = {name: world.store(SECRET).get(key.namespace, name) for name in names}
     existing = {name: secret.metadata for name, secret in found.items() if secret is not None}
@@ -38,7 +38,7 @@ def observe_managed(
     usable = {
         name: meta.annotations
         for name, meta in existing.items()
-        # One of an earlier cluster of the name goes as soon as the garbage collector comes to it.
+        # Ignore Secrets of a deleted cluster with the same name: they will be garbage collected.
         if name not in taken and (meta.controller is None or meta.controller.uid == resource.metadata.uid)
     }
     return ManagedCertificates(
@@ -53,7 +53,7 @@ def observe_managed(
 
 
 def observe_provided(secret: Secret, keys: SecretKeys) -> ObservedCertificate:
-    """The certificate in a user's Secret. Raises Unreadable, which says what is wrong with it."""
+    """Parse and validate the certificate in a user-provided Secret. Raises InvalidCertificate."""
     info = parse_certificate(secret.data[keys.certificate])
     check_key_pair(secret.data[keys.certificate], secret.data[keys.key])
     return ObservedCertificate(

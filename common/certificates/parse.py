@@ -1,4 +1,4 @@
-"""Reading certificates: who, by whom, until when. Never a key, but to see that it belongs to its certificate."""
+"""Parses certificates. A private key is loaded only to check that it matches its certificate."""
 
 from __future__ import annotations
 
@@ -15,21 +15,21 @@ E = TypeVar("E", bound="x509.ExtensionType")
 
 
 class InvalidCertificate(ValueError):
-    """No certificate, or no key, or not those of each other; the message says which, and shows nothing of them."""
+    """A certificate or key is unreadable, or they do not match. The message never quotes either."""
 
 
 def parse_certificate(pem: bytes) -> CertificateInfo:
-    """Of the first certificate in the text. Raises Unreadable."""
+    """Parse the first certificate in PEM data. Raises InvalidCertificate."""
     return _info(_load_all(pem)[0])
 
 
 def parse_chain(pem: bytes) -> tuple[CertificateInfo, ...]:
-    """Of every certificate in the text, in its order. Raises Unreadable for one that cannot be read, and for none."""
+    """Parse all certificates in order. Raises InvalidCertificate if there are none or one is malformed."""
     return tuple(_info(certificate) for certificate in _load_all(pem))
 
 
 def merge_bundles(pems: Iterable[bytes]) -> bytes:
-    """All certificates in these texts, each once, in their order."""
+    """Concatenate PEM bundles in order, without duplicates."""
     from cryptography.hazmat.primitives.serialization import Encoding
 
     found: dict[str, bytes] = {}
@@ -40,24 +40,24 @@ def merge_bundles(pems: Iterable[bytes]) -> bytes:
 
 
 def bundle_digest(pem: bytes) -> str:
-    """Of the set of certificates in a text: order, comments and white space are no difference."""
-    prints = sorted({info.fingerprint for info in parse_chain(pem)})
-    return hashlib.sha256(",".join(prints).encode()).hexdigest()[:16]
+    """Return a digest of a bundle's certificates that ignores their order, comments and whitespace."""
+    fingerprints = sorted({info.fingerprint for info in parse_chain(pem)})
+    return hashlib.sha256(",".join(fingerprints).encode()).hexdigest()[:16]
 
 
 def check_key_pair(certificate: bytes, key: bytes) -> None:
-    """Raises Unreadable where the key is not that of the certificate."""
+    """Raise InvalidCertificate unless the key matches the certificate."""
     from cryptography.hazmat.primitives.serialization import Encoding, PublicFormat, load_pem_private_key
 
     try:
         private = load_pem_private_key(key, None)
     except (ValueError, TypeError) as error:
         raise InvalidCertificate(
-            f"the key cannot be read ({type(error).__name__}); it must be PEM, without a password"
+            f"the key cannot be read ({type(error).__name__}); it must be in PEM format and unencrypted"
         ) from None
     form = (Encoding.DER, PublicFormat.SubjectPublicKeyInfo)
     if private.public_key().public_bytes(*form) != _load_all(certificate)[0].public_key().public_bytes(*form):
-        raise InvalidCertificate("the key is not that of the certificate")
+        raise InvalidCertificate("the key does not match the certificate")
 
 
 def _load_all(pem: bytes) -> list[x509.Certificate]:
@@ -66,7 +66,7 @@ def _load_all(pem: bytes) -> list[x509.Certificate]:
     try:
         return x509.load_pem_x509_certificates(pem)
     except ValueError:
-        raise InvalidCertificate("there is no certificate (PEM) in it, or one that cannot be read") from None
+        raise InvalidCertificate("a PEM certificate is missing or malformed") from None
 
 
 def _info(certificate: x509.Certificate) -> CertificateInfo:

@@ -1,7 +1,7 @@
-"""What has to be done about a cluster's authority and certificates now. Pure.
+"""Pure rules for issuing and renewing certificates and for rotating a cluster's CA.
 
-Trust comes first and goes last. While one authority takes over from another, nodes trust both before anybody shows a
-certificate of the new one, and none is left that shows one of the old one before that is no longer trusted.
+During a rotation, every pod trusts both CAs before any pod serves a certificate from the new one. The previous CA is
+removed only after no pod serves a certificate from it.
 """
 
 from __future__ import annotations
@@ -13,24 +13,25 @@ from common.certificates.spec import DesiredCertificates, renewal_time
 from common.control.plan import Step
 
 RENEWAL_CHECK_SECONDS = 3600.0
-"""Seconds between looks at certificates where nothing else is done for a cluster."""
+"""Requeue interval that lets an otherwise idle cluster renew its certificates."""
 CA_OVERLAP_SECONDS = 24 * 3600.0
-"""Seconds for which the former authority stays trusted after all nodes show certificates of the new one: for clients
-that hold copies."""
+"""How long the previous CA stays trusted after all certificates are reissued, so that clients can
+update their copies.
+"""
 FIRST_TRUST_REVISION = "1"
 
 
 def certificate_steps(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> tuple[Step, ...]:
-    """All of it, in order."""
+    """Return the steps for the CA, followed by those for the leaf certificates."""
     return (*_ca_steps(desired, observed, context), *_leaf_steps(desired, observed, context))
 
 
 def may_remove_previous_ca(
     desired: DesiredCertificates, observed: ObservedCertificates, context: RotationContext
 ) -> bool:
-    """Nobody needs the former authority any more: all nodes show certificates of the newest, and clients had time."""
+    """Whether all pods serve certificates from the new CA, and the overlap period has ended or was waived."""
     ca = observed.authority
     if ca is None or not observed.rotating or not context.all_trust or observed.stale:
         return False
@@ -48,18 +49,18 @@ def _ca_steps(
     if present is None:
         before = context.trust_before
         trust = int(before) + 1 if before.isdecimal() else int(FIRST_TRUST_REVISION)
-        return (Step(MakeAuthority(secret, trust), "the cluster needs an authority of its own"),)
+        return (Step(MakeAuthority(secret, trust), "Creating the cluster's CA"),)
     if may_remove_previous_ca(desired, observed, context):
-        return (Step(DropAuthority(secret, present.key_id), "nobody shows a certificate of the former authority"),)
+        return (Step(DropAuthority(secret, present.key_id), "Removing the previous CA, which is no longer in use"),)
     why = "" if observed.rotating or not context.at_rest else _rotation_reason(context, present)
     return (Step(RotateAuthority(secret, present.key_id, _rotation_request(context)), why),) if why else ()
 
 
 def _rotation_reason(context: RotationContext, present: ObservedCA) -> str:
     if _rotation_request(context) not in ("", present.rotation):
-        return f"{secret_annotations.ROTATE_CA} asks for a new authority"
-    over = context.now >= renewal_time(present.not_before, present.not_after)
-    return "two thirds of the authority's life are over" if over else ""
+        return f"Rotating the CA as requested by annotation {secret_annotations.ROTATE_CA}"
+    due = context.now >= renewal_time(present.not_before, present.not_after)
+    return "Rotating the CA after two thirds of its lifetime" if due else ""
 
 
 def _leaf_steps(
@@ -76,7 +77,7 @@ def _leaf_steps(
         found.append(Step(Certify(tuple(desired.secrets[p] for p in renewed), renewed, before, by_newest), why))
     if retrusted and observed.authority is not None:
         call = Trust(tuple(desired.secrets[p] for p in retrusted), retrusted, observed.authority.trust)
-        found.append(Step(call, "the authorities that are trusted changed"))
+        found.append(Step(call, "Updating the bundle of trusted CAs"))
     return tuple(found)
 
 
@@ -85,18 +86,18 @@ def _issue_reason(
 ) -> str:
     leaf, ca = observed.leaves.get(part), observed.authority
     if leaf is None:
-        return "a certificate is not there"
+        return "Issuing missing certificates"
     if ca is None:
-        return ""  # what is there stays good until there is one again
+        return ""  # keep the existing certificate until there is a CA again
     if leaf.subject != desired.subjects[part].digest:
-        return "a certificate's names changed"
+        return "Reissuing certificates whose names changed"
     if context.now >= renewal_time(leaf.not_before, leaf.not_after) and not _expires_with_ca(leaf, ca):
-        return "two thirds of a certificate's life are over"
-    return "a certificate is another authority's" if by_newest and leaf.issuer != ca.key_id else ""
+        return "Renewing certificates after two thirds of their lifetime"
+    return "Reissuing certificates with the current CA" if by_newest and leaf.issuer != ca.key_id else ""
 
 
 def _expires_with_ca(leaf: ObservedCertificate, ca: ObservedCA) -> bool:
-    """No certificate outlives its authority: near its end a new one would be no better, and be made again and again."""
+    """Whether renewal is pointless: a certificate cannot outlive its CA, so it would be renewed in a loop."""
     return 0 < ca.not_after <= leaf.not_after
 
 

@@ -1,4 +1,4 @@
-"""Annotations of the Secrets that the operator makes: what decisions rest on, so that none needs a key to be read."""
+"""Annotations of managed certificate Secrets, which let rules decide without reading any private key."""
 
 from __future__ import annotations
 
@@ -14,15 +14,15 @@ KEY_ID, TRUSTED_KEY_IDS, TRUST_REVISION = f"{PREFIX}key-id", f"{PREFIX}trusted-k
 ISSUER, FINGERPRINT, SUBJECT = f"{PREFIX}issuer-key-id", f"{PREFIX}fingerprint", f"{PREFIX}subject"
 ROTATION = f"{PREFIX}rotation"
 LEAF_ANNOTATIONS = frozenset({NOT_BEFORE, NOT_AFTER, ISSUER, FINGERPRINT, SUBJECT})
-"""What stays as it is with a certificate that stays."""
+"""Annotations that describe the certificate itself and are kept when only the CA bundle changes."""
 ROTATE_CA = f"{PREFIX}rotate-authority"
-"""Annotation of the resource: another value asks for a new authority."""
+"""Annotation on the custom resource. Each new value requests a CA rotation."""
 REMOVE_PREVIOUS_CA = f"{PREFIX}drop-former-authority"
-"""Annotation of the resource: the value of that request ends the time in which the former one is trusted as well."""
+"""Annotation on the custom resource. Setting it to the value of ROTATE_CA ends the overlap period early."""
 
 
 def ca_annotations(info: CertificateInfo, trusted: tuple[str, ...], trust: int, rotation: str) -> dict[str, str]:
-    """The annotations of an authority's Secret."""
+    """Return the annotations of a CA Secret."""
     return {
         **_validity(info), KEY_ID: info.key_id, TRUSTED_KEY_IDS: ",".join(trusted),
         TRUST_REVISION: str(trust), ROTATION: rotation,
@@ -30,7 +30,7 @@ def ca_annotations(info: CertificateInfo, trusted: tuple[str, ...], trust: int, 
 
 
 def leaf_annotations(info: CertificateInfo, subject: str, trust: int) -> dict[str, str]:
-    """The annotations of a certificate's Secret."""
+    """Return the annotations of a leaf certificate's Secret."""
     return {
         **_validity(info), ISSUER: info.issuer_key_id, FINGERPRINT: info.fingerprint, SUBJECT: subject,
         TRUST_REVISION: str(trust),
@@ -38,7 +38,7 @@ def leaf_annotations(info: CertificateInfo, subject: str, trust: int) -> dict[st
 
 
 def parse_ca(annotations: Mapping[str, str]) -> ObservedCA | None:
-    """What the annotations say; None where somebody took them away, and it has to be read anew."""
+    """Parse the annotations of a CA Secret. Return None if they are missing and must be restored from its data."""
     if KEY_ID not in annotations or not annotations.get(TRUST_REVISION, "").isdecimal():
         return None
     return ObservedCA(
@@ -52,7 +52,7 @@ def parse_ca(annotations: Mapping[str, str]) -> ObservedCA | None:
 
 
 def parse_leaf(annotations: Mapping[str, str]) -> ObservedCertificate:
-    """What the annotations say; without them it counts as expired, and is made anew."""
+    """Parse the annotations of a leaf Secret. A certificate without them counts as expired and is reissued."""
     return ObservedCertificate(
         not_before=_parse_time(annotations, NOT_BEFORE),
         not_after=_parse_time(annotations, NOT_AFTER),

@@ -1,4 +1,4 @@
-"""Under which keys of a Secret a certificate stands, and the volume that brings it to a container."""
+"""The data keys of a certificate Secret, and the volume that mounts it."""
 
 from __future__ import annotations
 
@@ -8,11 +8,11 @@ from typing import Any
 from msgspec import Struct
 
 CERTIFICATE, KEY, CA_BUNDLE = "tls.crt", "tls.key", "ca.crt"
-"""Names of the files in a container, whatever their keys in the Secret are called."""
+"""File names inside the container, regardless of the keys in the Secret."""
 
 
 class SecretKeys(Struct, frozen=True):
-    """The keys of a Secret under which one certificate stands."""
+    """The Secret keys that hold a certificate, its private key and the CA bundle."""
 
     certificate: str = CERTIFICATE
     key: str = KEY
@@ -20,27 +20,26 @@ class SecretKeys(Struct, frozen=True):
 
     @property
     def all(self) -> tuple[str, str, str]:
-        """In the order in which they are named to people."""
+        """All three keys, in the order that messages list them."""
         return self.certificate, self.key, self.authorities
 
 
 STANDARD_KEYS = SecretKeys()
-"""Kubernetes' own names."""
 
 
 def find_keys(accepted: Sequence[SecretKeys], present: Collection[str]) -> SecretKeys | None:
-    """Under which keys a Secret holds a certificate; None where none of the accepted three are complete."""
+    """Return the first accepted set of keys that the Secret contains completely, or None."""
     return next((keys for keys in accepted if all(k in present for k in keys.all)), None)
 
 
 def missing_keys(accepted: Sequence[SecretKeys], present: Collection[str]) -> str:
-    """What to tell of a Secret that holds none of them completely: the keys that the nearest one lacks."""
+    """Return the keys that the closest accepted set lacks, formatted for a message."""
     nearest = max(accepted, key=lambda keys: sum(k in present for k in keys.all))
     return ", ".join(k for k in nearest.all if k not in present)
 
 
 def certificate_volume(name: str, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, Any]:
-    """The volume of one certificate. Not by subPath: such a mount never sees a renewed certificate."""
+    """Return the volume for a certificate. Do not mount it with subPath, which never receives renewals."""
     paths = zip(keys.all, STANDARD_KEYS.all, strict=True)
     return {
         "name": name,

@@ -10,11 +10,11 @@ import msgspec
 from msgspec import Struct
 
 MAX_COMMON_NAME_LENGTH = 64
-"""Characters (RFC 5280, ub-common-name)."""
+"""The limit ub-common-name of RFC 5280."""
 
 
 class KeyPair(Struct, frozen=True):
-    """A certificate and its key (PEM). Its representation shows neither."""
+    """A certificate and its private key in PEM format. repr() hides both."""
 
     certificate: bytes
     key: bytes
@@ -24,48 +24,45 @@ class KeyPair(Struct, frozen=True):
 
 
 class Subject(Struct, frozen=True, kw_only=True):
-    """Whom a certificate is for."""
+    """The identity and usages of a certificate."""
 
     common_name: str
     names: tuple[str, ...] = ()
-    """Names and addresses that it is reached by; a name may begin with `*.`."""
+    """Subject alternative names: IP addresses and DNS names, which may start with `*.`."""
     server: bool = False
     client: bool = False
 
     @property
     def digest(self) -> str:
-        """Tells one subject from another, so that a certificate can be compared with what is wanted without its key."""
+        """A hash that shows whether a certificate was issued for this subject, without reading its Secret's data."""
         return hashlib.sha256(msgspec.json.encode(self)).hexdigest()[:16]
 
 
 def renewal_time(not_before: float, not_after: float) -> float:
-    """When to renew, in seconds since the epoch: after two thirds of its life.
-
-    So that a third of it is left to notice that renewing fails. cert-manager and the kubelet do so at the same share.
-    """
+    """Return the Unix timestamp at two thirds of the lifetime, which leaves time to notice a failing renewal."""
     return not_before + (not_after - not_before) * 2 / 3
 
 
 class DesiredCertificates(Struct, frozen=True, kw_only=True):
-    """The certificates that the operator makes for one cluster."""
+    """The certificates that the operator issues for one cluster."""
 
     authority: str
-    """Secret of the cluster's own authority."""
+    """Name of the CA Secret."""
     common_name: str
-    """Of the authority, for people who look at a certificate. Two of one name are told apart by their keys' IDs."""
+    """Common name of the CA. It is informational: CAs are identified by key ID."""
     secrets: Mapping[str, str]
-    """Secret of each certificate, by what it is for."""
+    """Secret names, keyed by the certificate's purpose."""
     subjects: Mapping[str, Subject]
-    """Whom each is for."""
+    """Subjects, keyed like `secrets`."""
     life: float
-    """Seconds for which a certificate is good."""
+    """Lifetime of a leaf certificate in seconds."""
 
 
-BACKDATE_SECONDS = 300.0  # seconds; clocks differ, and a certificate from the future is refused
+BACKDATE_SECONDS = 300.0  # tolerates clock skew, since peers reject a certificate that is not yet valid
 
 
 def is_ip_address(name: str) -> bool:
-    """An IP address, which a certificate holds in another form than a name."""
+    """Whether the name is an IP address, which needs a different SAN type than a DNS name."""
     try:
         ip_address(name)
     except ValueError:
@@ -74,6 +71,6 @@ def is_ip_address(name: str) -> bool:
 
 
 def matches_hostname(name: str, certified: tuple[str, ...]) -> bool:
-    """A certificate for these names is good for the name: RFC 6125, as Go and BoringSSL check it."""
+    """Whether a certificate for the `certified` names is valid for `name` (RFC 6125, as in Go and BoringSSL)."""
     rest = name.partition(".")[2]
     return name in certified or (bool(rest) and f"*.{rest}" in certified)

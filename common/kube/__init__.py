@@ -1,1 +1,1 @@
-"""Talking to the Kubernetes API: client, informers, server-side apply, lease."""
+"""Access to the Kubernetes API: client, informers, server-side apply and leader election."""

@@ -19,10 +19,8 @@ from common.kube.store import Store
 
 log = logging.getLogger(__name__)
 
-UNWATCHED_TTL_SECONDS = 600.0  # seconds for which an object that nothing watches is taken to be as it was applied
-MAX_CACHED_OBJECTS = (
-    20_000  # objects of which it is remembered that they are as wanted; more than any one operator owns
-)
+UNWATCHED_TTL_SECONDS = 600.0  # how long an unwatched object is assumed to be unchanged
+MAX_CACHED_OBJECTS = 20_000  # exceeds what a single operator is expected to own
 
 OWN_API_GROUP = "data.triad.dev/"
 
@@ -33,7 +31,7 @@ _BODY = msgspec.json.Decoder(RawObject)
 async def apply(
     client: Client, manifest: Manifest, live: RawObject | None, field_manager: str, store: Store[Any] | None = None
 ) -> bool:
-    """Make it so unless `live` already is; the answer goes into the store. True where a request was made."""
+    """Apply the manifest unless `live` matches it, and cache the response. Return whether a request was sent."""
     desired = with_applied_hash(manifest)
     if not differs(desired, live):
         return False
@@ -44,20 +42,17 @@ async def apply(
 
 
 class _InSync(msgspec.Struct, frozen=True):
-    """What is known of one object, so that a look at an unchanged one costs a hash and a few comparisons.
-
-    Manifests themselves are not kept: those of some thousand objects are more than all else that the process holds.
-    """
+    """Records that an object matches its manifest. Only the hash is kept, because manifests would dominate memory."""
 
     digest: str
     live: RawObject | None
-    """The live object that was found to be as wanted; identity counts, a store never changes an object in place."""
+    """The matching object. It is compared by identity, since a store never mutates an object."""
     until: float
-    """When to look again although nothing was seen to change (monotonic); for objects that nothing watches."""
+    """Monotonic time after which an unwatched object must be read again."""
 
 
 class _ToleratedDrift(msgspec.Struct, frozen=True):
-    """Differences that stay after an apply."""
+    """Differences that remain after an apply."""
 
     uid: str
     digest: str
@@ -65,12 +60,12 @@ class _ToleratedDrift(msgspec.Struct, frozen=True):
 
 
 class Applier:
-    """Applies manifests for one operator, and knows which need it.
+    """Applies the manifests of one operator and tracks which objects are in sync.
 
-    Some differences stay, whatever is applied: a mutating webhook or another owner has the last word on a field. Asking
-    for it again at every look would be a war that nobody wins, so such a field is reported once and then left alone,
-    until the manifest changes or yet another field differs.
-    Objects that nothing watches are read before they are applied, and then trusted for ten minutes.
+    A mutating webhook or another field manager can override a field on every apply. Such a field is logged once and
+    then tolerated, until the manifest changes or another field differs.
+
+    Unwatched objects are read before they are applied, and then assumed to be unchanged for ten minutes.
     """
 
     def __init__(
@@ -90,14 +85,14 @@ class Applier:
             store.on_change.append(partial(self._forget, resource))
 
     def _forget(self, resource: Resource, old: Any, new: Any) -> None:
-        """A deleted object is of no more use, and nobody may ever ask for its name again."""
+        """Drop the entries of a deleted object, whose name may never be used again."""
         if new is None:
             object_key = resource, old.metadata.namespace, old.metadata.name
             self._in_sync.pop(object_key, None)
             self._drift.pop(object_key, None)
 
     def needed(self, manifest: Manifest) -> bool:
-        """True where `apply` would make a request. Makes none itself."""
+        """Whether `apply` would send a request. This check uses only the caches."""
         object_key, desired = _object_key(manifest), with_applied_hash(manifest)
         store = self._stores.get(object_key[0])
         if store is None:
@@ -105,13 +100,13 @@ class Applier:
         return not self._is_in_sync(object_key, desired, store.get(object_key[1], object_key[2]))
 
     def creates(self, manifest: Manifest) -> bool:
-        """True where its object is watched, and was not seen."""
+        """Whether the object's kind is watched and the object is not in the cache."""
         resource, namespace, name = _object_key(manifest)
         store = self._stores.get(resource)
         return store is not None and store.get(namespace, name) is None
 
     def adopts(self, manifest: Manifest) -> bool:
-        """True where applying it gives an existing object an owner that it does not have."""
+        """Whether applying the manifest would add an owner to an existing object."""
         resource, namespace, name = _object_key(manifest)
         store = self._stores.get(resource)
         live = None if store is None else store.get(namespace, name)
@@ -119,14 +114,14 @@ class Applier:
         return live is not None and not owners <= {owner.uid for owner in live.metadata.owner_references}
 
     async def apply(self, manifest: Manifest) -> bool:
-        """Make it so. True where something was written, False where it already is so."""
+        """Apply the manifest unless the object is in sync. Return whether anything was written."""
         object_key, desired = _object_key(manifest), with_applied_hash(manifest)
         resource, namespace, name = object_key
         store = self._stores.get(resource)
         if store is None and self._was_recently_applied(object_key, desired):
             return False
         if self._client is None:
-            raise RuntimeError("there is no cluster to apply to")
+            raise RuntimeError("Cannot apply a manifest without an API client")
         if store is None:
             live = await self._client.get_as(resource, namespace or None, name, RawObject)
         else:
@@ -143,9 +138,10 @@ class Applier:
         return True
 
     async def _create(self, client: Client, object_key: ObjectKey, desired: Manifest) -> bytes:
-        """Apply what was not seen. Watches show our own objects alone: a user may have a Service of that name, in use.
+        """Apply an object that is not in the cache. Raises NameTaken.
 
-        Only a conflict tells of it, so that a new object costs no more than its apply. Raises Taken.
+        Watches select only the operator's objects, so a user's object may already have this name. An unforced apply
+        detects that through a conflict, without an extra read for every new object.
         """
         resource, namespace, name = object_key
         try:
@@ -169,8 +165,8 @@ class Applier:
         known = self._in_sync.get(object_key)
         if known is not None and known.live is live and known.digest == digest:
             return True
-        kept = self._drift.get(object_key)
-        allowed = kept.paths if kept and (kept.uid, kept.digest) == (live.metadata.uid, digest) else frozenset()
+        drift = self._drift.get(object_key)
+        allowed = drift.paths if drift and (drift.uid, drift.digest) == (live.metadata.uid, digest) else frozenset()
         if any(path not in allowed for path in differences(desired, live)):
             return False
         self._mark_in_sync(object_key, digest, live)
@@ -195,7 +191,7 @@ class Applier:
         if paths:
             self._drift[object_key] = _ToleratedDrift(live.metadata.uid, digest, paths)
             log.warning(
-                "another owner or a webhook keeps fields different from what is applied",
+                "Another field manager or a webhook overrides applied fields",
                 extra={
                     "kind": object_key[0].kind,
                     "object": f"{object_key[1]}/{object_key[2]}",
@@ -215,21 +211,22 @@ def _digest(desired: Manifest) -> str:
 
 
 def _is_adoptable(desired: Manifest, found: ObjectMeta) -> bool:
-    """It belongs to the same resource: an operator before this one may have made it. Or to none, and was applied.
+    """Whether an existing object may be taken over.
 
-    Under the names of a type that came with another operator stands that one's work, or what it would have replaced.
+    It may if it has the same owner, or if it has no controller and triad applied it. For a kind that triad took over
+    from another operator, having no controller is enough: that operator created the object or would have replaced it.
     """
     owners = desired["metadata"].get("ownerReferences", ())
     if not {owner["uid"] for owner in owners}.isdisjoint(owner.uid for owner in found.owner_references):
         return True
-    of_others = any(not owner["apiVersion"].startswith(OWN_API_GROUP) for owner in owners)
-    return found.controller is None and (of_others or APPLIED_HASH in found.annotations)
+    foreign_owner = any(not owner["apiVersion"].startswith(OWN_API_GROUP) for owner in owners)
+    return found.controller is None and (foreign_owner or APPLIED_HASH in found.annotations)
 
 
 def _has_other_controller(desired: Manifest, observed: ObjectMeta) -> bool:
-    """The clusters `a` and `a-client` both want a Service `a-client`, and would take it from each other for ever.
+    """Whether a resource of another kind or name controls the object. UIDs are ignored, so leftovers are adopted.
 
-    What is left of an earlier resource of the same name is taken over.
+    Otherwise, the clusters `a` and `a-client` would keep taking the Service `a-client` from each other.
     """
     owners = {(o["kind"], o["name"]) for o in desired["metadata"].get("ownerReferences", ()) if o.get("controller")}
     return (
@@ -250,25 +247,22 @@ def _object_key(manifest: Manifest) -> ObjectKey:
 
 
 DRY_RUN_SUFFIX = "-triad-dry-run"
-"""The name itself is taken as yet. Nobody may have the other either: it would be taken for a change of that object, and
-refused for ever."""
+"""The real name is still in use, and a dry run against any existing object would be validated as an update."""
 MAX_DRY_RUN_PREFIX_LENGTH = 63 - len(DRY_RUN_SUFFIX)
 IGNORED_DRY_RUN_ERRORS = ("exceeded quota", "does not support dry run")
-"""What an answer has in it that is about the rehearsal alone: the one that goes makes room for the next; and webhooks
-of before admissionregistration.k8s.io/v1 may not know what a dry run is."""
+"""Errors that affect only the dry run: deleting the old object frees its quota, and webhooks older than
+admissionregistration.k8s.io/v1 may not support dry runs.
+"""
 
 
 async def dry_run_create(client: Client, manifest: Manifest, field_manager: str) -> None:
-    """Have it validated and admitted, and not made. Raises Forbidden or Invalid where it would be refused.
-
-    Source: Kubernetes, "API concepts: dry-run".
-    """
+    """Run validation and admission for a new object without storing it. Raises Forbidden or Invalid."""
     metadata = manifest["metadata"]
     name = metadata["name"]
     other = f"{name[:MAX_DRY_RUN_PREFIX_LENGTH].rstrip('-.')}{DRY_RUN_SUFFIX}"
     try:
         await client.apply({**manifest, "metadata": {**metadata, "name": other}}, field_manager, dry_run=True)
-    except (Forbidden, Invalid) as refused:
-        if any(words in refused.message for words in IGNORED_DRY_RUN_ERRORS):
+    except (Forbidden, Invalid) as error:
+        if any(text in error.message for text in IGNORED_DRY_RUN_ERRORS):
             return
-        raise type(refused)(refused.status, refused.reason, refused.message.replace(other, name)) from None
+        raise type(error)(error.status, error.reason, error.message.replace(other, name)) from None

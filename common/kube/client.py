@@ -1,7 +1,7 @@
-"""Requests to the API server: get, list, watch, create, server-side apply, patch, delete.
+"""Kubernetes API client: get, list, watch, create, server-side apply, patch and delete.
 
-No retries but where the server asks for one (429, Retry-After) or a kept connection turns out to be dead. Whoever
-calls looks again later anyway: every look starts from what is there.
+A request is retried only if the server asks for it (429, Retry-After), a pooled connection was closed, or credentials
+were renewed. For other failures, the next reconcile is the retry.
 """
 
 from __future__ import annotations
@@ -23,8 +23,8 @@ from common.kube.resource import POD, Resource, resource_of
 from common.kube.store import HasMeta
 from common.kube.transport import Transport
 
-PAGE_SIZE = 500  # objects a page, as kubectl and client-go ask for
-WATCH_SECONDS = (180, 300)  # a watch ends after a random time, so that all of a start do not come back at once
+PAGE_SIZE = 500  # as in kubectl and client-go
+WATCH_SECONDS = (180, 300)  # a random timeout keeps watches from reconnecting all at once
 
 APPLY_PATCH = "application/apply-patch+yaml"
 MERGE_PATCH = "application/merge-patch+json"
@@ -38,7 +38,7 @@ Manifest = Mapping[str, Any]
 
 
 class Listing(msgspec.Struct):
-    """A list at one point in time. `unread` names objects that are there but do not fit the projection."""
+    """A consistent list. `unread` names the objects that exist but do not fit the projection."""
 
     items: list[Any]
     resource_version: str
@@ -46,10 +46,9 @@ class Listing(msgspec.Struct):
 
 
 class Client:
-    """A connection to one API server; an async context manager.
+    """An async context manager for requests to one API server. Raises the exceptions of common.kube.errors.
 
     `on_request(method, code)` is called after each request, for `rest_client_requests_total`.
-    Raises the classes of common.kube.errors.
     """
 
     def __init__(self, access: ClientConfig, on_request: Callable[[str, str], None] | None = None) -> None:
@@ -66,23 +65,23 @@ class Client:
         await self._transport.close()
 
     def now(self) -> float:
-        """Seconds since the epoch by the API server's clock, to compare with the times in its objects."""
+        """Return the Unix time on the API server's clock, for comparison with the timestamps of objects."""
         return time.time() - self._transport.clock_skew
 
     async def get(self, resource: Resource, namespace: str | None, name: str) -> bytes | None:
-        """The object as JSON, None where it is not there."""
+        """Return the object as JSON, or None if it does not exist."""
         try:
             return await self._transport.request("GET", resource, namespace, name)
         except NotFound:
             return None
 
     async def get_as(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
-        """The object decoded, None where it is not there."""
+        """Return the decoded object, or None if it does not exist."""
         found = await self.get(resource, namespace, name)
         return None if found is None else msgspec.json.decode(found, type=type_)
 
     async def serves(self, resource: Resource) -> bool:
-        """Whether API discovery lists the resource. Every authenticated user may ask."""
+        """Whether API discovery lists the resource. This needs no RBAC permission beyond authentication."""
         try:
             found = await self._transport.request("GET", msgspec.structs.replace(resource, plural=""), None)
         except NotFound:
@@ -93,7 +92,9 @@ class Client:
         self, resource: Resource, namespace: str | None, type_: type[T], label_selector: str = "",
         only_metadata: bool = False,
     ) -> tuple[list[T], str]:  # fmt: skip
-        """All objects, as of one resourceVersion. Objects that do not fit the type are logged and left out."""
+        """Return all objects and the list's resourceVersion. Objects that do not fit the type are
+        logged and skipped.
+        """
         listing = await self.listing(resource, namespace, codec_for(type_), label_selector, only_metadata)
         return listing.items, listing.resource_version
 
@@ -101,11 +102,10 @@ class Client:
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str = "",
         only_metadata: bool = False,
     ) -> Listing:  # fmt: skip
-        """All objects, page by page.
+        """List all objects in pages, or in a single request if the continue token expires.
 
-        No resourceVersion is asked for: a list "from the cache" (0) may be older than what this process has already
-        seen, and time would run backwards (kubernetes/kubernetes#59848). Where the pages expire half way, the list is
-        taken again in one piece.
+        This avoids resourceVersion=0, which can return older state than the process has already seen
+        (kubernetes/kubernetes#59848).
         """
         try:
             return await self._pages(resource, namespace, codec, label_selector, only_metadata, PAGE_SIZE)
@@ -136,9 +136,9 @@ class Client:
         self, resource: Resource, namespace: str | None, type_: type[T], resource_version: str,
         label_selector: str = "", only_metadata: bool = False, codec: Codec[T] | None = None,
     ) -> AsyncGenerator[WatchEvent[T] | Bookmark, None]:  # fmt: skip
-        """Changes after `resource_version`, until the server ends the watch, as it does every few minutes.
+        """Yield the changes after `resource_version` until the server ends the watch, which takes a few minutes.
 
-        Raises Gone where it cannot go on from there, another ApiError where the watch broke.
+        Raises Gone if that version is too old, and another ApiError if the watch fails.
         """
         reader = codec or codec_for(type_)
         seconds = random.randint(*WATCH_SECONDS)  # noqa: S311 - spreads load
@@ -157,7 +157,7 @@ class Client:
                     yield reader.event(line)
 
     async def create(self, manifest: Manifest, resource: Resource | None = None) -> bytes:
-        """Create. Raises Conflict where it is there already."""
+        """Create the object. Raises Conflict if it already exists."""
         resource = resource or resource_of(manifest)
         namespace = manifest["metadata"].get("namespace")
         return await self._transport.request("POST", resource, namespace, body=manifest)
@@ -166,10 +166,7 @@ class Client:
         self, manifest: Manifest, field_manager: str, force: bool = True, resource: Resource | None = None,
         dry_run: bool = False,
     ) -> bytes:  # fmt: skip
-        """Server-side apply: create it, or make the named fields so and drop those applied before but not named now.
-
-        With `dry_run` nothing is written; the answer is what it would be.
-        """
+        """Create or update the object by server-side apply. With `dry_run`, return the result without storing it."""
         resource = resource or resource_of(manifest)
         metadata = manifest["metadata"]
         query = {"fieldManager": field_manager, "force": "true" if force else "false"}
@@ -184,7 +181,7 @@ class Client:
         self, resource: Resource, namespace: str | None, name: str, patch: Mapping[str, Any],
         subresource: str | None = None,
     ) -> bytes:  # fmt: skip
-        """JSON merge patch. With metadata.resourceVersion in it, Conflict is raised where the object changed since."""
+        """Send a JSON merge patch. Raises Conflict if the patch has an outdated metadata.resourceVersion."""
         return await self._transport.request(
             "PATCH", resource, namespace, name, subresource, body=patch, content_type=MERGE_PATCH
         )
@@ -193,7 +190,7 @@ class Client:
         self, resource: Resource, namespace: str | None, name: str, uid: str | None = None,
         resource_version: str | None = None, propagation: Propagation = "Background",
     ) -> bool:  # fmt: skip
-        """Delete. False where it was not there; Conflict where it is not the one of this uid or resourceVersion."""
+        """Delete the object and return whether it existed. Raises Conflict if `uid` or `resource_version` differs."""
         preconditions = {"uid": uid, "resourceVersion": resource_version}
         options = {
             "apiVersion": "v1",
@@ -212,11 +209,10 @@ _NOT_IN_YAML = re.compile(rb"\x7f|\xc2[\x80-\x9f]|\xe2\x80[\xa8\xa9]|\xef\xbb\xb
 
 
 def yaml_safe(text: bytes) -> bytes:
-    """JSON that means the same to a YAML parser, which is what the API server reads an apply with.
+    """Escape the characters that would change when the API server parses this JSON as YAML, as it does for an apply.
 
-    YAML folds a bare U+0085, U+2028 or U+2029 to a space, even between quotes, and refuses DEL and C1 controls: a
-    ConfigMap would silently differ from what was sent. Escaped they mean the same to both. (Not all of Unicode can be
-    escaped: YAML has no surrogate pairs.)
+    YAML folds a literal U+0085, U+2028 or U+2029 into a space, even inside quotes, and rejects DEL and C1 controls.
+    Escaping all non-ASCII characters would not work, because YAML has no surrogate pairs.
     """
     if text.isascii() and b"\x7f" not in text:
         return text
@@ -228,7 +224,7 @@ def _selector_query(label_selector: str) -> dict[str, str]:
 
 
 async def annotate_pod(client: Client, namespace: str, name: str, uid: str, notes: Mapping[str, str]) -> None:
-    """Annotate a pod, while it is still the same one; a new pod has the new files from its start."""
+    """Annotate a pod unless it was deleted or replaced. A replacement already starts with the current files."""
     patch = {"metadata": {"uid": uid, "annotations": dict(notes)}}
     try:
         await client.merge_patch(POD, namespace, name, patch)

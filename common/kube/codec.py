@@ -1,4 +1,4 @@
-"""JSON of lists and watches to objects, one typed decoder a projection, so that nothing is built that nobody reads."""
+"""Decodes list and watch responses directly into projections, skipping the fields that the operators do not read."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ X = TypeVar("X")
 
 
 class ListMeta(Struct, rename="camel", frozen=True):
-    """Where a list stands."""
+    """The resourceVersion and continue token of a list."""
 
     resource_version: str = ""
     continue_: str = field(default="", name="continue")
@@ -34,20 +34,20 @@ class Page(Struct, Generic[X], frozen=True):
 
 
 class WatchEvent(Struct, Generic[X], frozen=True):
-    """One line of a watch: ADDED, MODIFIED or DELETED."""
+    """An ADDED, MODIFIED or DELETED event."""
 
     type: str
     object: X
 
 
 class Bookmark(Struct, frozen=True):
-    """All changes up to this resourceVersion were told."""
+    """Marks that all changes up to this resourceVersion have been delivered."""
 
     resource_version: str
 
 
 class MinimalMeta(Struct, rename="camel", frozen=True):
-    """What every object's metadata has, bookmarks' too."""
+    """Metadata that can be decoded from any object, including a bookmark."""
 
     name: str = ""
     namespace: str = ""
@@ -55,7 +55,7 @@ class MinimalMeta(Struct, rename="camel", frozen=True):
 
 
 class MinimalObject(Struct, frozen=True):
-    """An object of which only the name can be relied on."""
+    """Identifies an object whose other fields may be malformed."""
 
     metadata: MinimalMeta
 
@@ -68,8 +68,8 @@ _NAMED = msgspec.json.Decoder(MinimalObject)
 class Codec(Generic[T]):
     """Decodes one projection.
 
-    An object that does not fit the projection is logged and passed over: one odd object of a foreign CRD must not
-    blind the operator to all others. The informer keeps what it knew of it.
+    An object that does not fit is logged and skipped, so that it cannot hide all others. The informer keeps its last
+    known state.
     """
 
     def __init__(self, view: type[T], decode: Callable[[Raw | bytes], T] | None = None) -> None:
@@ -79,12 +79,12 @@ class Codec(Generic[T]):
         self._page = None if decode else msgspec.json.Decoder(_parametrized(Page, view))
 
     def event(self, line: bytes) -> WatchEvent[T] | Bookmark:
-        """One line of a watch. Raises the ApiError that an ERROR line tells of."""
+        """Decode one line of a watch. Raises ApiError for an ERROR event."""
         if self._event is not None and not line.startswith((b'{"type":"BOOKMARK"', b'{"type":"ERROR"')):
             try:
                 event: WatchEvent[T] = self._event.decode(line)
             except msgspec.ValidationError:
-                pass  # looked at in two steps below
+                pass  # decoded in two steps below
             else:
                 if event.type in ("ADDED", "MODIFIED", "DELETED"):
                     return event
@@ -99,12 +99,12 @@ class Codec(Generic[T]):
         return Bookmark(named.resource_version)
 
     def page(self, body: bytes) -> tuple[list[T], ListMeta, set[tuple[str, str]]]:
-        """One page of a list: objects, where it stands, and the names of those that could not be decoded."""
+        """Decode a list page into its objects, its metadata, and the names of the objects that do not fit."""
         if self._page is not None:
             try:
                 page: Page[T] = self._page.decode(body)
             except msgspec.ValidationError:
-                pass  # one by one below
+                pass  # decoded one by one below
             else:
                 return page.items or [], page.metadata, set()
         raw = _RAW_PAGE.decode(body)
@@ -129,7 +129,7 @@ class Codec(Generic[T]):
         except msgspec.ValidationError as error:
             named = _NAMED.decode(raw).metadata
             log.warning(
-                "an object cannot be read",
+                "Skipping an object that cannot be decoded",
                 extra={"view": self.view.__name__, "object": f"{named.namespace}/{named.name}", "error": str(error)},
             )
             return None
@@ -141,5 +141,5 @@ def _parametrized(generic: Any, view: type[Any]) -> Any:
 
 @functools.cache
 def codec_for(view: type[T]) -> Codec[T]:
-    """The decoder of a projection, made once."""
+    """Return the shared codec of a projection."""
     return Codec(view)

@@ -1,7 +1,7 @@
-"""Is a live object as wanted? Pure: no request, no clock.
+"""Pure comparison of a manifest with a live object.
 
-The API server writes down what it is given in its own way: it adds defaults, drops what is empty, and spells
-quantities canonically. None of that is a difference. So an object counts as so when every wanted field is.
+The API server adds defaults, drops empty values and normalizes quantities. These changes are not differences: an object
+is in sync if it matches every field that the manifest sets.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from common.kube.objects import PAYLOAD, OwnerReference, RawObject
 from common.kube.quantity import QuantityError, parse
 
 APPLIED_HASH = "triad.dev/applied-hash"
-"""Annotation with the hash of what was last applied: so a field that is no longer wanted shows as a difference too."""
+"""Annotation with the hash of the last applied manifest, which makes a removed field show up as a difference."""
 
 Manifest = Mapping[str, Any]
 
@@ -31,42 +31,42 @@ PRESERVED_ZERO_FIELDS = frozenset({
     "replicas", "partition", "minAvailable", "maxUnavailable", "terminationGracePeriodSeconds", "backoffLimit",
     "ttlSecondsAfterFinished", "suspend", "storageClassName",
 })  # fmt: skip
-"""Fields whose zero value means something and which the server keeps; any other zero value may vanish (`omitempty`)."""
+"""Fields whose zero value is meaningful and stored. The server may drop any other zero value (`omitempty`)."""
 VERBATIM_PATHS = ("data.", "binaryData.")
-"""Where the server keeps every value as it is."""
+"""Paths under which the server stores every value unchanged."""
 
 _FIELD = dict(zip(RawObject.__struct_fields__, RawObject.__struct_encode_fields__, strict=True))
 _PAYLOAD = {_FIELD[name]: name for name in PAYLOAD}
 
 
 def with_applied_hash(manifest: Manifest) -> dict[str, Any]:
-    """The manifest as it is applied: with the hash of itself as an annotation, and `stringData` as `data`.
+    """Return a copy of the manifest with its hash as an annotation and `stringData` converted to `data`.
 
-    stringData is write-only: server-side apply would never remove a key that it brought
-    (kubernetes/kubernetes#108008), and no live object could be compared with it.
+    stringData is write-only, so it cannot be compared, and server-side apply never removes a key that was set through
+    it (kubernetes/kubernetes#108008).
     """
-    whole = dict(manifest)
-    text = whole.pop("stringData", None)
+    result = dict(manifest)
+    text = result.pop("stringData", None)
     if text:
         encoded = {k: base64.b64encode(str(v).encode()).decode() for k, v in text.items()}
-        whole["data"] = {**(whole.get("data") or {}), **encoded}
-    metadata = dict(whole.get("metadata") or {})
+        result["data"] = {**(result.get("data") or {}), **encoded}
+    metadata = dict(result.get("metadata") or {})
     annotations = {k: v for k, v in (metadata.get("annotations") or {}).items() if k != APPLIED_HASH}
     if annotations or "annotations" in metadata:
         metadata["annotations"] = annotations
-    whole["metadata"] = metadata
-    digest = hashlib.sha256(msgspec.json.encode(whole, order="deterministic")).hexdigest()[:16]
+    result["metadata"] = metadata
+    digest = hashlib.sha256(msgspec.json.encode(result, order="deterministic")).hexdigest()[:16]
     metadata["annotations"] = {**annotations, APPLIED_HASH: digest}
-    return whole
+    return result
 
 
 def differs(desired: Manifest, live: RawObject | None) -> bool:
-    """True where applying `wanted` (stamped) would change the live object."""
+    """Whether applying `desired`, a result of with_applied_hash(), would change the live object."""
     return next(differences(desired, live), None) is not None
 
 
 def differences(desired: Manifest, live: RawObject | None) -> Iterator[str]:
-    """The paths where they differ. Paths only: values may be secret."""
+    """Yield the paths of the fields that differ. Values are omitted because they may be secret."""
     if live is None:
         yield "."
         return
@@ -88,7 +88,7 @@ def differences(desired: Manifest, live: RawObject | None) -> Iterator[str]:
 
 
 def covers(observed: Any, desired: Any) -> bool:
-    """Whether a part of a live object says all that is wanted, be it spelled in the server's own way."""
+    """Whether part of a live object matches every desired field, allowing for the server's normalization."""
     return next(_diff(desired, observed, "", False), None) is None
 
 
@@ -107,14 +107,14 @@ def _diff(desired: Any, observed: Any, path: str, quantity: bool) -> Iterator[st
     elif isinstance(desired, list | tuple):
         yield from _diff_list(desired, observed, path)
     elif desired is None or _same(desired, observed, quantity):
-        return  # None: no opinion
+        return  # None leaves the field unspecified
     elif observed is not None or not _may_be_omitted(desired, path):
         yield path
 
 
 def _diff_map(desired: Mapping[str, Any], observed: Any, path: str) -> Iterator[str]:
     if observed is None:
-        # Absent: the same where all that is wanted is nothing.
+        # A missing map matches if all of its desired values may be omitted.
         if not desired:
             if not _may_be_omitted(desired, path):
                 yield path

@@ -1,4 +1,4 @@
-"""Where the API server is and who we are to it: from a service account, or from kubeconfig files."""
+"""The address of the API server and the credentials for it, from a service account or kubeconfig files."""
 
 from __future__ import annotations
 
@@ -16,40 +16,37 @@ from common.kube.kubeconfig import Cluster, ConfigError, User, load
 from common.kube.tls import verify_like_kubectl
 
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
-TOKEN_REFRESH_SECONDS = (
-    60.0  # seconds between reads of a token file, as in client-go; the kubelet renews it at 80 % of its life
-)
+TOKEN_REFRESH_SECONDS = 60.0  # as in client-go; the kubelet renews a token at 80% of its lifetime
 
 
 class ClientConfig(msgspec.Struct, kw_only=True):
-    """How to reach and convince one API server."""
+    """Connection settings and credentials for one API server."""
 
     server: str
     namespace: str = "default"
-    """The namespace where nothing else is said."""
     ca_file: str | None = None
     ca_data: bytes | None = None
     insecure: bool = False
-    """No verification; only where the kubeconfig says so in so many words."""
+    """Skips TLS verification. Set only by insecure-skip-tls-verify in the kubeconfig."""
     server_name: str | None = None
-    """The name to verify the certificate against, where it is not the address's."""
+    """The name to verify the server certificate against, if it differs from the host in `server`."""
     proxy: str | None = None
     certificate: bytes | None = None
     key: bytes | None = None
     token: str | None = None
     token_file: str | None = None
     user: str | None = None
-    """Whom to act as (impersonation)."""
+    """The user to impersonate."""
     groups: tuple[str, ...] = ()
     plugin: ExecPlugin | None = None
     """Provides the token or the client certificate; see authenticate()."""
     _token_read: float = -TOKEN_REFRESH_SECONDS
 
     def __repr__(self) -> str:
-        return f"Access({self.server!r})"  # its fields are credentials, and a traceback or a log may show this
+        return f"Access({self.server!r})"  # keeps credentials out of logs and tracebacks
 
     def headers(self) -> dict[str, str]:
-        """Who we are, for each request; a token file is read again from time to time, since tokens are rotated."""
+        """Return the authentication headers. A token file is reread periodically, because the kubelet rotates it."""
         headers = {}
         if self.token_file is not None and time.monotonic() - self._token_read >= TOKEN_REFRESH_SECONDS:
             self.refresh()
@@ -60,7 +57,7 @@ class ClientConfig(msgspec.Struct, kw_only=True):
         return headers
 
     def refresh(self) -> bool:
-        """Read the token file now. True where there is a new token."""
+        """Reread the token file and return whether the token changed."""
         if self.token_file is None:
             return False
         before = self.token
@@ -83,7 +80,7 @@ class ClientConfig(msgspec.Struct, kw_only=True):
             self.plugin.invalidate()
 
     def ssl_context(self) -> ssl.SSLContext | None:
-        """Verified TLS with our certificate; None for a plain http server (a local proxy)."""
+        """Return the TLS context, or None for a plain HTTP server such as a local proxy."""
         if not self.server.startswith("https:"):
             return None
         # Comments between certificates can be any text, but Python accepts only ASCII.
@@ -91,7 +88,7 @@ class ClientConfig(msgspec.Struct, kw_only=True):
         try:
             context = ssl.create_default_context(cafile=self.ca_file, cadata=data)
         except ssl.SSLError:
-            raise ConfigError(f"the certificate-authority of {self.server} must contain PEM certificates") from None
+            raise ConfigError(f"The certificate-authority of {self.server} must contain PEM certificates") from None
         verify_like_kubectl(context)
         if self.insecure:
             context.check_hostname = False
@@ -104,11 +101,10 @@ class ClientConfig(msgspec.Struct, kw_only=True):
 def load_client_config(
     kubeconfig: str | None = None, context: str | None = None, environment: Mapping[str, str] = os.environ
 ) -> ClientConfig:
-    """The access to use, in the order of controller-runtime.
+    """Load the client configuration. Raises ConfigError if there is none or it is not supported.
 
-    The given kubeconfig; $KUBECONFIG (several files may be named); the pod's service account; ~/.kube/config.
-    A service account has no contexts, so it is skipped when one is named.
-    Raises ConfigError where there is none, or where it asks for what is not supported.
+    The precedence is that of controller-runtime: `kubeconfig`, the files in $KUBECONFIG, the pod's service account,
+    then ~/.kube/config. The service account is skipped if a context is given.
     """
     named = kubeconfig or environment.get("KUBECONFIG")
     if named:
@@ -121,7 +117,7 @@ def load_client_config(
 
 
 def in_cluster_config(host: str, port: str, account: Path = SERVICE_ACCOUNT) -> ClientConfig:
-    """The access of a pod by its service account."""
+    """Return the configuration for the pod's service account."""
     namespace = account / "namespace"
     return ClientConfig(
         server=f"https://[{host}]:{port}" if ":" in host else f"https://{host}:{port}",
@@ -136,27 +132,27 @@ def _from_files(paths: list[Path], context: str | None) -> ClientConfig:
     chosen = config.contexts.get(context or config.current_context)
     if chosen is None:
         name = context or config.current_context
-        problem = f"no context {name!r}" if name else "no current-context"
+        problem = f"Found no context {name!r}" if name else "Found no current-context"
         available = ", ".join(sorted(config.contexts)) or "none"
         raise ConfigError(
             f"{problem} in {', '.join(map(str, paths))}; select one with --context (available: {available})"
         )
     cluster = config.clusters.get(chosen.cluster)
     if cluster is None or not cluster.server:
-        raise ConfigError(f"no cluster {chosen.cluster!r} with a server in {', '.join(map(str, paths))}")
+        raise ConfigError(f"Cluster {chosen.cluster!r} is missing or has no server in {', '.join(map(str, paths))}")
     user = config.users.get(chosen.user, User())
     return client_config_for(cluster, user, chosen.namespace or "default")
 
 
 def client_config_for(cluster: Cluster, user: User, namespace: str) -> ClientConfig:
-    """The access that a cluster and a user of a kubeconfig describe."""
+    """Return the configuration for a cluster and a user of a kubeconfig."""
     if user.unsupported:
         raise ConfigError(
-            f"the kubeconfig logs in by {user.unsupported}, which the operator cannot; "
-            "use a token or a client certificate, or an exec plugin such as kubelogin or gke-gcloud-auth-plugin"
+            f"The kubeconfig authenticates with {user.unsupported}, which is not supported; use a token or a "
+            "client certificate, or an exec plugin such as kubelogin or gke-gcloud-auth-plugin"
         )
     if bool(user.certificate) != bool(user.key):
-        raise ConfigError("the kubeconfig has a client certificate without its key, or the key alone")
+        raise ConfigError("The kubeconfig user must have both a client certificate and its key, or neither")
     static = user.token or user.token_file or user.certificate  # kubectl prefers these to a plugin
     return ClientConfig(
         server=cluster.server.rstrip("/"),
@@ -176,7 +172,7 @@ def client_config_for(cluster: Cluster, user: User, namespace: str) -> ClientCon
 
 
 def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
-    # OpenSSL reads both from one file and Python only from a file: a private one that is gone at once.
+    # ssl loads keys only from files, so use a private temporary file.
     with tempfile.NamedTemporaryFile(prefix="triad-") as pair:
         pair.write(certificate + b"\n" + key)
         pair.flush()
@@ -184,7 +180,7 @@ def _load_pair(context: ssl.SSLContext, certificate: bytes, key: bytes) -> None:
             context.load_cert_chain(pair.name)
         except ssl.SSLError:
             raise ConfigError(
-                "the client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
+                "The client certificate and key from the kubeconfig or its exec plugin must be a matching PEM pair"
             ) from None
 
 
@@ -192,7 +188,7 @@ _NAMESPACE_FILE = Path("/var/run/secrets/kubernetes.io/serviceaccount/namespace"
 
 
 def operator_namespace(default: str) -> str:
-    """The namespace that the operator runs in, or the kubeconfig's where it runs outside a cluster."""
+    """Return the namespace of the operator's pod, or `default` outside a cluster."""
     if name := os.environ.get("POD_NAMESPACE"):
         return name
     return _NAMESPACE_FILE.read_text(encoding="utf-8").strip() if _NAMESPACE_FILE.exists() else default

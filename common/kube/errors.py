@@ -1,4 +1,4 @@
-"""How the API server says no."""
+"""Exceptions for failed Kubernetes API requests."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import msgspec
 
 
 class ApiError(Exception):
-    """The API server answered with a failure; `reason` is its machine-readable word, `message` for people."""
+    """A failed API request, with a machine-readable `reason` and a human-readable `message`."""
 
     def __init__(self, status: int, reason: str, message: str) -> None:
         super().__init__(f"{status} {reason}: {message}")
@@ -16,43 +16,43 @@ class ApiError(Exception):
 
 
 class NotFound(ApiError):
-    """404: it is not there (now)."""
+    """404: the object does not exist."""
 
 
 class Conflict(ApiError):
-    """409: it is there already, it changed since it was read, or a precondition does not hold."""
+    """409: the object already exists, has changed since it was read, or fails a precondition."""
 
 
 class NameTaken(ApiError):
-    """An object of this name is there, and somebody else's."""
+    """An object with the required name exists and belongs to something else."""
 
     def __init__(self, what: str, owner: str) -> None:
-        message = f"belongs to {owner}:" if owner else "was made by somebody else: delete it, or"
-        super().__init__(409, "NameTaken", f"{what} is there already and {message} take another name")
+        message = f"belongs to {owner};" if owner else "is not managed by this operator; delete it or"
+        super().__init__(409, "NameTaken", f"{what} already exists and {message} choose another name")
 
 
 class Invalid(ApiError):
-    """422 or 400: the object can never be accepted as it is; a person must change something."""
+    """400 or 422: the object is invalid, so retrying does not help."""
 
 
 class Forbidden(ApiError):
-    """403: RBAC, a quota or an admission policy refuses it."""
+    """403: RBAC, a quota or an admission policy denied the request."""
 
 
 class Gone(ApiError):
-    """410: the resourceVersion to go on from is too old; list again."""
+    """410: the resourceVersion is too old, and the client must list again."""
 
 
 class Unauthorized(ApiError):
-    """401: the credentials are missing, expired or wrong."""
+    """401: the credentials are missing, expired or invalid."""
 
 
 class TooManyRequests(ApiError):
-    """429, again and again: the API server sheds load, or a PodDisruptionBudget refuses an eviction."""
+    """429 after all retries: the API server is overloaded, or a PodDisruptionBudget blocks an eviction."""
 
 
 class Unreachable(ApiError):
-    """No answer: no connection, cut off, or too slow. A write may have been carried out all the same."""
+    """The connection failed or timed out. A write may still have succeeded."""
 
     def __init__(self, message: str) -> None:
         super().__init__(0, "Unreachable", message)
@@ -65,7 +65,7 @@ _BY_STATUS: dict[int, type[ApiError]] = {
 
 
 class Cause(msgspec.Struct, frozen=True):
-    """One thing that is wrong with an object."""
+    """One cause of a failure, such as an invalid field."""
 
     reason: str = ""
     message: str = ""
@@ -73,14 +73,14 @@ class Cause(msgspec.Struct, frozen=True):
 
 
 class Details(msgspec.Struct, frozen=True, rename="camel"):
-    """What a failure is about."""
+    """The details of a Status."""
 
     causes: tuple[Cause, ...] | None = None
     retry_after_seconds: int | None = None
 
 
 class Status(msgspec.Struct, frozen=True):
-    """The answer `kind: Status` of the API server, also the object of a watch's ERROR event."""
+    """The body of an error response, or the object of a watch ERROR event."""
 
     message: str = ""
     reason: str = ""
@@ -90,15 +90,16 @@ class Status(msgspec.Struct, frozen=True):
 
 _STATUS = msgspec.json.Decoder(Status)
 TYPE_ERROR_PREFIXES = ("failed to create typed patch object", "failed to convert new ")
-"""How the answer begins to an apply with a misspelled field, or with `4GB` for a quantity. It comes as a 500 without a
-reason, though it is the object's fault (kubernetes/kubernetes#122480)."""
-MAX_MESSAGE_LENGTH = 1000  # characters; a refused CRD can be answered with its whole schema
+"""Errors for an apply with an unknown field or a malformed value, such as the quantity `4GB`. The API server returns
+them as a 500 without a reason, although the object is invalid (kubernetes/kubernetes#122480).
+"""
+MAX_MESSAGE_LENGTH = 1000  # the error for a rejected CRD can quote its whole schema
 
 
 def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = False) -> ApiError:
-    """The exception for a failed answer.
+    """Return the exception for an error response.
 
-    `secret`: the request was about a Secret. The server quotes what it refuses, so only the paths and reasons are kept.
+    The API server quotes rejected values, so with `secret` only field paths and reasons are kept.
     """
     try:
         status = _STATUS.decode(body)
@@ -109,8 +110,10 @@ def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = 
         code = 422
     if secret:
         causes = (status.details and status.details.causes) or ()
-        message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or "the answer about a Secret is withheld"
+        message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or (
+            "details are hidden because they may contain Secret data"
+        )
     else:
         message = status.message[:MAX_MESSAGE_LENGTH]
-    of = _BY_STATUS.get(code, ApiError)
-    return of(code, status.reason or of.__name__, message)
+    error_class = _BY_STATUS.get(code, ApiError)
+    return error_class(code, status.reason or error_class.__name__, message)

@@ -80,9 +80,7 @@ class ExecPlugin:
             process.close()  # kills it if it is still running
             await output.finished.wait()
         if code := process.get_returncode():
-            raise self._error(
-                f"failed with exit code {code}; see its output on stderr and check that you are logged in"
-            )
+            raise self._error(f"failed with exit code {code}; see its stderr and check that you are logged in")
         self._cached = self._parse(output.data)
         return self._cached
 
@@ -143,7 +141,7 @@ class ExecPlugin:
 
     def _error(self, problem: str) -> ConfigError:
         """Name only the command: its arguments, environment and output can contain credentials."""
-        return ConfigError(f"the kubeconfig's exec plugin {self._config.command!r} {problem}")
+        return ConfigError(f"The kubeconfig's exec plugin {self._config.command!r} {problem}")
 
 
 class _Output(asyncio.SubprocessProtocol):

@@ -23,28 +23,28 @@ log = logging.getLogger(__name__)
 
 T = TypeVar("T", bound=HasMeta)
 
-INITIAL_BACKOFF_SECONDS = 0.2  # seconds before the first new try after a failure; doubles each time
-MAX_BACKOFF_SECONDS = 30.0  # seconds, as in client-go's reflector
-BACKOFF_RESET_SECONDS = 5.0  # seconds that a watch must hold for its end to count as ordinary
+INITIAL_BACKOFF_SECONDS = 0.2
+MAX_BACKOFF_SECONDS = 30.0  # as in client-go's reflector
+BACKOFF_RESET_SECONDS = 5.0  # a watch that lasted this long counts as healthy
 
 
 def no_key(observed: Any) -> Hashable | None:
-    """For objects that are found by name only."""
+    """The index function for objects that are looked up only by name."""
     return None
 
 
 @dataclass(frozen=True)
 class Watch(Generic[T]):
-    """What to watch, and how much of it to keep."""
+    """The resource to watch and the projection to cache."""
 
     resource: Resource
     view: type[T]
     label_selector: str = ""
     key_of: Callable[[T], Hashable | None] = no_key
     only_metadata: bool = False
-    """Ask for metadata alone (PartialObjectMetadata): so Secrets' values never come here."""
+    """Requests PartialObjectMetadata, so that Secret data is never transferred."""
     decode: Callable[[msgspec.Raw | bytes], T] | None = None
-    """How to decode where the view is no Struct that msgspec can build by itself."""
+    """A custom decoder for a view that msgspec cannot decode directly."""
     fallback: Callable[[Client, Sequence[str]], Awaitable[Sequence[T] | None]] | None = None
     """Polled while an operator that is limited to some namespaces may not list this cluster-scoped kind.
 
@@ -53,10 +53,10 @@ class Watch(Generic[T]):
 
 
 class Informer(Generic[T]):
-    """One watch a namespace (None: all namespaces) into one Store.
+    """Fills one Store from one watch per namespace. A namespace of None means all namespaces.
 
-    No event is lost: a watch that ends or breaks goes on from the last resourceVersion; where that is not possible
-    (410, or an ERROR in the watch) all is listed again, and what is missing from the list is reported as deleted.
+    An interrupted watch resumes from the last resourceVersion. After a 410 or an ERROR event, the informer lists again
+    and reports the objects that are missing from the list as deleted.
     """
 
     def __init__(
@@ -64,7 +64,7 @@ class Informer(Generic[T]):
     ) -> None:
         self.store: Store[T] = Store(watch.key_of) if store is None else store
         self.synced = asyncio.Event()
-        """Set once everything was listed for the first time."""
+        """Set after the initial list of every namespace."""
         self.watch = watch
         self._client = client
         self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_for(watch.view)
@@ -78,11 +78,11 @@ class Informer(Generic[T]):
 
     @property
     def on_change(self) -> list[Callable[[T | None, T | None], None]]:
-        """Called with the old and the new object (None: there was none, or is none) once for each change."""
+        """Listeners that receive the old and the new object for each change, or None where it does not exist."""
         return self.store.on_change
 
     async def run(self) -> None:
-        """Run until `stop` or cancelled."""
+        """Run until stopped or cancelled."""
         self._task = asyncio.ensure_future(self._run_all())
         try:
             await asyncio.wait({self._task})
@@ -92,7 +92,7 @@ class Informer(Generic[T]):
             self._task.result()
 
     def stop(self) -> None:
-        """End `run`. The store keeps what it has."""
+        """Make `run` return. The store keeps its objects."""
         if self._task is not None:
             self._task.cancel()
 
@@ -116,15 +116,19 @@ class Informer(Generic[T]):
                     continue
             except Gone:
                 self._position[namespace] = ""
-                log.info("the watch fell behind, listing again", extra=self._log_fields(namespace))
+                log.info("The watch expired; listing again", extra=self._log_fields(namespace))
             except (Unreachable, TooManyRequests) as lost:
-                log.info("the watch was cut off", extra=self._log_fields(namespace) | {"error": str(lost)})
+                log.info(
+                    "The watch was interrupted; reconnecting", extra=self._log_fields(namespace) | {"error": str(lost)}
+                )
             except ApiError as error:
-                self._position[namespace] = ""  # what was missed is not known
-                log.warning("the watch failed", extra=self._log_fields(namespace) | {"error": str(error)})
+                self._position[namespace] = ""  # events may have been missed
+                log.warning(
+                    "The watch failed; listing again", extra=self._log_fields(namespace) | {"error": str(error)}
+                )
             except Exception:
                 self._position[namespace] = ""
-                log.exception("the watch failed", extra=self._log_fields(namespace))
+                log.exception("The watch failed; listing again", extra=self._log_fields(namespace))
             if clock() - since >= BACKOFF_RESET_SECONDS:
                 backoff.reset()
             await backoff.next()
@@ -167,7 +171,7 @@ class Informer(Generic[T]):
             meta = cached.metadata
             in_scope = namespace is None or meta.namespace == namespace
             if in_scope and (meta.namespace, meta.name) not in existing:
-                # An object made after the list was taken is newer than it, and stays.
+                # The store keeps an object that was created after the list, since its version is newer.
                 self.store.discard(meta.namespace, meta.name, listing.resource_version)
         self._unlisted.discard(namespace)
         if not self._unlisted:
@@ -201,19 +205,19 @@ class Informer(Generic[T]):
 
 
 class Backoff:
-    """Waits that double, each cut at random so that many clients do not come back together."""
+    """Exponential backoff with jitter, so that clients do not all retry at once."""
 
     def __init__(self, first: float, longest: float) -> None:
         self._first = self._delay = first
         self._longest = longest
 
     async def next(self) -> None:
-        """Wait."""
+        """Sleep, then double the delay."""
         await asyncio.sleep(self._delay * random.uniform(0.5, 1))  # noqa: S311
         self._delay = min(self._longest, self._delay * 2)
 
     def reset(self) -> None:
-        """All is well again."""
+        """Return to the initial delay."""
         self._delay = self._first
 
 
@@ -228,5 +232,5 @@ async def fallback_namespaces(client: Client, namespaces: Sequence[str]) -> list
 
 
 async def fallback_crds(resources: Sequence[Resource], client: Client, namespaces: Sequence[str]) -> list[Object]:
-    """The CRDs of those resources that API discovery lists. Only their names are known."""
+    """Return the CRDs of the resources that API discovery lists. Only their names are set."""
     return [Object(metadata=ObjectMeta(name=f"{r.plural}.{r.group}")) for r in resources if await client.serves(r)]

@@ -18,11 +18,11 @@ _EXEC_VERSIONS = ("client.authentication.k8s.io/v1", "client.authentication.k8s.
 _EXEC_EXTENSION = "client.authentication.k8s.io/exec"
 
 _Entries = dict[str, tuple[Mapping[str, Any], Path]]
-"""By name: the content of an entry, and the file that defines it."""
+"""Maps the name of an entry to its content and the file that defines it."""
 
 
 class ConfigError(Exception):
-    """The configuration cannot be used; the message says what to do about it. It never holds a credential."""
+    """The configuration is unusable. The message says how to fix it and never contains a credential."""
 
 
 class Cluster(msgspec.Struct, frozen=True):
@@ -70,7 +70,7 @@ class User(msgspec.Struct, frozen=True):
     act_as: str | None = None
     act_as_groups: tuple[str, ...] = ()
     unsupported: str = ""
-    """The way of logging in that is not supported, where it asks for one."""
+    """Describes the authentication method of the entry if it is not supported."""
     exec: ExecConfig | None = None
 
     def __repr__(self) -> str:
@@ -86,7 +86,7 @@ class Context(msgspec.Struct, frozen=True):
 
 
 class Kubeconfig(msgspec.Struct):
-    """Several files merged."""
+    """The merged content of one or more kubeconfig files."""
 
     current_context: str = ""
     contexts: dict[str, Context] = {}
@@ -102,7 +102,7 @@ def load(paths: Sequence[Path], context: str | None = None) -> Kubeconfig:
     existing = [p for p in paths if p.exists()]
     if not existing:
         raise ConfigError(
-            f"no kubeconfig at {', '.join(map(str, paths))}; give one by --kubeconfig or KUBECONFIG, or run in a pod"
+            f"No kubeconfig at {', '.join(map(str, paths))}; set --kubeconfig or KUBECONFIG, or run in a pod"
         )
     files = _Files(existing)
     contexts = {
@@ -135,9 +135,9 @@ class _Files:
             try:
                 self._add(path)
             except (OSError, UnicodeDecodeError) as error:
-                raise ConfigError(f"cannot read {path}: {error}") from None
+                raise ConfigError(f"Cannot read {path}: {error}") from None
             except (yaml.YAMLError, ValueError):
-                raise ConfigError(f"{path} is not YAML; check it with `kubectl config view`") from None
+                raise ConfigError(f"{path} is not valid YAML; check it with `kubectl config view`") from None
             except (ConfigException, AttributeError, KeyError, TypeError) as error:
                 if not str(error).endswith("file is empty"):
                     raise _malformed(path) from None
@@ -188,7 +188,7 @@ def _cluster(entry: Mapping[str, Any], path: Path) -> Cluster:
 
 
 def _user(entry: Mapping[str, Any], path: Path) -> User:
-    ways = {"auth-provider": "an auth provider", "username": "a password"}
+    methods = {"auth-provider": "an auth provider", "username": "a password"}
     token_file = entry.get("tokenFile")
     return User(
         certificate=_content(entry, "client-certificate", path),
@@ -197,7 +197,7 @@ def _user(entry: Mapping[str, Any], path: Path) -> User:
         token_file=path.parent / token_file if token_file else None,
         act_as=entry.get("as"),
         act_as_groups=tuple(entry.get("as-groups") or ()),
-        unsupported=next((said for field, said in ways.items() if entry.get(field)), ""),
+        unsupported=next((description for field, description in methods.items() if entry.get(field)), ""),
         exec=_exec_config(entry["exec"], path) if entry.get("exec") else None,
     )
 
@@ -206,7 +206,7 @@ def _exec_config(entry: Any, path: Path) -> ExecConfig:
     try:
         config = msgspec.convert(entry, ExecConfig)
     except msgspec.ValidationError as error:
-        raise ConfigError(f"correct the user's exec field in {path}: {str(error).replace('$', 'exec')}") from None
+        raise ConfigError(f"Invalid exec field in {path}: {str(error).replace('$', 'exec')}") from None
     if config.api_version not in _EXEC_VERSIONS:
         raise ConfigError(f"exec.apiVersion in {path} is not supported; use {' or '.join(_EXEC_VERSIONS)}")
     if os.sep not in config.command:
@@ -215,17 +215,17 @@ def _exec_config(entry: Any, path: Path) -> ExecConfig:
 
 
 def _content(entry: Mapping[str, Any], field: str, path: Path) -> bytes | None:
-    """What `<field>-data` holds or the file of `<field>`; inline data wins, as with kubectl."""
+    """Return the content of `<field>-data`, or else of the file that `<field>` names, as kubectl does."""
     data = entry.get(f"{field}-data")
     if data:
         try:
             return base64.b64decode(data, validate=False)
         except (binascii.Error, ValueError):
-            raise ConfigError(f"{field}-data in {path} is not base64") from None
+            raise ConfigError(f"{field}-data in {path} is not valid base64") from None
     named = entry.get(field)
     if not named:
         return None
     try:
         return (path.parent / str(named)).read_bytes()
     except OSError as error:
-        raise ConfigError(f"cannot read {field} named in {path}: {error}") from error
+        raise ConfigError(f"Cannot read the {field} file named in {path}: {error}") from error

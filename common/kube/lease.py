@@ -1,7 +1,7 @@
-"""Which of several replicas acts: a Lease, as client-go's leaderelection keeps it.
+"""Leader election with a Lease, compatible with client-go's leaderelection.
 
-Clocks of other machines are never compared with ours. A holder counts as gone when its record has not changed for the
-length of the lease, measured here since it was seen to change.
+Timestamps from other machines are never compared with the local clock. A Lease expires when this process has not seen
+it change for the lease duration.
 """
 
 from __future__ import annotations
@@ -21,14 +21,14 @@ from common.kube.resource import LEASE
 
 log = logging.getLogger(__name__)
 
-LEASE_SECONDS = 15  # defaults of controller-runtime
+LEASE_SECONDS = 15  # these three are the defaults of controller-runtime
 RENEW_SECONDS = 10.0
 RETRY_SECONDS = 2.0
-RELEASE_SECONDS = 3.0  # a process that ends does not wait longer for the server
+RELEASE_SECONDS = 3.0  # limits how long releasing the Lease can delay shutdown
 
 
 class LeaseSpec(msgspec.Struct, frozen=True, rename="camel"):
-    """Who holds the lease."""
+    """The holder and timing of a Lease."""
 
     holder_identity: str | None = None
     lease_duration_seconds: int | None = None
@@ -38,7 +38,7 @@ class LeaseSpec(msgspec.Struct, frozen=True, rename="camel"):
 
 
 class LeaseMeta(msgspec.Struct, frozen=True, rename="camel"):
-    """Its resourceVersion: each write is made only unless it changed since."""
+    """The resourceVersion that is the precondition of every update."""
 
     resource_version: str
 
@@ -51,7 +51,7 @@ class Lease(msgspec.Struct, frozen=True):
 
 
 class LeaderElection:
-    """Holds, or waits for, one Lease."""
+    """Acquires and renews one Lease."""
 
     def __init__(
         self,
@@ -65,7 +65,7 @@ class LeaderElection:
         retry_seconds: float = RETRY_SECONDS,
     ) -> None:
         if not lease_seconds > renew_seconds > retry_seconds * 1.2:
-            raise ValueError("a lease must outlast the renewal deadline, and that several tries")
+            raise ValueError("lease_seconds must exceed renew_seconds, which must exceed 1.2 times retry_seconds")
         self._client = client
         self._namespace = namespace
         self._name = name
@@ -78,14 +78,14 @@ class LeaderElection:
 
     @property
     def holder(self) -> str:
-        """Who holds it, as last seen; empty: nobody."""
+        """The last observed holder, or an empty string if there is none."""
         return (self._observed and self._observed.spec.holder_identity) or ""
 
     async def run(self, on_started: Callable[[], object], on_lost: Callable[[], object]) -> None:
-        """Wait for the lease, call `on_started`, and hold it until cancelled, which releases it.
+        """Acquire the Lease, call `on_started`, and renew it until cancelled. Cancellation releases it.
 
-        Where it cannot be renewed in time, `on_lost` is called and this returns: the process must stop acting at once,
-        since another will begin when the lease runs out.
+        If renewal misses its deadline, call `on_lost` and return. The process must then stop acting immediately,
+        because another replica takes over when the Lease expires.
         """
         clock = asyncio.get_running_loop().time
         try:
@@ -93,16 +93,16 @@ class LeaderElection:
             while not await self._try():
                 await self._pause()
                 sent_at = clock()
-            log.info("leading", extra={"lease": self._name, "identity": self._identity})
+            log.info("Acquired the leader Lease", extra={"lease": self._name, "identity": self._identity})
             on_started()
             await self._hold(sent_at)
-            log.error("the lease is lost", extra={"lease": self._name, "holder": self.holder})
+            log.error("Lost the leader Lease", extra={"lease": self._name, "holder": self.holder})
             on_lost()
         finally:
             await self._release()
 
     async def _hold(self, renewed: float) -> None:
-        """Renew; returns when that did not succeed in time, or another has it."""
+        """Renew the Lease until the deadline is missed or another replica holds it."""
         clock = asyncio.get_running_loop().time
         while True:
             left = renewed + self._renew_seconds - clock()
@@ -110,7 +110,7 @@ class LeaderElection:
                 return
             sent_at = clock()
             if await self._try(left):
-                renewed = sent_at  # the lease runs from when it was asked for, not from the answer
+                renewed = sent_at  # count from the request, since the response may be late
             elif self.holder != self._identity:
                 return
             await self._pause(renewed + self._renew_seconds - clock())
@@ -120,15 +120,12 @@ class LeaderElection:
         await asyncio.sleep(min(pause, longest))
 
     async def _try(self, limit: float = math.inf) -> bool:
-        """Take or renew it. False where another has it, or the server cannot be asked.
-
-        One request that gets no answer, as from an API server that died without a word, leaves time for another.
-        """
+        """Try to acquire or renew the Lease. The timeout leaves time for a second attempt if a request hangs."""
         try:
             async with asyncio.timeout(min(limit, self._renew_seconds / 2)):
                 return await self._take_or_renew()
         except (ApiError, TimeoutError) as error:
-            log.warning("the lease cannot be written", extra={"lease": self._name, "error": str(error)})
+            log.warning("Cannot acquire or renew the Lease", extra={"lease": self._name, "error": str(error)})
             return False
 
     async def _take_or_renew(self) -> bool:
@@ -136,7 +133,7 @@ class LeaderElection:
             try:
                 await self._write(self._observed, taken=False)
             except (Conflict, NotFound):
-                pass  # somebody wrote or deleted it: look who
+                pass  # it was modified or deleted, so read it again
             else:
                 return True
         live = await self._client.get_as(LEASE, self._namespace, self._name, Lease)
@@ -150,14 +147,14 @@ class LeaderElection:
         try:
             await self._write(live, taken=self.holder != self._identity)
         except Conflict:
-            return False  # another was quicker
+            return False  # another replica acquired it first
         return True
 
     def _is_free(self, live: Lease) -> bool:
         if not self.holder or self.holder == self._identity:
             return True
-        lasts = live.spec.lease_duration_seconds or self._lease_seconds
-        return asyncio.get_running_loop().time() >= self._observed_at + lasts
+        duration = live.spec.lease_duration_seconds or self._lease_seconds
+        return asyncio.get_running_loop().time() >= self._observed_at + duration
 
     def _observe(self, live: Lease) -> None:
         self._observed = live
@@ -191,7 +188,7 @@ class LeaderElection:
         self._observe(msgspec.json.decode(response, type=Lease))
 
     async def _release(self) -> None:
-        """Hand over at once, so that the next replica need not wait for the lease to run out."""
+        """Release the Lease, so that the next replica does not have to wait for it to expire."""
         try:
             async with asyncio.timeout(RELEASE_SECONDS):
                 while self._observed is not None and self.holder == self._identity:
@@ -201,10 +198,10 @@ class LeaderElection:
                             self._observed, LeaseSpec("", 1, now, now, self._observed.spec.lease_transitions)
                         )
                     except Conflict:
-                        # A renewal whose answer was not waited for, as when this was cancelled in the middle of one.
+                        # A renewal that was cancelled in flight may still have been written.
                         self._observed = await self._client.get_as(LEASE, self._namespace, self._name, Lease)
         except (ApiError, TimeoutError) as error:
-            log.info("the lease is not released; it runs out", extra={"lease": self._name, "error": str(error)})
+            log.info("Cannot release the Lease; it will expire", extra={"lease": self._name, "error": str(error)})
 
 
 def _micro_time() -> str:

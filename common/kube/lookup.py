@@ -1,8 +1,4 @@
-"""Single objects that are looked at so seldom that a watch would cost more than it saves: a node, a StorageClass.
-
-What was read is believed for a short while, so that a cluster which waits for days asks now and then. A role that does
-not allow it is no error: such an object is unknown.
-"""
+"""Cached reads of objects that are needed too rarely to justify a watch, such as a node or a StorageClass."""
 
 from __future__ import annotations
 
@@ -16,22 +12,22 @@ from common.kube.errors import Forbidden
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
-CACHE_TTL_SECONDS = 15.0  # seconds
-MAX_CACHED_OBJECTS = 1024  # answers
+CACHE_TTL_SECONDS = 15.0
+MAX_CACHED_OBJECTS = 1024
 
 X = TypeVar("X")
 _CacheKey = tuple[Resource, str | None, str]
 
 
 class LookupForbidden(Exception):
-    """The operator's role does not allow to read it."""
+    """RBAC does not allow the operator to read the object, so callers must treat its state as unknown."""
 
 
 _FORBIDDEN: Final = object()
 
 
 class Lookup:
-    """Reads objects by name."""
+    """Reads objects on demand and caches each result for CACHE_TTL_SECONDS."""
 
     def __init__(self, client: Client, clock: Callable[[], float] = time.monotonic) -> None:
         self._client = client
@@ -39,7 +35,7 @@ class Lookup:
         self._known: OrderedDict[_CacheKey, tuple[float, Any]] = OrderedDict()
 
     async def any(self, resource: Resource, label_selector: str) -> bool:
-        """Whether there is an object with these labels. Raises Unknown."""
+        """Whether any object matches the label selector. Raises LookupForbidden."""
         return (
             await self._cached((resource, None, label_selector), lambda: self._is_any(resource, label_selector)) is True
         )
@@ -49,23 +45,23 @@ class Lookup:
         return bool(found)
 
     async def get(self, resource: Resource, namespace: str | None, name: str, type_: type[X]) -> X | None:
-        """The object, as it was at most some seconds ago; None where it is not there. Raises Unknown."""
+        """Return the object, or None if it does not exist. Raises LookupForbidden."""
         response: X | None = await self._cached(
             (resource, namespace, name), lambda: self._client.get_as(resource, namespace, name, type_)
         )
         return response
 
-    async def _cached(self, at: _CacheKey, ask: Callable[[], Awaitable[Any]]) -> Any:
-        since, found = self._known.get(at, (float("-inf"), None))
+    async def _cached(self, key: _CacheKey, fetch: Callable[[], Awaitable[Any]]) -> Any:
+        since, found = self._known.get(key, (float("-inf"), None))
         if self._clock() - since > CACHE_TTL_SECONDS:
             try:
-                found = await ask()
+                found = await fetch()
             except Forbidden:
                 found = _FORBIDDEN
-            self._known[at] = (self._clock(), found)
-            self._known.move_to_end(at)
+            self._known[key] = (self._clock(), found)
+            self._known.move_to_end(key)
             if len(self._known) > MAX_CACHED_OBJECTS:
                 self._known.popitem(last=False)
         if found is _FORBIDDEN:
-            raise LookupForbidden(f"{at[0].plural} {at[2]}")
+            raise LookupForbidden(f"{key[0].plural} {key[2]}")
         return found

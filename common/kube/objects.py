@@ -1,9 +1,8 @@
-"""Projections of API objects: just the fields that the operators read, decoded straight from JSON.
+"""Projections of API objects: only the fields that the operators read, decoded directly from JSON.
 
-A projection of an object that an operator applies extends Body: its payload stays raw JSON until it has to be compared.
-
-The twelve objects of a cluster say the same of it over and over. What is said alike is kept once, by the hooks below:
-it was a third of all that a thousand clusters took.
+Projections of applied objects extend RawObject, whose payload stays raw JSON until it is compared. The objects of a
+cluster repeat the same labels and owners, so these are interned; with 1,000 clusters, the copies took a third of
+memory.
 """
 
 from __future__ import annotations
@@ -17,13 +16,13 @@ import msgspec
 from msgspec import UNSET, Raw, Struct, UnsetType, field
 from msgspec.structs import force_setattr
 
-INTERN_CACHE_SIZE = 4096  # different sets of labels, and owners, of which the next like it makes use
+INTERN_CACHE_SIZE = 4096  # distinct label sets, and distinct owner lists
 _POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
-"""A label that no two objects have alike."""
+"""This label is unique to each pod, so a label set that contains it cannot be shared."""
 
 
 class OwnerReference(Struct, rename="camel", frozen=True):
-    """Who an object belongs to."""
+    """A reference to an object's owner."""
 
     api_version: str
     kind: str
@@ -33,7 +32,7 @@ class OwnerReference(Struct, rename="camel", frozen=True):
 
 
 class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
-    """The part of metadata that decisions rest on."""
+    """The metadata fields that the operators read."""
 
     name: str
     namespace: str = ""
@@ -55,7 +54,7 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
 
     @property
     def controller(self) -> OwnerReference | None:
-        """The owner whose object this is, as the garbage collector sees it."""
+        """The owner reference that is marked as the controller, if any."""
         return next((o for o in self.owner_references if o.controller), None)
 
 
@@ -76,16 +75,15 @@ def _shared_owners(owners: tuple[OwnerReference, ...]) -> tuple[OwnerReference, 
 
 
 class Object(Struct, rename="camel", kw_only=True):
-    """The least that every projection has."""
+    """The base class of all projections."""
 
     metadata: ObjectMeta
 
 
 class RawObject(Object, kw_only=True):
-    """An object that an operator applies, kept raw so that it can be compared with what is wanted.
+    """An applied object, whose payload is kept as raw JSON for comparison with its manifest.
 
-    `msgspec.Raw` is a window into the whole answer: without a copy of its own, one small object would keep a page of
-    five hundred alive.
+    Each `msgspec.Raw` is copied, because it would otherwise keep the whole list response in memory.
     """
 
     spec: Raw | UnsetType = UNSET
@@ -108,11 +106,11 @@ class RawObject(Object, kw_only=True):
 
 
 PAYLOAD = tuple(name for name in RawObject.__struct_fields__ if name != "metadata")
-"""The fields of a Body that are kept raw, by their Python names."""
+"""Python names of the raw fields of RawObject."""
 
 
 class StatefulSetStatus(Struct, rename="camel", frozen=True):
-    """How far the StatefulSet controller has come."""
+    """The replica counts and revisions of a StatefulSet."""
 
     observed_generation: int = 0
     replicas: int = 0
@@ -130,12 +128,12 @@ class StatefulSet(RawObject, kw_only=True):
 
     @property
     def replicas(self) -> int:
-        """The number of pods asked for."""
+        """The desired number of pods."""
         return int(_payload(self.spec).get("replicas", 1))
 
 
 class DeploymentStatus(Struct, rename="camel", frozen=True):
-    """How far the Deployment controller has come."""
+    """The rollout progress of a Deployment."""
 
     observed_generation: int = 0
     ready_replicas: int = 0
@@ -148,7 +146,7 @@ class Deployment(RawObject, kw_only=True):
 
 
 class ContainerState(Struct, rename="camel", frozen=True):
-    """Why a container waits or ended."""
+    """The reason why a container is waiting or has terminated."""
 
     reason: str = ""
     message: str = ""
@@ -156,7 +154,7 @@ class ContainerState(Struct, rename="camel", frozen=True):
 
 
 class ContainerStates(Struct, frozen=True):
-    """At most one of the three is set."""
+    """The state of a container. At most one field is set."""
 
     waiting: ContainerState | None = None
     running: ContainerState | None = None
@@ -164,7 +162,7 @@ class ContainerStates(Struct, frozen=True):
 
 
 class ContainerStatus(Struct, rename="camel", frozen=True):
-    """One container of a pod."""
+    """The status of one container."""
 
     name: str
     ready: bool = False
@@ -189,7 +187,7 @@ class PodCondition(Struct, rename="camel", frozen=True):
 
 
 class PodStatus(Struct, frozen=True):
-    """What the kubelet says of a pod."""
+    """The status of a pod."""
 
     phase: str = ""
     pod_ip: str = field(default="", name="podIP")
@@ -199,7 +197,7 @@ class PodStatus(Struct, frozen=True):
 
 
 class PodContainer(Struct, frozen=True):
-    """A container as the pod asks for it."""
+    """A container in a pod spec."""
 
     name: str
     image: str = ""
@@ -210,7 +208,7 @@ class PodContainer(Struct, frozen=True):
 
 
 class PodSpec(Struct, rename="camel", frozen=True):
-    """Where a pod runs and what."""
+    """The node and containers of a pod."""
 
     node_name: str = ""
     containers: tuple[PodContainer, ...] = ()
@@ -224,14 +222,14 @@ class Pod(Object, kw_only=True):
 
     @property
     def ready(self) -> bool:
-        """True when its readiness probe passes and it is not on its way out."""
+        """Whether the pod is Ready and not terminating."""
         if self.metadata.deletion_timestamp is not None:
             return False
         return any(c.type == "Ready" and c.status == "True" for c in self.status.conditions)
 
     @property
     def revision(self) -> str:
-        """The revision of the StatefulSet's template that it was made from."""
+        """The StatefulSet revision that the pod was created from."""
         return self.metadata.labels.get("controller-revision-hash", "")
 
 
@@ -246,7 +244,7 @@ class JobCondition(Struct, rename="camel", frozen=True):
 
 
 class JobStatus(Struct, rename="camel", frozen=True):
-    """How far a Job has come."""
+    """The status of a Job."""
 
     start_time: str = ""
     completion_time: str = ""
@@ -260,7 +258,7 @@ class Job(RawObject, kw_only=True):
 
     @property
     def end(self) -> JobCondition | None:
-        """The condition that says that it is over, Complete or Failed; None while it runs."""
+        """The Complete or Failed condition, or None while the Job is running."""
         return next((c for c in self.status.conditions if c.type in _FINAL_JOB_CONDITIONS and c.status == "True"), None)
 
 
@@ -274,19 +272,19 @@ class Requests(Struct, frozen=True):
 
 
 class PVCSpec(Struct, rename="camel", frozen=True):
-    """What a claim asks for."""
+    """The spec of a PVC."""
 
     storage_class_name: str | None = None
     volume_name: str = ""
     resources: Requests = Requests()
     data_source: dict[str, Any] | None = None
-    """What its volume is to be a copy of: a snapshot, or another claim."""
+    """The VolumeSnapshot or PVC to populate the volume from."""
     data_source_ref: dict[str, Any] | None = None
-    """The same, where it may be of any kind."""
+    """Like `data_source`, but it can refer to any kind."""
 
 
 class PVCCondition(Struct, frozen=True):
-    """What happens to a claim that grows."""
+    """A condition of a PVC, such as the progress of an expansion."""
 
     type: str
     status: str
@@ -294,7 +292,7 @@ class PVCCondition(Struct, frozen=True):
 
 
 class PVCStatus(Struct, frozen=True):
-    """What a claim was given."""
+    """The status of a PVC."""
 
     phase: str = ""
     capacity: dict[str, str] = field(default_factory=dict)
@@ -317,7 +315,7 @@ Data = Mapping[str, bytes]
 
 
 class Secret(Struct, frozen=True):
-    """A Secret with its values. Its representation shows none of them."""
+    """A Secret with its decoded data. repr() shows only the keys."""
 
     metadata: ObjectMeta
     data: Data

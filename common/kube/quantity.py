@@ -27,26 +27,23 @@ _DECIMAL: Final = {
 }
 _SUFFIX: Final = {**_BINARY, **_DECIMAL}
 _NANO: Final = Decimal("1e-9")
-_MAX_LENGTH: Final = 64  # characters
-_HIGH_PRECISION: Final = Context(prec=100)  # digits; the default 28 cannot hold 8.7Ei to the nano
+_MAX_LENGTH: Final = 64
+_HIGH_PRECISION: Final = Context(prec=100)  # the default 28 digits cannot hold 8.7Ei with nano precision
 
 
 class QuantityError(ValueError):
-    """Not a quantity."""
+    """The value is not a valid Kubernetes quantity."""
 
 
 def parse(quantity: str | int | float) -> Decimal:
-    """Its value. As in the API server, what is finer than a nano is rounded up.
-
-    Raises QuantityError.
-    """
+    """Return the value, rounded up to nano precision as in the API server. Raises QuantityError."""
     text = str(quantity)
     if len(text) > _MAX_LENGTH or (value := _value(text)) is None:
-        raise QuantityError(f"{text[:_MAX_LENGTH]!r} is not a quantity, such as 500m, 2 or 10Gi")
+        raise QuantityError(f"{text[:_MAX_LENGTH]!r} is not a quantity; use a value such as 500m, 2 or 10Gi")
     return value
 
 
-@lru_cache(maxsize=1024)  # every look reads the same few again
+@lru_cache(maxsize=1024)  # every reconcile parses the same few values
 def _value(text: str) -> Decimal | None:
     if (found := _PATTERN.fullmatch(text)) is None:
         return None
@@ -63,16 +60,10 @@ def _value(text: str) -> Decimal | None:
 
 
 def to_bytes(quantity: int | str) -> int:
-    """Whole bytes; a fraction is rounded up, as Kubernetes does.
-
-    Raises QuantityError for what is no quantity.
-    """
+    """Return the quantity in bytes, rounded up as in Kubernetes. Raises QuantityError."""
     return int(parse(quantity).to_integral_value(ROUND_CEILING))
 
 
 def to_millis(quantity: int | str) -> int:
-    """Thousandths, the unit in which cpu is counted; rounded up.
-
-    Raises QuantityError for what is no quantity.
-    """
+    """Return the quantity in thousandths (millicores for CPU), rounded up. Raises QuantityError."""
     return int((parse(quantity) * 1000).to_integral_value(ROUND_CEILING))

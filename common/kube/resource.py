@@ -1,4 +1,4 @@
-"""Which REST path a kind lives under."""
+"""Kubernetes resource types and their REST paths."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ import msgspec
 
 
 class Resource(msgspec.Struct, frozen=True):
-    """A kind as the API server serves it."""
+    """The group, version, kind and plural of a resource type."""
 
     group: str
     version: str
@@ -19,11 +19,11 @@ class Resource(msgspec.Struct, frozen=True):
 
     @property
     def api_version(self) -> str:
-        """As written in a manifest: `apps/v1`, or `v1` for the core group."""
+        """The apiVersion of a manifest, such as `apps/v1`, or `v1` for the core group."""
         return f"{self.group}/{self.version}" if self.group else self.version
 
     def path(self, namespace: str | None = None, name: str | None = None, subresource: str | None = None) -> str:
-        """The REST path of the collection or object; namespace None addresses all namespaces."""
+        """Return the REST path of a collection or an object. A namespace of None means all namespaces."""
         root = f"/apis/{self.group}/{self.version}" if self.group else f"/api/{self.version}"
         parts = [root]
         if self.namespaced and namespace is not None:
@@ -71,8 +71,5 @@ _BY_KIND = {(r.api_version, r.kind): r for r in BUILT_IN}
 
 
 def resource_of(manifest: Mapping[str, Any]) -> Resource:
-    """The resource of a manifest, by its apiVersion and kind.
-
-    Raises KeyError for a kind that no operator creates.
-    """
+    """Return the resource type of a manifest. Raises KeyError for a kind that is not in BUILT_IN."""
     return _BY_KIND[manifest["apiVersion"], manifest["kind"]]

@@ -1,8 +1,4 @@
-"""Values of Secrets, for what only their owner's process may know: read one by one, when they are needed.
-
-The caches hold Secrets' metadata alone. What is read here is kept by the Secret's state, so that a look at an unchanged
-one costs no request; a few hundred bytes each, and no more of them than `KEPT`.
-"""
+"""Reads Secret data on demand, because informers cache only the metadata of Secrets."""
 
 from __future__ import annotations
 
@@ -18,7 +14,7 @@ from common.kube.objects import Object, ObjectMeta, Secret
 from common.kube.resource import SECRET
 from common.kube.store import parse_resource_version
 
-MAX_CACHED_SECRETS = 4096  # Secrets
+MAX_CACHED_SECRETS = 4096
 
 
 class _EncodedSecret(Object, kw_only=True):
@@ -29,13 +25,13 @@ _DECODER = msgspec.json.Decoder(_EncodedSecret)
 
 
 async def read_secret(client: Client, namespace: str, name: str) -> Secret | None:
-    """The Secret as it is now; None where it is not there."""
+    """Read a Secret from the API server. Return None if it does not exist."""
     body = await client.get(SECRET, namespace, name)
     return None if body is None else decode_secret(body)
 
 
 def decode_secret(body: bytes) -> Secret:
-    """An answer of the API server. A value that is no base64 is left out: the API server stores none."""
+    """Decode an API response. Values that are not base64, which the API server never stores, are skipped."""
     response = _DECODER.decode(body)
     data = {}
     for key, text in response.data.items():
@@ -47,29 +43,29 @@ def decode_secret(body: bytes) -> Secret:
 
 
 def secret_version(observed: ObjectMeta) -> str:
-    """Another state of a Secret, another text: to tell whether its values are still those that were used."""
+    """Return a string that changes whenever the Secret is modified or recreated."""
     return f"{observed.uid}/{observed.resource_version}"
 
 
 class SecretCache:
-    """Reads Secrets, each state of each once."""
+    """An LRU cache that reads each version of a Secret only once."""
 
     def __init__(self, client: Client) -> None:
         self._client = client
         self._cache: OrderedDict[tuple[str, str], Secret] = OrderedDict()
 
     def keep(self, response: bytes) -> None:
-        """A Secret as it was just written, so that the next look at it costs no request."""
+        """Cache the response to a write, so that the next read needs no request."""
         written = decode_secret(response)
         self._keep((written.metadata.namespace, written.metadata.name), written)
 
     async def read(self, observed: ObjectMeta) -> Secret | None:
-        """The Secret in the state that a cache has seen, or a later one; None where it is gone meanwhile."""
+        """Return the observed version of the Secret or a newer one, or None if it has been deleted."""
         object_key = (observed.namespace, observed.name)
-        kept = self._cache.get(object_key)
-        if kept is not None and _is_current(kept.metadata, observed):
+        cached = self._cache.get(object_key)
+        if cached is not None and _is_current(cached.metadata, observed):
             self._cache.move_to_end(object_key)
-            return kept
+            return cached
         found = await read_secret(self._client, *object_key)
         self._keep(object_key, found)
         return found
@@ -82,6 +78,6 @@ class SecretCache:
                 self._cache.popitem(last=False)
 
 
-def _is_current(kept: ObjectMeta, observed: ObjectMeta) -> bool:
+def _is_current(cached: ObjectMeta, observed: ObjectMeta) -> bool:
     desired = parse_resource_version(observed.resource_version)
-    return kept.uid == observed.uid and desired > 0 and parse_resource_version(kept.resource_version) >= desired
+    return cached.uid == observed.uid and desired > 0 and parse_resource_version(cached.resource_version) >= desired

@@ -1,6 +1,6 @@
-"""What is known of the objects of one resource, found by name or by the cluster that they belong to.
+"""An in-memory cache of the objects of one resource type, indexed by name and by owning cluster.
 
-A Store makes no requests. Informers fill it, answers to writes are put into it, and `plan` fills it from files.
+A Store sends no requests. It is filled by informers, by responses to writes, and by `plan` from files.
 """
 
 from __future__ import annotations
@@ -15,41 +15,40 @@ from common.kube.objects import ObjectMeta
 
 log = logging.getLogger(__name__)
 
-MAX_TOMBSTONES = 1024  # deletions remembered: far more than answers that can be on their way at once
+MAX_TOMBSTONES = 1024  # far more than the number of responses that can be in flight
 
 
 class HasMeta(Protocol):
-    """All that a Store asks of an object."""
+    """An object that a Store can hold."""
 
     @property
     def metadata(self) -> ObjectMeta:
-        """Its name, namespace and resourceVersion."""
+        """The name, namespace and resourceVersion of the object."""
 
 
 T = TypeVar("T", bound=HasMeta)
 
 
 def parse_resource_version(resource_version: str) -> int:
-    """A resourceVersion as a number, 0 where it says nothing (an object from a file).
+    """Return a resourceVersion as a number, or 0 if it is not numeric, as for an object from a file.
 
-    Clients were long told not to compare them. All storage that the API server has counts upwards, and KEP-5504 makes
-    comparing part of the interface.
+    These were long documented as opaque, but every storage backend increments them and KEP-5504 allows comparing them.
     """
     return int(resource_version) if resource_version.isdecimal() else 0
 
 
 class Store(Generic[T]):
-    """The newest known state of each object. Time never goes backwards in it.
+    """Holds the newest known version of each object.
 
-    The answer to a write and the event that tells of it arrive in any order. So `put` takes only a newer
-    resourceVersion, and neither undoes the other; a late answer does not bring back what was deleted meanwhile.
-    `on_change` is called once for each change, with the old and the new object, whichever of the two came first.
+    The response to a write and its watch event can arrive in either order, so `put` accepts only a newer
+    resourceVersion and a late response cannot bring back a deleted object. `on_change` listeners are called once per
+    change, with the old and the new object.
     """
 
     def __init__(self, key_of: Callable[[T], Hashable | None] | None = None) -> None:
         self.on_change: list[Callable[[T | None, T | None], None]] = []
         self.decode: Callable[[msgspec.Raw | bytes], T] | None = None
-        """How an answer of the API server becomes an object of this store; the informer that fills it sets this."""
+        """Decodes an API response into an object of this store. The informer sets it."""
         self.unknown = False
         """True while the operator may not read this kind: an object that is not in the store may still exist."""
         self._key_of = key_of
@@ -58,11 +57,11 @@ class Store(Generic[T]):
         self._tombstones: dict[tuple[str, str], int] = {}
 
     def get(self, namespace: str, name: str) -> T | None:
-        """The object of that name."""
+        """Return the object, or None if it is not cached."""
         return self._objects.get((namespace, name))
 
     def of(self, key: Hashable) -> list[T]:
-        """The objects for which `key_of` gave this key, sorted by name."""
+        """Return the objects that `key_of` maps to this key, sorted by name."""
         found = self._index.get(key)
         if not found:
             return []
@@ -71,7 +70,7 @@ class Store(Generic[T]):
         ]
 
     def all(self) -> list[T]:
-        """Every object; a list of its own, so that a change while it is walked does no harm."""
+        """Return all objects in a new list, which is safe to iterate while the store changes."""
         return list(self._objects.values())
 
     def __len__(self) -> int:
@@ -81,7 +80,7 @@ class Store(Generic[T]):
         return iter(self.all())
 
     def put(self, new: T) -> bool:
-        """Take in a state of an object. False where it is not newer than what is known."""
+        """Add or update an object. Return False if it is not newer than the known version."""
         object_key = (new.metadata.namespace, new.metadata.name)
         version = parse_resource_version(new.metadata.resource_version)
         old = self._objects.get(object_key)
@@ -100,7 +99,7 @@ class Store(Generic[T]):
         return True
 
     def discard(self, namespace: str, name: str, resource_version: str = "") -> bool:
-        """Take out a deleted object. False where it is not known, or known in a state newer than the deletion."""
+        """Remove a deleted object. Return False if it is not cached or is newer than the deletion."""
         object_key = (namespace, name)
         version = parse_resource_version(resource_version)
         old = self._objects.get(object_key)
@@ -138,5 +137,5 @@ class Store(Generic[T]):
             try:
                 listener(old, new)
             except Exception:
-                # One listener's mistake must not keep the change from the others, nor end the watch.
-                log.exception("a listener failed")
+                # A failing listener must not affect the other listeners or end the watch.
+                log.exception("A store listener failed")

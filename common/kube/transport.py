@@ -21,40 +21,36 @@ from common.kube.errors import Invalid, Unauthorized, Unreachable, error_from_re
 from common.kube.kubeconfig import ConfigError
 from common.kube.resource import LEASE, SECRET, Resource
 
-MAX_CONCURRENT_REQUESTS = 32  # requests on their way; API Priority and Fairness queues far fewer a user
-CONNECT_TIMEOUT_SECONDS = 5.0  # seconds
-REQUEST_TIMEOUT_SECONDS = 30.0  # seconds a request
-WATCH_GRACE_SECONDS = 10.0  # seconds past the end that a watch was given, before the connection counts as dead
-MAX_ATTEMPTS = 5  # at one request that the server asks to make again later
-MAX_RETRY_AFTER_SECONDS = 10.0  # seconds between two of them
-KEEPALIVE_OPTIONS = (
-    ("TCP_KEEPIDLE", 20),
-    ("TCP_KEEPINTVL", 5),
-    ("TCP_KEEPCNT", 3),
-)  # a peer that vanished shows in 35 s
+MAX_CONCURRENT_REQUESTS = 32  # well below what API Priority and Fairness queues for one user
+CONNECT_TIMEOUT_SECONDS = 5.0
+REQUEST_TIMEOUT_SECONDS = 30.0
+WATCH_GRACE_SECONDS = 10.0  # a watch that is silent this long after its timeout counts as dead
+MAX_ATTEMPTS = 5  # for a request that the server asks to retry
+MAX_RETRY_AFTER_SECONDS = 10.0
+KEEPALIVE_OPTIONS = (("TCP_KEEPIDLE", 20), ("TCP_KEEPINTVL", 5), ("TCP_KEEPCNT", 3))  # detects a dead peer in 35 s
 JSON = "application/json"
 
 
 class Transport:
-    """A session whose connections are not limited, since watches hold theirs; the requests on their way are."""
+    """Sends requests with limited concurrency. Connections are unlimited, because each watch holds one."""
 
     def __init__(self, access: ClientConfig, on_request: Callable[[str, str], None] | None) -> None:
         self._access = access
         self._count = on_request or (lambda method, code: None)
         self._slots = asyncio.Semaphore(MAX_CONCURRENT_REQUESTS)
-        # A queue of slow writes must not cost a leader its lease.
+        # Lease requests have their own slot, so that a backlog of slow writes cannot cost the leadership.
         self._lease_slots = asyncio.Semaphore(1)
         self._session: Session | None = None
         self.clock_skew = 0.0
-        """Seconds that this machine's clock is ahead of the API server's, as far as the last answer proves it."""
+        """Seconds by which the local clock is provably ahead of the API server's, according to the last response."""
 
     async def open(self) -> None:
-        """Get ready; no request yet. Raises ConfigError if the exec plugin fails."""
+        """Open the session without sending a request. Raises ConfigError if the exec plugin fails."""
         await self._access.authenticate()
         self._session = open_session(self._access, lambda method: self._count(method, "401"))
 
     async def close(self) -> None:
-        """Close all connections, watches too."""
+        """Close all connections, including watches."""
         if self._session is not None:
             await self._session.close()
             self._session = None
@@ -64,7 +60,7 @@ class Transport:
         subresource: str | None = None, *, query: Mapping[str, str] | None = None, body: Any = None,
         content_type: str = JSON, accept: str | None = None,
     ) -> bytes:  # fmt: skip
-        """One request; the answer's body. Raises ApiError."""
+        """Send a request and return the response body. Raises ApiError."""
         url = self._url(resource, namespace, name, subresource, query)
         payload = body if body is None or isinstance(body, bytes) else msgspec.json.encode(body)
         headers = {"Accept": accept} if accept else {}
@@ -75,11 +71,11 @@ class Transport:
             for attempt in range(MAX_ATTEMPTS):
                 try:
                     status, wait, response = await self._exchange(method, url, headers, payload)
-                except aiohttp.ServerDisconnectedError as cut:
-                    # A kept connection that the server had closed. aiohttp itself sends again what is idempotent for
-                    # HTTP; a patch is so for us. A create is not: its first try may have been carried out.
+                except aiohttp.ServerDisconnectedError as error:
+                    # The server closed a pooled connection. aiohttp retries idempotent methods itself, and our patches
+                    # are idempotent too. A create is not retried, because it may have succeeded.
                     if method != "PATCH" or attempt:
-                        raise Unreachable(f"{method} {url.path}: {cut}") from cut
+                        raise Unreachable(f"{method} {url.path}: {error}") from error
                     continue
                 if status < 400:
                     return response
@@ -88,7 +84,7 @@ class Transport:
                     raise error_from_response(status, response, secret=secret)
                 delay = min(1.0 if wait is None else wait, MAX_RETRY_AFTER_SECONDS)
                 await asyncio.sleep(delay * random.uniform(1, 1.2))  # noqa: S311
-        raise AssertionError("the last attempt returns or raises")
+        raise AssertionError("The last attempt always returns or raises")
 
     async def _exchange(
         self, method: str, url: URL, headers: Mapping[str, str], payload: bytes | None
@@ -110,7 +106,7 @@ class Transport:
     async def lines(
         self, resource: Resource, namespace: str | None, *, query: Mapping[str, str], accept: str | None, seconds: float
     ) -> AsyncGenerator[list[bytes], None]:
-        """The lines of a watch as they arrive, several at a time. A line that is cut off in the middle is left out."""
+        """Yield the lines of a watch in batches as they arrive. An incomplete last line is dropped."""
         url = self._url(resource, namespace, None, None, query)
         limits = aiohttp.ClientTimeout(
             total=None, sock_connect=CONNECT_TIMEOUT_SECONDS, sock_read=seconds + WATCH_GRACE_SECONDS
@@ -134,24 +130,24 @@ class Transport:
     @property
     def _ready(self) -> Session:
         if self._session is None:
-            raise RuntimeError("the client is used outside of its `async with`")
+            raise RuntimeError("The client must be used inside `async with`")
         return self._session
 
     def _url(
         self, resource: Resource, namespace: str | None, name: str | None, subresource: str | None,
         query: Mapping[str, str] | None,
     ) -> URL:  # fmt: skip
-        # Names may come from what a user wrote. `../../secrets/x` must stay a name that does not exist.
+        # Names can come from user input, so one such as `../../secrets/x` must not change the path.
         at = resource.path(_segment(namespace), _segment(name), subresource)
-        words = "" if not query else "?" + "&".join(f"{k}={quote(v, safe='')}" for k, v in query.items())
-        return URL(f"{self._access.server}{at}{words}", encoded=True)
+        query_string = "" if not query else "?" + "&".join(f"{k}={quote(v, safe='')}" for k, v in query.items())
+        return URL(f"{self._access.server}{at}{query_string}", encoded=True)
 
 
 def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda method: None) -> Session:
     """Create an authenticating session. The caller closes it."""
 
     def connect() -> aiohttp.ClientSession:
-        # The server would compress large answers: on a cluster's network that costs both sides more than it saves.
+        # Compression is disabled: on a cluster network it costs more than it saves.
         return aiohttp.ClientSession(
             connector=aiohttp.TCPConnector(limit=0, keepalive_timeout=60, socket_factory=_socket),
             headers=_default_headers(access),
@@ -164,7 +160,7 @@ def open_session(access: ClientConfig, on_retry: Callable[[str], None] = lambda 
 
 
 def is_secret_resource(resource: Resource) -> bool:
-    """True where bodies and error messages hold what must not be shown."""
+    """Whether request bodies and error messages for this resource can contain Secret data."""
     return resource.group == SECRET.group and resource.plural == SECRET.plural
 
 
@@ -172,7 +168,7 @@ def _segment(name: str | None) -> str | None:
     if name is None:
         return None
     if name in ("", ".", "..") or "/" in name or "%" in name:
-        raise Invalid(422, "Invalid", f"{name[:100]!r} cannot be the name of an object")
+        raise Invalid(422, "Invalid", f"{name[:100]!r} is not a valid object name")
     return quote(name, safe="")
 
 
@@ -181,7 +177,7 @@ def _seconds(retry_after: str | None) -> float | None:
 
 
 def _clock_skew(date: str | None, sent_at: float, received_at: float) -> float:
-    """The answer was written between the two, in the second that its Date says."""
+    """Return the smallest skew that is consistent with the Date header, which has a resolution of one second."""
     try:
         written = parsedate_to_datetime(date or "").timestamp()
     except ValueError:
@@ -199,7 +195,7 @@ def _default_headers(access: ClientConfig) -> list[tuple[str, str]]:
 
 
 def _socket(address: aiohttp.AddrInfoType) -> socket.socket:
-    """A socket that notices a peer that is gone without a word, as a watch otherwise would only at its end."""
+    """Create a socket with TCP keepalive, so that a watch detects a dead peer before its timeout."""
     family, kind, protocol, _, _ = address
     sock = socket.socket(family, kind, protocol)
     sock.setsockopt(socket.SOL_SOCKET, socket.SO_KEEPALIVE, 1)

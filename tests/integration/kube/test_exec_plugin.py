@@ -10,7 +10,7 @@ from common.kube.config import load_client_config
 from common.kube.resource import NAMESPACE
 from deploy.local.tools import tool
 from tests.support.kube.authentication import Plugin
-from tests.unit.common.kube.test_config import kubeconfig as write_kubeconfig
+from tests.support.kube.kubeconfig import kubeconfig as write_kubeconfig
 
 
 async def test_a_plugin_in_a_list_of_files_works_as_with_kubectl(kubeconfig, tmp_path):

@@ -1,4 +1,4 @@
-"""Just enough of an API server to make one fail on purpose: lists in pages, watches, writes, and faults on demand."""
+"""A minimal fake API server with paginated lists, watches, writes and fault injection."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ Json = dict[str, Any]
 
 
 class ApiServer:
-    """Serves every resource under /api and /apis. Attributes are the knobs of the faults."""
+    """Serves every resource under /api and /apis. Set its attributes to inject faults."""
 
     def __init__(self) -> None:
         self.version = 100
@@ -29,20 +29,20 @@ class ApiServer:
         self.headers: list[dict[str, str]] = []
         self.bodies: list[bytes] = []
         self.answers: deque[web.Response] = deque()
-        """Given instead of the true answer, one a request that is no watch."""
+        """Canned responses that replace the real ones, one per request. Watches do not consume them."""
         self.compacted = 0
         """Watches from before this resourceVersion get 410."""
         self.gone_in_band = False
-        """Tell of it by an ERROR event, as happens too, not by the status."""
+        """Reports an expired watch with an ERROR event instead of the HTTP status."""
         self.mutate: Callable[[Json], None] = lambda written: None
         """A mutating webhook."""
         self.on_page: Callable[[], None] = lambda: None
         self.hung: set[str] = set()
-        """Resources whose requests get no answer."""
+        """Resources whose requests hang."""
         self.without_status: set[str] = set()
         """Resources whose type has no status subresource."""
         self.watch_lines: deque[str] = deque()
-        """Sent as they are at the beginning of the next watch, which ends after them."""
+        """Raw lines that the next watch sends before it ends."""
         self.watching = asyncio.Event()
         self._changed = asyncio.Condition()
         self._watches: set[asyncio.Task[Any]] = set()
@@ -61,7 +61,7 @@ class ApiServer:
             task.cancel()
 
     async def put(self, plural: str, obj: Json, kind: str | None = None) -> Json:
-        """A write by somebody."""
+        """Write an object as another client would."""
         meta = obj["metadata"]
         at = (meta.get("namespace", ""), meta["name"])
         old = self.objects[plural].get(at)
@@ -115,7 +115,7 @@ class ApiServer:
             case "PATCH" if request.content_type == MERGE_PATCH and (namespace, name) not in self.objects[plural]:
                 return failure(404, "NotFound")  # only an apply creates
             case "PATCH" if request.query.get("force") == "false" and (namespace, name) in self.objects[plural]:
-                return failure(409, "Conflict")  # as if others had written each of its fields
+                return failure(409, "Conflict")  # as if other field managers owned every field
         return await self._write(request.method, plural, namespace, name, json.loads(body))
 
     async def _write(self, method: str, plural: str, namespace: str, name: str, sent: Json) -> web.Response:
@@ -166,7 +166,7 @@ class ApiServer:
         if self.watch_lines:
             while self.watch_lines:
                 await response.write(self.watch_lines.popleft().encode())
-                await asyncio.sleep(0.02)  # each arrives by itself
+                await asyncio.sleep(0.02)  # deliver each line separately
             return response
         task = asyncio.current_task()
         assert task is not None
@@ -207,7 +207,7 @@ def config_map(name: str, namespace: str = "a", **data: str) -> Json:
 
 
 async def until(true: Callable[[], Any], seconds: float = 5.0) -> None:
-    """Wait for what must come true."""
+    """Wait until the predicate is true."""
     async with asyncio.timeout(seconds):
-        while not true():  # noqa: ASYNC110 - it may be anything, also the state of a store
+        while not true():  # noqa: ASYNC110 - an arbitrary predicate can only be polled
             await asyncio.sleep(0.005)

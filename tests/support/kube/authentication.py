@@ -15,9 +15,9 @@ from common.control.operator import World
 from common.control.source import ResourceSource, run_kopf
 from common.kube.config import load_client_config
 from tests.support.kube.api_server import failure
+from tests.support.kube.kubeconfig import kubeconfig
 from tests.toy.operator import BOX
 from tests.unit.common.control.test_manager import Discoverable
-from tests.unit.common.kube.test_config import kubeconfig
 
 V1 = "client.authentication.k8s.io/v1"
 CA = generate_ca("ca", time.time())

@@ -1,4 +1,4 @@
-"""A type with one field of every construct that a schema can have. Its CRD is also tried on a real API server."""
+"""A resource type that uses every schema construct. Integration tests also register its CRD with a real API server."""
 
 from __future__ import annotations
 
@@ -36,22 +36,22 @@ class Mode(enum.Enum):
 
 
 class Storage(Struct, rename="camel", frozen=True):
-    """Where the data lives."""
+    """Storage settings."""
 
     size: Annotated[Quantity, doc("Size of each volume.", defaulted=True)] = "1Gi"
-    storage_class_name: Annotated[ObjectName | None, doc("Default class unless said.")] = None
+    storage_class_name: Annotated[ObjectName | None, doc("The StorageClass, if not the default.")] = None
 
 
 class Set(Struct, rename="camel", frozen=True):
     """Members of one sort."""
 
     name: Label
-    count: Annotated[int, doc("How many.", defaulted=True), Meta(ge=0, le=100)] = 1
+    count: Annotated[int, doc("Number of members in the set.", defaulted=True), Meta(ge=0, le=100)] = 1
     settings: Annotated[dict[str, Any], doc("Anything.")] = field(default_factory=dict)
 
 
 class Section(Struct, rename="camel", frozen=True):
-    """A part of which only some fields are known."""
+    """A section that allows unknown fields."""
 
     known: str = ""
 
@@ -63,13 +63,15 @@ class Spec(Struct, rename="camel", frozen=True, kw_only=True):
     """
 
     size: Annotated[int, doc("Number of members.", defaulted=True), Meta(ge=1, le=7)] = 3
-    version: Annotated[str, doc("Such as 3.6.1."), matching(r"v?[0-9]+\.[0-9]+\.[0-9]+"), Meta(max_length=32)]
+    version: Annotated[
+        str, doc("The version, such as 3.6.1."), matching(r"v?[0-9]+\.[0-9]+\.[0-9]+"), Meta(max_length=32)
+    ]
     paused: bool = False
     ratio: Annotated[float, Meta(gt=0, lt=1)] | None = None
     mode: Annotated[Mode, doc("How to go about it.", defaulted=True)] = Mode.SAFE
     storage_type: Literal["S3", "PersistentVolume"] | None = None
-    storage: Annotated[Storage, doc("The volumes.", defaulted=True)] = Storage()
-    sets: Annotated[tuple[Set, ...], doc("Sorts of members."), Meta(max_length=10), keyed("name")] = ()
+    storage: Annotated[Storage, doc("Volume settings.", defaulted=True)] = Storage()
+    sets: Annotated[tuple[Set, ...], doc("Groups of members."), Meta(max_length=10), keyed("name")] = ()
     labels: Annotated[dict[str, Annotated[str, Meta(max_length=63)]], Meta(max_length=16)] = field(default_factory=dict)
     port: IntOrString | None = None
     interval: Duration = "30s"
@@ -87,7 +89,7 @@ class Spec(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class Status(Struct, rename="camel"):
-    """What is."""
+    """Observed state."""
 
     size: int = 0
     phase: str = ""
@@ -103,7 +105,7 @@ KIND = Kind(
     short_names=("smp",),
     categories=("triad",),
     columns=(
-        Column("Size", ".spec.size", "integer", "Members wanted."),
+        Column("Size", ".spec.size", "integer", "Desired number of members."),
         Column("Phase", ".status.phase"),
         Column("Mode", ".spec.mode", priority=1),
         AGE,
@@ -115,7 +117,7 @@ KIND = Kind(
 
 
 class OldSpec(Struct, frozen=True, kw_only=True):
-    """A spec from before there were schemas."""
+    """The spec of a legacy type that had no schema."""
 
     size: int = 0
     data_volume_size: Annotated[str | None, doc("Kebab case.")] = field(default=None, name="data-volume-size")
@@ -160,7 +162,7 @@ WRONG: tuple[tuple[dict[str, Any], str], ...] = (
     ({"resources": {"limits": {"cpu": "fast"}}}, "spec.resources.limits[...]: Expected a quantity"),
     ({"affinity": ["a"]}, "spec.affinity: Expected object, got array"),
 )
-"""What both decode and the API server refuse, each added to a spec that is right otherwise; and decode's message."""
+"""Invalid fields to merge into a valid spec, each with the message from decode. The API server rejects them too."""
 
 RIGHT: tuple[dict[str, Any], ...] = (
     {},

@@ -1,4 +1,4 @@
-"""Authorities and what they certify, judged by OpenSSL as a client and a server would."""
+"""Generated CAs and certificates, verified by OpenSSL as a client and as a server."""
 
 from __future__ import annotations
 
@@ -26,14 +26,14 @@ CLIENT = Subject(common_name="root", client=True)
 
 
 @pytest.fixture(scope="module")
-def authority() -> KeyPair:
-    return generate_ca("db authority", NOW)
+def ca() -> KeyPair:
+    return generate_ca("db CA", NOW)
 
 
 def shake_hands(
     folder: Path, server: KeyPair, client: KeyPair, name: str, trusted: bytes, *, trusted_by_server: bytes | None = None
 ) -> None:
-    """A whole handshake in memory, each side checking the other. Raises ssl.SSLError where one refuses."""
+    """Run a mutual TLS handshake in memory. Raises ssl.SSLError if either side rejects the other."""
     for role, pair in (("server", server), ("client", client)):
         (folder / f"{role}.crt").write_bytes(pair.certificate)
         (folder / f"{role}.key").write_bytes(pair.key)
@@ -60,57 +60,53 @@ def shake_hands(
 
 
 @pytest.mark.parametrize("name", ["db-client.default.svc", "db-0.db.default.svc", "127.0.0.1", "::1"])
-def test_both_sides_accept_each_other(authority: KeyPair, tmp_path: Path, name: str) -> None:
-    server, client = issue_certificate(authority, SERVER, NOW, DAY), issue_certificate(authority, CLIENT, NOW, DAY)
-    shake_hands(tmp_path, server, client, name, authority.certificate)
+def test_both_sides_accept_each_other(ca: KeyPair, tmp_path: Path, name: str) -> None:
+    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
+    shake_hands(tmp_path, server, client, name, ca.certificate)
 
 
 @pytest.mark.parametrize("name", ["db.default.svc", "a.db-0.db.default.svc", "other.default.svc", "127.0.0.2"])
-def test_no_other_name_is_accepted(authority: KeyPair, tmp_path: Path, name: str) -> None:
-    server, client = issue_certificate(authority, SERVER, NOW, DAY), issue_certificate(authority, CLIENT, NOW, DAY)
+def test_no_other_name_is_accepted(ca: KeyPair, tmp_path: Path, name: str) -> None:
+    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
     with pytest.raises(ssl.SSLError, match="mismatch"):
-        shake_hands(tmp_path, server, client, name, authority.certificate)
+        shake_hands(tmp_path, server, client, name, ca.certificate)
 
 
-def test_a_client_cannot_pass_for_a_server_nor_a_stranger_for_a_client(authority: KeyPair, tmp_path: Path) -> None:
-    server, client = issue_certificate(authority, SERVER, NOW, DAY), issue_certificate(authority, CLIENT, NOW, DAY)
+def test_wrong_usage_and_unknown_ca_are_rejected(ca: KeyPair, tmp_path: Path) -> None:
+    server, client = issue_certificate(ca, SERVER, NOW, DAY), issue_certificate(ca, CLIENT, NOW, DAY)
     with pytest.raises(ssl.SSLError, match="unsuitable certificate purpose"):
         shake_hands(
             tmp_path,
-            issue_certificate(authority, Subject(common_name="x", names=("x",), client=True), NOW, DAY),
+            issue_certificate(ca, Subject(common_name="x", names=("x",), client=True), NOW, DAY),
             client,
             "x",
-            authority.certificate,
+            ca.certificate,
         )
-    stranger = generate_ca("db authority", NOW)
+    untrusted = generate_ca("db CA", NOW)
     with pytest.raises(ssl.SSLError):
-        shake_hands(
-            tmp_path, server, issue_certificate(stranger, CLIENT, NOW, DAY), SERVER.names[0], authority.certificate
-        )
+        shake_hands(tmp_path, server, issue_certificate(untrusted, CLIENT, NOW, DAY), SERVER.names[0], ca.certificate)
 
 
-def test_under_a_bundle_of_both_authorities_old_and_new_certificates_are_good(
-    authority: KeyPair, tmp_path: Path
-) -> None:
-    newer = generate_ca("db authority", NOW)
-    both = merge_bundles([authority.certificate, newer.certificate])
-    for one, other in ((authority, newer), (newer, authority)):
+def test_bundle_of_both_cas_accepts_old_and_new_certificates(ca: KeyPair, tmp_path: Path) -> None:
+    newer = generate_ca("db CA", NOW)
+    both = merge_bundles([ca.certificate, newer.certificate])
+    for one, other in ((ca, newer), (newer, ca)):
         server, client = issue_certificate(one, SERVER, NOW, DAY), issue_certificate(other, CLIENT, NOW, DAY)
         shake_hands(tmp_path, server, client, SERVER.names[0], both)
 
 
-def test_a_certificate_says_what_decisions_rest_on(authority: KeyPair) -> None:
-    said = parse_certificate(issue_certificate(authority, SERVER, NOW, DAY).certificate)
-    assert (said.common_name, said.names, said.certifies) == ("db", SERVER.names, False)
-    assert said.issuer_key_id == parse_certificate(authority.certificate).key_id != ""
-    assert said.not_before < NOW < said.not_after
-    assert abs(said.not_after - NOW - DAY) < 2
-    root = parse_certificate(authority.certificate)
+def test_parsed_fields_match_the_issued_certificate(ca: KeyPair) -> None:
+    info = parse_certificate(issue_certificate(ca, SERVER, NOW, DAY).certificate)
+    assert (info.common_name, info.names, info.certifies) == ("db", SERVER.names, False)
+    assert info.issuer_key_id == parse_certificate(ca.certificate).key_id != ""
+    assert info.not_before < NOW < info.not_after
+    assert abs(info.not_after - NOW - DAY) < 2
+    root = parse_certificate(ca.certificate)
     assert root.certifies
     assert abs(root.not_after - NOW - CA_LIFETIME_SECONDS) < 2
 
 
-def test_no_certificate_outlives_its_authority(authority: KeyPair) -> None:
+def test_certificate_never_outlives_its_ca(ca: KeyPair) -> None:
     short = generate_ca("short", NOW, lifetime=DAY)
     assert (
         parse_certificate(issue_certificate(short, SERVER, NOW, 90 * DAY).certificate).not_after
@@ -118,34 +114,34 @@ def test_no_certificate_outlives_its_authority(authority: KeyPair) -> None:
     )
 
 
-def test_a_bundle_holds_each_once_and_its_digest_knows_no_order(authority: KeyPair) -> None:
-    one, other = authority.certificate, generate_ca("b", NOW).certificate
+def test_bundle_has_no_duplicates_and_its_digest_ignores_order(ca: KeyPair) -> None:
+    one, other = ca.certificate, generate_ca("b", NOW).certificate
     assert len(parse_chain(merge_bundles([one, other, one]))) == 2
     assert bundle_digest(one + other) == bundle_digest(b"# both\n" + other + b"\n" + one) != bundle_digest(one)
 
 
-def test_what_is_no_certificate_or_no_pair_is_told_without_showing_it(authority: KeyPair) -> None:
-    leaf = issue_certificate(authority, CLIENT, NOW, DAY)
+def test_invalid_certificate_or_key_is_reported_but_not_quoted(ca: KeyPair) -> None:
+    leaf = issue_certificate(ca, CLIENT, NOW, DAY)
     check_key_pair(leaf.certificate, leaf.key)
-    with pytest.raises(InvalidCertificate, match="not that of the certificate"):
-        check_key_pair(leaf.certificate, authority.key)
+    with pytest.raises(InvalidCertificate, match="does not match the certificate"):
+        check_key_pair(leaf.certificate, ca.key)
     for nonsense in (b"", b"s3cret", leaf.key):
-        with pytest.raises(InvalidCertificate) as told:
+        with pytest.raises(InvalidCertificate) as raised:
             parse_certificate(nonsense)
-        assert "s3cret" not in str(told.value)
-    with pytest.raises(InvalidCertificate, match="without a password"):
+        assert "s3cret" not in str(raised.value)
+    with pytest.raises(InvalidCertificate, match="in PEM format and unencrypted"):
         check_key_pair(leaf.certificate, b"s3cret")
 
 
-def test_no_key_shows_in_a_representation(authority: KeyPair) -> None:
-    assert "PRIVATE" in authority.key.decode()
-    assert "PRIVATE" not in repr(authority) + str(authority)
+def test_repr_hides_the_key(ca: KeyPair) -> None:
+    assert "PRIVATE" in ca.key.decode()
+    assert "PRIVATE" not in repr(ca) + str(ca)
 
 
 def test_renewal_is_due_after_two_thirds() -> None:
     assert renewal_time(0.0, 90 * DAY) == 60 * DAY
 
 
-def test_another_subject_has_another_digest() -> None:
+def test_different_subjects_have_different_digests() -> None:
     assert SERVER.digest == Subject(common_name="db", names=SERVER.names, server=True).digest
     assert SERVER.digest != Subject(common_name="db", names=SERVER.names, server=True, client=True).digest

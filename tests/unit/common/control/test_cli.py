@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 
 from tests.support.kube.authentication import SecureApi
+from tests.support.kube.kubeconfig import kubeconfig
 from tests.unit.common.control.test_controller import box
-from tests.unit.common.kube.test_config import kubeconfig
 
 ROOT = Path(__file__).parents[4]
 IN_A_POD = """

@@ -34,7 +34,7 @@ def writes(api: ApiServer) -> int:
     return sum(method == "PATCH" for method, _ in api.requests)
 
 
-async def test_a_first_apply_creates_and_its_answer_is_known_at_once() -> None:
+async def test_first_apply_creates_the_object_and_caches_the_response() -> None:
     api, store = ApiServer(), body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -46,7 +46,7 @@ async def test_a_first_apply_creates_and_its_answer_is_known_at_once() -> None:
         assert writes(api) == 1
 
 
-async def test_a_change_of_the_manifest_is_applied() -> None:
+async def test_changed_manifest_is_applied() -> None:
     api = ApiServer()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: body_store()})
@@ -56,7 +56,7 @@ async def test_a_change_of_the_manifest_is_applied() -> None:
         assert writes(api) == 2
 
 
-async def test_what_somebody_else_changed_is_put_right() -> None:
+async def test_external_change_is_reverted() -> None:
     api, store = ApiServer(), body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -70,7 +70,7 @@ async def test_what_somebody_else_changed_is_put_right() -> None:
         assert api.objects["configmaps"]["a", "x"]["data"]["k"] == "1"
 
 
-async def test_what_somebody_else_deleted_is_made_again() -> None:
+async def test_deleted_object_is_recreated() -> None:
     api, store = ApiServer(), body_store()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
@@ -81,7 +81,7 @@ async def test_what_somebody_else_deleted_is_made_again() -> None:
         assert await applier.apply(config_map("x", k="1"))
 
 
-async def test_a_webhook_that_insists_is_reported_once_and_not_fought(caplog: pytest.LogCaptureFixture) -> None:
+async def test_webhook_override_is_logged_once_and_tolerated(caplog: pytest.LogCaptureFixture) -> None:
     api = ApiServer()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
@@ -94,7 +94,7 @@ async def test_a_webhook_that_insists_is_reported_once_and_not_fought(caplog: py
         assert caplog.records[0].__dict__["fields"] == ["data.k"]
 
 
-async def test_beside_what_a_webhook_keeps_other_changes_are_still_put_right() -> None:
+async def test_other_drift_is_reverted_despite_a_webhook_override() -> None:
     api, store = ApiServer(), body_store()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
@@ -107,26 +107,26 @@ async def test_beside_what_a_webhook_keeps_other_changes_are_still_put_right() -
         assert applier.needed(config_map("x", k="ours", other="1"))
 
 
-async def test_an_object_made_anew_by_another_is_not_covered_by_what_was_kept_before() -> None:
+async def test_tolerated_drift_does_not_carry_over_to_a_recreated_object() -> None:
     api, store = ApiServer(), body_store()
     api.mutate = lambda written: written["data"].update(k="the webhook's")
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="ours"))
-        anew = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
-        anew["metadata"] |= {"uid": "another", "resourceVersion": "9999"}
-        store.put(codec_for(RawObject).decode(json.dumps(anew).encode()))
+        recreated = json.loads(json.dumps(api.objects["configmaps"]["a", "x"]))
+        recreated["metadata"] |= {"uid": "another", "resourceVersion": "9999"}
+        store.put(codec_for(RawObject).decode(json.dumps(recreated).encode()))
         assert applier.needed(config_map("x", k="ours"))
 
 
-async def test_after_a_restart_nothing_is_written() -> None:
+async def test_restart_causes_no_writes() -> None:
     api, store = ApiServer(), body_store()
     async with api.client() as client:
         await Applier(client, "m", {CONFIG_MAP: store}).apply(config_map("x", k="1"))
         assert not Applier(client, "m", {CONFIG_MAP: store}).needed(config_map("x", k="1"))
 
 
-async def test_what_nothing_watches_is_read_first_and_trusted_for_a_while() -> None:
+async def test_unwatched_object_is_read_first_and_cached() -> None:
     api, now = ApiServer(), [0.0]
     async with api.client() as client:
         await api.put("configmaps", with_applied_hash(config_map("x", k="1")))
@@ -143,11 +143,11 @@ async def test_what_nothing_watches_is_read_first_and_trusted_for_a_while() -> N
         assert [m for m, _ in api.requests] == ["GET", "GET", "PATCH"]
 
 
-def test_without_a_cluster_it_still_says_what_is_needed() -> None:
+def test_needed_works_without_a_client() -> None:
     assert Applier(None, "m", {CONFIG_MAP: body_store()}).needed(config_map("x"))
 
 
-async def test_the_function_applies_on_difference_only() -> None:
+async def test_apply_function_writes_only_on_a_difference() -> None:
     api, store = ApiServer(), body_store()
     async with api.client() as client:
         assert await apply(client, config_map("x", k="1"), None, "m", store)
@@ -155,7 +155,7 @@ async def test_the_function_applies_on_difference_only() -> None:
         assert writes(api) == 1
 
 
-async def test_the_string_data_of_a_secret_is_sent_as_data_and_is_no_lasting_difference() -> None:
+async def test_string_data_is_sent_as_data_and_stays_in_sync() -> None:
     api = ApiServer()
     secret = {
         "apiVersion": "v1",
@@ -171,10 +171,11 @@ async def test_the_string_data_of_a_secret_is_sent_as_data_and_is_no_lasting_dif
 
 
 @pytest.mark.parametrize(("kind", "name"), [("EtcdCluster", "db-client"), ("EtcdBackup", "db")])
-async def test_what_another_resource_of_ours_needs_is_not_taken_from_it(kind: str, name: str) -> None:
-    """The clusters `db` and `db-client` both want a Service `db-client`: the members of one find each other by it.
+async def test_object_of_another_resource_is_not_taken_over(kind: str, name: str) -> None:
+    """Names can collide between resources.
 
-    And an EtcdBackup `db` has a CronJob named as that of a schedule `backup` of the cluster `db`.
+    The clusters `db` and `db-client` both need a Service `db-client`. An EtcdBackup `db` and the schedule `backup` of
+    the cluster `db` use the same CronJob name.
     """
     api, store = ApiServer(), body_store()
     async with api.client() as client:
@@ -185,8 +186,8 @@ async def test_what_another_resource_of_ours_needs_is_not_taken_from_it(kind: st
         assert api.objects["configmaps"]["a", "x"]["data"]["k"] == "theirs"
 
 
-async def test_nor_is_what_another_of_our_operators_made() -> None:
-    """Its objects are not in our caches, and have the same annotation."""
+async def test_object_of_another_triad_operator_is_not_taken_over() -> None:
+    """Its objects have the same hash annotation but are not in this operator's caches."""
     api = ApiServer()
     async with api.client() as client:
         await Applier(client, "other", {CONFIG_MAP: body_store()}).apply(owned("db", "1", k="theirs"))
@@ -195,7 +196,7 @@ async def test_nor_is_what_another_of_our_operators_made() -> None:
         assert writes(api) == 2
 
 
-async def test_objects_of_an_earlier_cluster_of_the_name_are_taken_over() -> None:
+async def test_objects_of_a_deleted_cluster_with_the_same_name_are_adopted() -> None:
     api = ApiServer()
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: body_store()})
@@ -203,19 +204,19 @@ async def test_objects_of_an_earlier_cluster_of_the_name_are_taken_over() -> Non
         assert await applier.apply(owned("db", "2", k="2"))
 
 
-class Fleeting(RawObject, weakref=True, kw_only=True):
-    """One of which can be told whether anybody still holds it."""
+class WeakObject(RawObject, weakref=True, kw_only=True):
+    """Supports weak references, so that a test can tell whether it was freed."""
 
 
-async def test_a_deleted_object_is_let_go() -> None:
-    """Those of Prometheus are up to a megabyte: where clusters come and go, they would fill the process in days."""
+async def test_deleted_object_is_freed() -> None:
+    """Prometheus objects can be a megabyte each, so leaking them would exhaust memory within days."""
     api, store = ApiServer(), body_store()
-    store.decode = codec_for(Fleeting).decode
+    store.decode = codec_for(WeakObject).decode
     async with api.client() as client:
         applier = Applier(client, "m", {CONFIG_MAP: store})
         await applier.apply(config_map("x", k="1"))
-        held = weakref.ref(store.get("a", "x"))
+        reference = weakref.ref(store.get("a", "x"))
         assert not applier.needed(config_map("x", k="1"))
         await api.remove("configmaps", "a", "x")
         store.discard("a", "x", str(api.version))
-        assert held() is None
+        assert reference() is None

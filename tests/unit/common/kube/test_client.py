@@ -24,7 +24,7 @@ from common.kube.resource import CONFIG_MAP, LEASE, SECRET
 from tests.support.kube.api_server import ApiServer, config_map, failure, until
 
 
-async def test_what_is_not_there_is_none() -> None:
+async def test_missing_object_is_none() -> None:
     api = ApiServer()
     async with api.client() as client:
         assert await client.get(CONFIG_MAP, "a", "x") is None
@@ -33,8 +33,8 @@ async def test_what_is_not_there_is_none() -> None:
 
 
 @pytest.mark.parametrize("clock_skew", [300.0, 0.0, -300.0])
-async def test_the_time_is_the_api_servers(clock_skew: float) -> None:
-    """By a clock that is five minutes ahead, a pod that was just made would seem to be silent for five minutes."""
+async def test_now_follows_the_api_server_clock(clock_skew: float) -> None:
+    """With a local clock five minutes ahead, a new pod would appear to have been unresponsive for five minutes."""
     api, now = ApiServer(), time.time()
     async with api.client() as client:
         stamp = format_datetime(datetime.fromtimestamp(now - clock_skew, UTC), usegmt=True)
@@ -43,7 +43,7 @@ async def test_the_time_is_the_api_servers(clock_skew: float) -> None:
         assert abs(client.now() - (now - clock_skew)) < 5
 
 
-async def test_server_side_apply_is_sent_as_such() -> None:
+async def test_apply_sends_a_server_side_apply_patch() -> None:
     api = ApiServer()
     async with api.client() as client:
         await client.apply(config_map("x", key="1"), "etcd-operator")
@@ -54,7 +54,7 @@ async def test_server_side_apply_is_sent_as_such() -> None:
         assert json.loads(api.bodies[0]) == config_map("x", key="1") | {"metadata": {"name": "x", "namespace": "a"}}
 
 
-async def test_a_list_is_taken_page_by_page(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_list_is_paginated(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("common.kube.client.PAGE_SIZE", 2)
     api = ApiServer()
     async with api.client() as client:
@@ -68,7 +68,7 @@ async def test_a_list_is_taken_page_by_page(monkeypatch: pytest.MonkeyPatch) -> 
         assert "resourceVersion" not in api.requests[0][1]
 
 
-async def test_a_list_whose_pages_expire_is_taken_again_whole(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_expired_list_is_retried_without_pagination(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("common.kube.client.PAGE_SIZE", 2)
     api = ApiServer()
     async with api.client() as client:
@@ -85,7 +85,7 @@ async def test_a_list_whose_pages_expire_is_taken_again_whole(monkeypatch: pytes
         assert "limit" not in api.requests[-1][1]
 
 
-async def test_an_object_that_does_not_fit_is_left_out_and_named() -> None:
+async def test_undecodable_object_is_skipped_and_reported() -> None:
     api = ApiServer()
     async with api.client() as client:
         await api.put("configmaps", config_map("good"))
@@ -99,7 +99,7 @@ async def test_an_object_that_does_not_fit_is_left_out_and_named() -> None:
 @pytest.mark.parametrize(
     ("code", "error"), [(403, Forbidden), (409, Conflict), (410, Gone), (422, Invalid), (400, Invalid), (500, ApiError)]
 )
-async def test_failures_have_classes(code: int, error: type[ApiError]) -> None:
+async def test_status_codes_map_to_exceptions(code: int, error: type[ApiError]) -> None:
     api = ApiServer()
     async with api.client() as client:
         api.answers.append(failure(code, "Because", "so it is"))
@@ -107,17 +107,17 @@ async def test_failures_have_classes(code: int, error: type[ApiError]) -> None:
             await client.get(CONFIG_MAP, "a", "x")
 
 
-async def test_a_misspelled_field_is_the_objects_fault_whatever_the_api_server_says() -> None:
-    """It answers with a 500 and no reason. Taken for its own fault, each later step was put off for ever."""
-    said = "failed to create typed patch object (a/x; apps/v1, Kind=StatefulSet): .spec.template.spec.tolerationz"
+async def test_unknown_field_is_invalid_despite_status_500() -> None:
+    """Treating this 500 as a server error would retry forever and block all later steps."""
+    message = "failed to create typed patch object (a/x; apps/v1, Kind=StatefulSet): .spec.template.spec.tolerationz"
     api = ApiServer()
     async with api.client() as client:
-        api.answers.append(failure(500, "", said))
+        api.answers.append(failure(500, "", message))
         with pytest.raises(Invalid, match="tolerationz"):
             await client.get(CONFIG_MAP, "a", "x")
 
 
-async def test_a_failure_that_is_no_status_object_keeps_its_code() -> None:
+async def test_error_without_a_status_body_keeps_its_code() -> None:
     api = ApiServer()
     async with api.client() as client:
         api.answers.append(web.Response(status=503, text="<html>try later</html>"))
@@ -127,7 +127,7 @@ async def test_a_failure_that_is_no_status_object_keeps_its_code() -> None:
 
 
 @pytest.mark.parametrize("method", ["apply", "create", "get", "merge_patch"])
-async def test_a_refused_secret_is_not_quoted(method: str) -> None:
+async def test_rejected_secret_is_not_quoted(method: str) -> None:
     api = ApiServer()
     secret = {
         "apiVersion": "v1",
@@ -150,7 +150,7 @@ async def test_a_refused_secret_is_not_quoted(method: str) -> None:
         assert "data[k]: FieldValueInvalid" in str(raised.value)
 
 
-async def test_a_busy_server_is_asked_again_when_it_says() -> None:
+async def test_retry_after_is_honored() -> None:
     api = ApiServer()
     counted: list[tuple[str, str]] = []
     async with api.client() as client:
@@ -164,7 +164,7 @@ async def test_a_busy_server_is_asked_again_when_it_says() -> None:
         assert counted == [("GET", "429"), ("GET", "503"), ("GET", "200")]
 
 
-async def test_a_server_that_stays_busy_is_not_asked_for_ever() -> None:
+async def test_retries_are_limited() -> None:
     api = ApiServer()
     async with api.client() as client:
         for _ in range(transport.MAX_ATTEMPTS):
@@ -176,7 +176,7 @@ async def test_a_server_that_stays_busy_is_not_asked_for_ever() -> None:
         assert len(api.requests) == transport.MAX_ATTEMPTS
 
 
-async def test_preconditions_hold_a_deletion_back() -> None:
+async def test_failed_precondition_prevents_deletion() -> None:
     api = ApiServer()
     async with api.client() as client:
         put = await api.put("configmaps", config_map("x"))
@@ -188,28 +188,28 @@ async def test_preconditions_hold_a_deletion_back() -> None:
 
 
 @pytest.mark.parametrize("name", ["../../secrets/x", "..", ".", "", "a/b", "a%2fb"])
-async def test_a_hostile_name_leads_nowhere(name: str) -> None:
+async def test_name_cannot_change_the_request_path(name: str) -> None:
     api = ApiServer()
     async with api.client() as client:
-        with pytest.raises(Invalid, match="cannot be the name"):
+        with pytest.raises(Invalid, match="is not a valid object name"):
             await client.get(CONFIG_MAP, "a", name)
         assert api.requests == []
 
 
-async def test_odd_characters_stay_inside_the_name() -> None:
+async def test_special_characters_in_a_name_are_escaped() -> None:
     api = ApiServer()
     async with api.client() as client:
         assert await client.get(CONFIG_MAP, "a", "x?watch=1#") is None
         assert api.requests == [("GET", "/api/v1/namespaces/a/configmaps/x%3Fwatch%3D1%23")]
 
 
-async def test_nobody_there_is_unreachable() -> None:
+async def test_refused_connection_is_unreachable() -> None:
     async with Client(ClientConfig(server="http://127.0.0.1:9")) as client:
         with pytest.raises(Unreachable, match="GET /api/v1"):
             await client.get(CONFIG_MAP, "a", "x")
 
 
-async def test_a_connection_that_dies_is_unreachable_and_a_patch_is_sent_again() -> None:
+async def test_dropped_connection_is_unreachable_and_a_patch_is_retried() -> None:
     hits = 0
 
     async def slam(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -250,7 +250,7 @@ async def test_impersonation_is_sent() -> None:
         assert api.headers[0]["Impersonate-Group"]
 
 
-async def test_a_watch_yields_changes_and_skips_what_is_cut_off() -> None:
+async def test_watch_yields_changes_and_drops_an_incomplete_line() -> None:
     api = ApiServer()
     async with api.client() as client:
         whole = json.dumps({"type": "ADDED", "object": config_map("x")})
@@ -261,7 +261,7 @@ async def test_a_watch_yields_changes_and_skips_what_is_cut_off() -> None:
         assert "allowWatchBookmarks=1" not in api.requests[0][1]
 
 
-async def test_a_watch_on_which_nothing_comes_any_more_is_given_up(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_silent_watch_times_out(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("common.kube.client.WATCH_SECONDS", (0, 0))
     monkeypatch.setattr(transport, "WATCH_GRACE_SECONDS", 0.2)
     api = ApiServer()
@@ -271,7 +271,7 @@ async def test_a_watch_on_which_nothing_comes_any_more_is_given_up(monkeypatch: 
                 pass
 
 
-async def test_watches_do_not_use_up_the_connections_of_requests() -> None:
+async def test_watches_do_not_block_requests() -> None:
     api = ApiServer()
     async with api.client() as client:
         await api.put("configmaps", config_map("x"))
@@ -283,7 +283,7 @@ async def test_watches_do_not_use_up_the_connections_of_requests() -> None:
             await watch.aclose()
 
 
-async def test_a_queue_of_slow_requests_does_not_hold_up_the_lease() -> None:
+async def test_slow_requests_do_not_delay_the_lease() -> None:
     api = ApiServer()
     api.hung.add("configmaps")
     async with api.client() as client:
@@ -298,14 +298,14 @@ async def test_a_queue_of_slow_requests_does_not_hold_up_the_lease() -> None:
         await asyncio.gather(*slow, return_exceptions=True)
 
 
-async def test_many_requests_at_once_do_not_time_out_waiting_for_each_other() -> None:
+async def test_queued_requests_do_not_time_out() -> None:
     api = ApiServer()
     async with api.client() as client:
         await asyncio.gather(*(client.apply(config_map(f"x{n}"), "m") for n in range(300)))
         assert len(api.objects["configmaps"]) == 300
 
 
-def test_a_kept_payload_does_not_keep_the_page_alive() -> None:
+def test_cached_payload_does_not_retain_the_page() -> None:
     page = b'{"metadata":{"name":"x"},"spec":{"a":1},"status":"' + b"x" * 100_000 + b'"}'
     body = msgspec.json.decode(page, type=RawObject)
     assert isinstance(body.spec, msgspec.Raw)
@@ -313,7 +313,7 @@ def test_a_kept_payload_does_not_keep_the_page_alive() -> None:
 
 
 @given(st.text())
-def test_an_apply_means_the_same_to_a_yaml_parser(text: str) -> None:
+def test_apply_body_is_unchanged_by_yaml_parsing(text: str) -> None:
     sent = yaml_safe(msgspec.json.encode({"k": text}))
     assert msgspec.json.decode(sent) == {"k": text}
     assert yaml.load(sent, Loader=yaml.CSafeLoader) == {"k": text}

@@ -47,7 +47,7 @@ SPECS = st.dictionaries(PLAIN_NAMES, VALUES, max_size=5)
 
 
 def defaulted(value: Any, in_list: bool = False) -> Any:
-    """As the API server writes it down: empty values dropped, defaults added."""
+    """Drop empty values and add defaults, as the API server does."""
     if isinstance(value, dict):
         kept = {k: defaulted(v) for k, v in value.items() if not (v is None or v in ("", 0, False) or v in ({}, []))}
         return kept | {"added-by-default": 1}
@@ -58,11 +58,11 @@ def defaulted(value: Any, in_list: bool = False) -> Any:
 
 @given(SPECS)
 def test_defaulting_makes_no_difference(spec: Json) -> None:
-    wanted = with_applied_hash(manifest(spec))
-    there = copy.deepcopy(wanted)
+    desired = with_applied_hash(manifest(spec))
+    there = copy.deepcopy(desired)
     there["spec"] = defaulted(there["spec"])
     there["metadata"]["annotations"]["somebody"] = "else"
-    assert not differs(wanted, live(there))
+    assert not differs(desired, live(there))
 
 
 def leaves(value: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
@@ -74,8 +74,8 @@ def leaves(value: Any, path: tuple[Any, ...] = ()) -> list[tuple[Any, ...]]:
 
 @given(SPECS.filter(leaves), st.data())
 def test_any_changed_leaf_is_a_difference(spec: Json, data: st.DataObject) -> None:
-    wanted = with_applied_hash(manifest(spec))
-    there = copy.deepcopy(wanted)
+    desired = with_applied_hash(manifest(spec))
+    there = copy.deepcopy(desired)
     *way, last = data.draw(st.sampled_from(leaves(spec)))
     parent: Any = there["spec"]
     for step in way:
@@ -84,18 +84,18 @@ def test_any_changed_leaf_is_a_difference(spec: Json, data: st.DataObject) -> No
     changed = data.draw(LEAVES.filter(lambda v: v != before or isinstance(v, bool) != isinstance(before, bool)))
     parent[last] = changed
     there["spec"] = defaulted_but(there["spec"])
-    assert differs(wanted, live(there))
+    assert differs(desired, live(there))
 
 
 def defaulted_but(value: Any) -> Any:
-    """Only added defaults: a changed leaf that is empty must not vanish."""
+    """Add defaults but keep empty values, so that a changed leaf is not dropped."""
     if isinstance(value, dict):
         return {k: defaulted_but(v) for k, v in value.items()} | {"added-by-default": 1}
     return [defaulted_but(v) for v in value] if isinstance(value, list) else value
 
 
 @pytest.mark.parametrize(
-    ("wanted", "seen"),
+    ("desired", "observed"),
     [
         ({"cpu": "1000m"}, {"cpu": "1"}),
         ({"cpu": 1}, {"cpu": "1"}),
@@ -103,32 +103,32 @@ def defaulted_but(value: Any) -> Any:
         ({"memory": "1024Mi"}, {"memory": "1Gi"}),
     ],
 )
-def test_quantities_are_compared_by_value(wanted: Json, seen: Json) -> None:
-    of = with_applied_hash(manifest({"resources": {"requests": wanted}}))
+def test_quantities_are_compared_by_value(desired: Json, observed: Json) -> None:
+    of = with_applied_hash(manifest({"resources": {"requests": desired}}))
     there = copy.deepcopy(of)
-    there["spec"]["resources"]["requests"] = seen
+    there["spec"]["resources"]["requests"] = observed
     assert not differs(of, live(there))
-    there["spec"]["resources"]["requests"] = dict.fromkeys(seen, "7")
-    assert list(differences(of, live(there))) == [f"spec.resources.requests.{next(iter(wanted))}"]
+    there["spec"]["resources"]["requests"] = dict.fromkeys(observed, "7")
+    assert list(differences(of, live(there))) == [f"spec.resources.requests.{next(iter(desired))}"]
 
 
-def test_what_looks_like_a_quantity_elsewhere_is_text() -> None:
-    wanted = with_applied_hash(manifest({"args": ["1000m"], "version": "1.0"}))
-    there = copy.deepcopy(wanted)
+def test_other_fields_are_not_compared_as_quantities() -> None:
+    desired = with_applied_hash(manifest({"args": ["1000m"], "version": "1.0"}))
+    there = copy.deepcopy(desired)
     there["spec"] = {"args": ["1"], "version": "1"}
-    assert list(differences(wanted, live(there))) == ["spec.args.0", "spec.version"]
+    assert list(differences(desired, live(there))) == ["spec.args.0", "spec.version"]
 
 
-@pytest.mark.parametrize("wanted", [80, "80"])
-def test_a_port_by_number_is_not_the_port_by_name(wanted: int | str) -> None:
-    of = with_applied_hash(manifest({"targetPort": wanted}))
+@pytest.mark.parametrize("desired", [80, "80"])
+def test_port_number_differs_from_port_name(desired: int | str) -> None:
+    of = with_applied_hash(manifest({"targetPort": desired}))
     there = copy.deepcopy(of)
-    there["spec"]["targetPort"] = "80" if wanted == 80 else 80
+    there["spec"]["targetPort"] = "80" if desired == 80 else 80
     assert differs(of, live(there))
 
 
 @pytest.mark.parametrize(
-    ("wanted", "seen"),
+    ("desired", "observed"),
     [
         ({"volumes": [{"name": "d", "emptyDir": {}}]}, {"volumes": [{"name": "d", "hostPath": {"path": "/"}}]}),
         ({"securityContext": {"allowPrivilegeEscalation": False}}, {"securityContext": {}}),
@@ -140,72 +140,72 @@ def test_a_port_by_number_is_not_the_port_by_name(wanted: int | str) -> None:
         ({"a": 1}, {"a": True}),
     ],
 )
-def test_these_are_differences(wanted: Json, seen: Json) -> None:
-    of = with_applied_hash(manifest(wanted))
-    there = copy.deepcopy(of) | {"spec": seen}
+def test_real_differences_are_detected(desired: Json, observed: Json) -> None:
+    of = with_applied_hash(manifest(desired))
+    there = copy.deepcopy(of) | {"spec": observed}
     assert differs(of, live(there))
 
 
-def test_labels_annotations_and_owners_count() -> None:
-    wanted = with_applied_hash(manifest())
+def test_labels_annotations_and_owners_are_compared() -> None:
+    desired = with_applied_hash(manifest())
     for change in (
         lambda meta: meta["labels"].update(app="other"),
         lambda meta: meta["annotations"].pop(APPLIED_HASH),
         lambda meta: meta.pop("ownerReferences"),
         lambda meta: meta["ownerReferences"][0].update(controller=False),
     ):
-        there = copy.deepcopy(wanted)
+        there = copy.deepcopy(desired)
         change(there["metadata"])
-        assert differs(wanted, live(there))
+        assert differs(desired, live(there))
 
 
-def test_another_owner_beside_ours_is_no_difference() -> None:
-    wanted = with_applied_hash(manifest())
-    there = copy.deepcopy(wanted)
+def test_additional_owner_is_not_a_difference() -> None:
+    desired = with_applied_hash(manifest())
+    there = copy.deepcopy(desired)
     there["metadata"]["ownerReferences"].insert(0, {**OWNER, "uid": "u2", "controller": False})
-    assert not differs(wanted, live(there))
+    assert not differs(desired, live(there))
 
 
-def test_a_field_that_is_no_longer_wanted_shows_by_the_hash() -> None:
+def test_removed_field_changes_the_hash() -> None:
     before = with_applied_hash(manifest({"a": 1, "b": 2}))
     assert differs(with_applied_hash(manifest({"a": 1})), live(before))
 
 
-def test_the_stamp_is_of_the_content_alone() -> None:
+def test_hash_depends_only_on_content() -> None:
     first = with_applied_hash({"kind": "A", "metadata": {"name": "x", "annotations": {}}, "spec": {"a": 1, "b": 2}})
     again = with_applied_hash({"spec": {"b": 2, "a": 1}, "metadata": {"annotations": {}, "name": "x"}, "kind": "A"})
     assert first == again
     assert with_applied_hash(first) == first
 
 
-def test_stamping_leaves_the_manifest_as_it_was() -> None:
+def test_hashing_does_not_mutate_the_manifest() -> None:
     given = manifest(stringData={"a": "b"})
     before = copy.deepcopy(given)
     with_applied_hash(given)
     assert given == before
 
 
-def test_string_data_of_a_secret_is_compared_as_the_server_keeps_it() -> None:
+def test_string_data_is_compared_as_data() -> None:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x"}, "stringData": {"password": "päss"}}
-    wanted = with_applied_hash(secret)
-    assert "stringData" not in wanted
-    there = {**wanted, "data": {"password": "cMOkc3M="}, "type": "Opaque"}
-    assert not differs(wanted, live(there))
-    assert list(differences(wanted, live({**there, "data": {"password": "b3RoZXI="}}))) == ["data.password"]
+    desired = with_applied_hash(secret)
+    assert "stringData" not in desired
+    there = {**desired, "data": {"password": "cMOkc3M="}, "type": "Opaque"}
+    assert not differs(desired, live(there))
+    assert list(differences(desired, live({**there, "data": {"password": "b3RoZXI="}}))) == ["data.password"]
 
 
-def test_an_empty_value_in_a_config_map_is_a_value() -> None:
-    wanted = with_applied_hash({"kind": "ConfigMap", "metadata": {"name": "x"}, "data": {"replicas": "", "a": ""}})
-    there = copy.deepcopy(wanted)
-    assert not differs(wanted, live(there))
+def test_empty_config_map_value_is_compared() -> None:
+    desired = with_applied_hash({"kind": "ConfigMap", "metadata": {"name": "x"}, "data": {"replicas": "", "a": ""}})
+    there = copy.deepcopy(desired)
+    assert not differs(desired, live(there))
     there["data"] = {"replicas": ""}
-    assert list(differences(wanted, live(there))) == ["data.a"]
+    assert list(differences(desired, live(there))) == ["data.a"]
 
 
-def test_paths_never_hold_a_value() -> None:
-    wanted = with_applied_hash({"kind": "Secret", "metadata": {"name": "x"}, "data": {"key": "czNjcmV0"}})
-    assert "czNjcmV0" not in " ".join(differences(wanted, live({**wanted, "data": {"key": "b3RoZXI="}})))
+def test_paths_never_contain_values() -> None:
+    desired = with_applied_hash({"kind": "Secret", "metadata": {"name": "x"}, "data": {"key": "czNjcmV0"}})
+    assert "czNjcmV0" not in " ".join(differences(desired, live({**desired, "data": {"key": "b3RoZXI="}})))
 
 
-def test_nothing_there_is_a_difference() -> None:
+def test_missing_object_is_a_difference() -> None:
     assert differs(with_applied_hash(manifest()), None)

@@ -11,27 +11,12 @@ import yaml
 
 from common.kube.config import in_cluster_config, load_client_config
 from common.kube.kubeconfig import ConfigError, load
+from tests.support.kube.kubeconfig import kubeconfig
 
 Json = dict[str, Any]
 
 
-def kubeconfig(
-    path: Path, name: str = "here", current: str | None = None, user: Json | None = None, cluster: Json | None = None
-) -> str:
-    document = {
-        "apiVersion": "v1",
-        "kind": "Config",
-        "current-context": name if current is None else current,
-        "contexts": [{"name": name, "context": {"cluster": name, "user": name, "namespace": f"ns-{name}"}}],
-        "clusters": [{"name": name, "cluster": {"server": f"https://{name}:6443/", **(cluster or {})}}],
-        "users": [{"name": name, "user": user or {}}],
-    }
-    path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(yaml.safe_dump(document))
-    return str(path)
-
-
-def test_files_are_found_from_the_folder_of_the_kubeconfig(tmp_path: Path) -> None:
+def test_relative_paths_start_at_the_kubeconfig_directory(tmp_path: Path) -> None:
     (tmp_path / "pki").mkdir()
     for name in ("ca", "crt", "key"):
         (tmp_path / "pki" / name).write_text(name)
@@ -45,13 +30,13 @@ def test_files_are_found_from_the_folder_of_the_kubeconfig(tmp_path: Path) -> No
     assert not access.insecure
 
 
-def test_data_wins_over_files(tmp_path: Path) -> None:
+def test_inline_data_takes_precedence_over_files(tmp_path: Path) -> None:
     data = base64.b64encode(b"inline").decode()
     cluster = {"certificate-authority": "missing", "certificate-authority-data": data}
     assert load_client_config(kubeconfig(tmp_path / "config", cluster=cluster)).ca_data == b"inline"
 
 
-def test_the_first_file_that_names_a_thing_wins(tmp_path: Path) -> None:
+def test_first_file_to_define_an_entry_wins(tmp_path: Path) -> None:
     one = kubeconfig(tmp_path / "one", "x", current="", user={"token": "of-one"})
     two = kubeconfig(tmp_path / "two", "x", current="x", user={"token": "of-two"})
     three = kubeconfig(tmp_path / "three", "y", user={"token": "of-three"})
@@ -60,25 +45,25 @@ def test_the_first_file_that_names_a_thing_wins(tmp_path: Path) -> None:
     assert load_client_config(context="y", environment=environment).token == "of-three"
 
 
-def test_only_the_kubeconfig_itself_turns_verification_off(tmp_path: Path) -> None:
+def test_only_boolean_true_disables_verification(tmp_path: Path) -> None:
     assert not load_client_config(kubeconfig(tmp_path / "a", cluster={"insecure-skip-tls-verify": "true"})).insecure
     assert load_client_config(kubeconfig(tmp_path / "b", cluster={"insecure-skip-tls-verify": True})).insecure
 
 
 @pytest.mark.parametrize("user", [{"auth-provider": {"name": "gcp"}}, {"username": "u"}])
-def test_ways_to_log_in_that_are_not_supported_are_named(tmp_path: Path, user: Json) -> None:
+def test_unsupported_authentication_is_explained(tmp_path: Path, user: Json) -> None:
     with pytest.raises(ConfigError, match="use a token or a client certificate"):
         load_client_config(kubeconfig(tmp_path / "config", user=user))
 
 
-def test_a_message_about_a_broken_file_holds_none_of_it(tmp_path: Path) -> None:
+def test_invalid_yaml_is_not_quoted(tmp_path: Path) -> None:
     (tmp_path / "config").write_text("users: [{user: {token: s3cret}}: {")
     with pytest.raises(ConfigError) as raised:
         load_client_config(str(tmp_path / "config"))
     assert "s3cret" not in str(raised.value)
 
 
-def test_nothing_to_go_by_says_what_to_give(tmp_path: Path) -> None:
+def test_missing_kubeconfig_is_explained(tmp_path: Path) -> None:
     with pytest.raises(ConfigError, match="--kubeconfig or KUBECONFIG"):
         load_client_config(environment={"HOME": str(tmp_path)})
 
@@ -88,7 +73,7 @@ def test_an_unknown_context_is_named(tmp_path: Path) -> None:
         load_client_config(kubeconfig(tmp_path / "config"), "other")
 
 
-def test_a_rotated_token_is_read_again(tmp_path: Path) -> None:
+def test_rotated_token_is_reread(tmp_path: Path) -> None:
     for name, content in (("token", "first\n"), ("namespace", "home"), ("ca.crt", "")):
         (tmp_path / name).write_text(content)
     access = in_cluster_config("10.0.0.1", "443", tmp_path)
@@ -108,7 +93,7 @@ def test_ipv6_addresses_are_bracketed(tmp_path: Path) -> None:
     assert in_cluster_config("fd00::1", "443", tmp_path).server == "https://[fd00::1]:443"
 
 
-def test_credentials_do_not_show_when_printed(tmp_path: Path) -> None:
+def test_repr_hides_credentials(tmp_path: Path) -> None:
     path = kubeconfig(tmp_path / "config", user={"token": "s3cret", "client-key-data": "czNjcmV0"})
     assert "s3cret" not in repr(load([Path(path)]))
     assert "s3cret" not in repr(load_client_config(kubeconfig(tmp_path / "other", user={"token": "s3cret"})))

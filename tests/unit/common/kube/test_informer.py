@@ -26,17 +26,17 @@ def quick(monkeypatch: pytest.MonkeyPatch) -> None:
 
 
 @asynccontextmanager
-async def following(
+async def running_informer(
     api: ApiServer, namespaces: Sequence[str | None] = (None,), watch: Watch[Object] = WATCH
 ) -> AsyncIterator[tuple[Informer[Object], Changes]]:
-    """An informer that has listed, and what it told."""
-    told: Changes = []
+    """Yield a synced informer and the changes that it reports."""
+    changes: Changes = []
 
     def note(old: Object | None, new: Object | None) -> None:
-        seen = new or old
-        assert seen is not None
+        observed = new or old
+        assert observed is not None
         kind = "+" if old is None else "-" if new is None else "*"
-        told.append((kind, seen.metadata.name))
+        changes.append((kind, observed.metadata.name))
 
     async with api.client() as client:
         informer = Informer(client, watch, namespaces)
@@ -45,7 +45,7 @@ async def following(
         async with asyncio.timeout(5):
             await informer.synced.wait()
         try:
-            yield informer, told
+            yield informer, changes
         finally:
             informer.stop()
             await task
@@ -55,103 +55,103 @@ def names(informer: Informer[Object]) -> list[str]:
     return sorted(o.metadata.name for o in informer.store.all())
 
 
-async def test_what_is_there_and_what_changes_is_told_once() -> None:
+async def test_existing_objects_and_changes_are_reported_once() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("x"))
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         await api.put("configmaps", config_map("y"))
         await api.put("configmaps", config_map("x", k="2"))
         await api.remove("configmaps", "a", "y")
-        await until(lambda: len(told) == 4)
-        assert told == [("+", "x"), ("+", "y"), ("*", "x"), ("-", "y")]
+        await until(lambda: len(changes) == 4)
+        assert changes == [("+", "x"), ("+", "y"), ("*", "x"), ("-", "y")]
         assert names(informer) == ["x"]
         assert [m for m, _ in api.requests] == ["GET", "WATCH"]
 
 
-async def test_a_cut_watch_goes_on_from_where_it_was() -> None:
+async def test_interrupted_watch_resumes() -> None:
     api = ApiServer()
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         await api.put("configmaps", config_map("x"))
-        await until(lambda: told)
+        await until(lambda: changes)
         api.cut_watches()
         await api.put("configmaps", config_map("y"))
         await api.remove("configmaps", "a", "x")
         await until(lambda: names(informer) == ["y"])
-        assert told == [("+", "x"), ("+", "y"), ("-", "x")]
+        assert changes == [("+", "x"), ("+", "y"), ("-", "x")]
         assert [m for m, _ in api.requests].count("GET") == 1
 
 
 @pytest.mark.parametrize("in_band", [True, False])
-async def test_after_410_all_is_listed_and_deletions_are_reported(in_band: bool) -> None:
+async def test_410_causes_a_relist_that_reports_deletions(in_band: bool) -> None:
     api = ApiServer()
     for name in "xyz":
         await api.put("configmaps", config_map(name))
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         await until(lambda: api.watching.is_set())
         api.gone_in_band = in_band
         api.compacted = api.version + 3
-        told.clear()
-        del api.objects["configmaps"]["a", "x"]  # nobody is told
+        changes.clear()
+        del api.objects["configmaps"]["a", "x"]  # no event is delivered
         api.version += 2
         await asyncio.sleep(0)
         api.objects["configmaps"]["a", "y"]["metadata"]["resourceVersion"] = str(api.version)
         api.version += 1
         api.cut_watches()
-        await until(lambda: len(told) == 2)
-        assert sorted(told) == [("*", "y"), ("-", "x")]
+        await until(lambda: len(changes) == 2)
+        assert sorted(changes) == [("*", "y"), ("-", "x")]
         assert names(informer) == ["y", "z"]
 
 
-async def test_an_error_in_the_watch_makes_it_list_again() -> None:
+async def test_error_event_causes_a_relist() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("x"))
-    status = {"kind": "Status", "code": 500, "reason": "InternalError", "message": "etcd is away"}
+    status = {"kind": "Status", "code": 500, "reason": "InternalError", "message": "etcd is unavailable"}
     api.watch_lines.append(line("ERROR", status).decode())
-    async with following(api) as (_, _told):
+    async with running_informer(api) as (_, _changes):
         await until(lambda: api.watching.is_set())
         assert [m for m, _ in api.requests] == ["GET", "WATCH", "GET", "WATCH"]
 
 
-async def test_a_server_that_cannot_list_yet_is_asked_again() -> None:
+async def test_failed_list_is_retried() -> None:
     api = ApiServer()
     api.answers.extend([failure(500, "InternalError"), failure(403, "Forbidden"), failure(404, "NotFound")])
     await api.put("configmaps", config_map("x"))
-    async with following(api) as (informer, _):
+    async with running_informer(api) as (informer, _):
         assert names(informer) == ["x"]
 
 
-async def test_bookmarks_move_the_place_to_go_on_from() -> None:
+async def test_bookmarks_advance_the_resource_version() -> None:
     api = ApiServer()
     bookmark = {"kind": "ConfigMap", "metadata": {"resourceVersion": "4711", "creationTimestamp": None}, "data": None}
     api.watch_lines.append(line("BOOKMARK", bookmark).decode())
-    async with following(api):
+    async with running_informer(api):
         await until(lambda: api.watching.is_set())
         assert "resourceVersion=4711" in api.requests[-1][1]
 
 
-async def test_an_object_that_cannot_be_read_blinds_nobody() -> None:
+async def test_undecodable_object_does_not_hide_others() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("odd"))
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         odd: dict[str, Any] = json.loads(json.dumps(config_map("odd")))
         odd["metadata"]["labels"] = {"a": 1}
         await api.put("configmaps", odd)
         await api.put("configmaps", config_map("x"))
-        await until(lambda: ("+", "x") in told)
-        assert names(informer) == ["odd", "x"]  # what was known of it is kept
+        await until(lambda: ("+", "x") in changes)
+        assert names(informer) == ["odd", "x"]  # its last known state is kept
         api.compacted = api.version + 1
         api.version += 1
         await api.put("configmaps", config_map("y"))
         api.cut_watches()
-        await until(lambda: ("+", "y") in told)
-        assert names(informer) == ["odd", "x", "y"]  # by a list, too
+        await until(lambda: ("+", "y") in changes)
+        assert names(informer) == ["odd", "x", "y"]  # also after a relist
 
 
-async def test_an_event_older_than_what_is_known_changes_nothing() -> None:
+async def test_outdated_event_is_ignored() -> None:
     api = ApiServer()
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         await api.put("configmaps", config_map("x"))
-        await until(lambda: told)
+        await until(lambda: changes)
         api.version += 5
         decode = informer.store.decode
         assert decode is not None
@@ -162,15 +162,15 @@ async def test_an_event_older_than_what_is_known_changes_nothing() -> None:
         stale["metadata"]["resourceVersion"] = str(api.version - 1)
         api.history.append((api.version - 1, "configmaps", "MODIFIED", stale))
         await api.put("configmaps", config_map("y"))
-        await until(lambda: ("+", "y") in told)
-        assert told == [("+", "x"), ("*", "x"), ("+", "y")]
+        await until(lambda: ("+", "y") in changes)
+        assert changes == [("+", "x"), ("*", "x"), ("+", "y")]
 
 
-async def test_an_object_written_while_the_list_was_on_its_way_stays() -> None:
+async def test_object_written_during_a_list_is_kept() -> None:
     api = ApiServer()
-    async with following(api) as (informer, told):
+    async with running_informer(api) as (informer, changes):
         await api.put("configmaps", config_map("old"))
-        await until(lambda: told)
+        await until(lambda: changes)
         decode = informer.store.decode
         assert decode is not None
 
@@ -184,22 +184,22 @@ async def test_an_object_written_while_the_list_was_on_its_way_stays() -> None:
         api.version += 1
         del api.objects["configmaps"]["a", "old"]
         api.cut_watches()
-        await until(lambda: ("-", "old") in told)
+        await until(lambda: ("-", "old") in changes)
         assert names(informer) == ["made"]
 
 
-async def test_several_namespaces_are_one_store_and_do_not_disturb_each_other() -> None:
+async def test_namespaces_share_a_store_and_are_watched_independently() -> None:
     api = ApiServer()
     for namespace in ("a", "b", "c"):
         await api.put("configmaps", config_map("x", namespace))
-    async with following(api, ["a", "b", "a"]) as (informer, told):
+    async with running_informer(api, ["a", "b", "a"]) as (informer, changes):
         assert sorted(o.metadata.namespace for o in informer.store.all()) == ["a", "b"]
         await api.put("configmaps", config_map("y", "b"))
-        await until(lambda: ("+", "y") in told)
+        await until(lambda: ("+", "y") in changes)
         assert [m for m, _ in api.requests].count("GET") == 2
 
 
-async def test_it_counts_as_synced_only_when_every_namespace_was_listed() -> None:
+async def test_synced_only_after_every_namespace_is_listed() -> None:
     api = ApiServer()
     api.answers.append(failure(403, "Forbidden"))
     async with api.client() as client:
@@ -214,15 +214,15 @@ async def test_it_counts_as_synced_only_when_every_namespace_was_listed() -> Non
             await task
 
 
-async def test_cluster_wide_resources_are_watched_once() -> None:
+async def test_cluster_scoped_resources_are_watched_once() -> None:
     api = ApiServer()
-    async with following(api, ["a", "b"], Watch(NAMESPACE, Object)):
+    async with running_informer(api, ["a", "b"], Watch(NAMESPACE, Object)):
         assert api.requests[0] == ("GET", "/api/v1/namespaces?limit=500")
 
 
-async def test_metadata_alone_is_asked_for() -> None:
+async def test_metadata_only_watch_requests_partial_objects() -> None:
     api = ApiServer()
-    async with following(api, watch=Watch(CONFIG_MAP, Object, "app=x", only_metadata=True)):
+    async with running_informer(api, watch=Watch(CONFIG_MAP, Object, "app=x", only_metadata=True)):
         await until(lambda: len(api.headers) == 2)
         assert "as=PartialObjectMetadataList" in api.headers[0]["Accept"]
         assert "as=PartialObjectMetadata;" in api.headers[1]["Accept"]
@@ -232,23 +232,23 @@ async def test_metadata_alone_is_asked_for() -> None:
 async def test_stopping_ends_the_run_and_keeps_the_store() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("x"))
-    async with following(api) as (informer, _):
+    async with running_informer(api) as (informer, _):
         informer.stop()
     assert names(informer) == ["x"]
 
 
-async def test_waits_between_tries_grow_to_a_limit() -> None:
-    pauses = module.Backoff(first=0.001, longest=0.004)
+async def test_backoff_grows_to_a_limit() -> None:
+    delays = module.Backoff(first=0.001, longest=0.004)
     for _ in range(5):
-        await pauses.next()
-    assert pauses._delay == 0.004
-    pauses.reset()
-    assert pauses._delay == 0.001
+        await delays.next()
+    assert delays._delay == 0.004
+    delays.reset()
+    assert delays._delay == 0.001
 
 
 @dataclass
 class Box:
-    """A view that msgspec cannot build by itself."""
+    """A view that msgspec cannot decode directly."""
 
     metadata: ObjectMeta
     size: int
@@ -261,7 +261,7 @@ def decode_box(raw: msgspec.Raw | bytes) -> Box:
     )
 
 
-async def test_a_view_may_bring_its_own_decoder() -> None:
+async def test_view_can_have_a_custom_decoder() -> None:
     api = ApiServer()
     await api.put("configmaps", config_map("x", size="1"))
     await api.put("configmaps", config_map("odd", size="huge"))

@@ -15,7 +15,7 @@ from tests.support.kube.api_server import ApiServer, failure, until
 
 
 class Replica:
-    """One process that wants to lead."""
+    """A candidate for leadership."""
 
     def __init__(self, client: Client, name: str, **seconds: Any) -> None:
         given = {"lease_seconds": 1, "renew_seconds": 0.6, "retry_seconds": 0.05} | seconds
@@ -46,7 +46,7 @@ def spec(api: ApiServer) -> dict[str, Any]:
     return found
 
 
-async def test_one_leads_and_renews_with_one_request() -> None:
+async def test_leader_renews_with_one_request() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one")
@@ -60,7 +60,7 @@ async def test_one_leads_and_renews_with_one_request() -> None:
             assert {m for m, _ in api.requests} == {"PATCH"}
 
 
-async def test_the_second_waits_and_takes_over_at_once_when_the_first_ends() -> None:
+async def test_standby_takes_over_immediately_when_the_leader_exits() -> None:
     api = ApiServer()
     async with api.client() as client:
         one, two = Replica(client, "one", lease_seconds=60), Replica(client, "two", lease_seconds=60)
@@ -78,11 +78,11 @@ async def test_the_second_waits_and_takes_over_at_once_when_the_first_ends() -> 
                 assert not one.lost
 
 
-async def test_a_holder_that_died_is_followed_when_its_lease_ran_out_by_our_own_clock() -> None:
+async def test_dead_leader_is_replaced_after_expiry_on_the_local_clock() -> None:
     api = ApiServer()
     dead = {
         "metadata": {"name": "op", "namespace": "home"},
-        # Its clock is years ahead; only that nothing changes counts.
+        # The holder's clock is years ahead. Only the absence of renewals matters.
         "spec": {"holderIdentity": "dead", "leaseDurationSeconds": 1, "renewTime": "2099-01-01T00:00:00.000000Z"},
     }
     await api.put("leases", dead)
@@ -95,7 +95,7 @@ async def test_a_holder_that_died_is_followed_when_its_lease_ran_out_by_our_own_
             assert clock() - before >= 1
 
 
-async def test_a_holder_that_renews_is_never_followed() -> None:
+async def test_renewing_leader_is_never_replaced() -> None:
     api = ApiServer()
     async with api.client() as client:
         one, two = (Replica(client, name, lease_seconds=2, renew_seconds=1.5) for name in ("one", "two"))
@@ -107,7 +107,7 @@ async def test_a_holder_that_renews_is_never_followed() -> None:
                 assert not two.leads
 
 
-async def test_who_cannot_renew_in_time_has_lost_before_another_may_take_over() -> None:
+async def test_leader_that_cannot_renew_steps_down_before_expiry() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=5, renew_seconds=1)
@@ -118,10 +118,10 @@ async def test_who_cannot_renew_in_time_has_lost_before_another_may_take_over() 
             before = clock()
             await asyncio.wait_for(task, 10)
             assert one.lost
-            assert clock() - before < 5  # when the lease runs out
+            assert clock() - before < 5  # when the Lease expires
 
 
-async def test_a_short_outage_costs_nothing() -> None:
+async def test_leader_survives_a_short_outage() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=2)
@@ -134,8 +134,8 @@ async def test_a_short_outage_costs_nothing() -> None:
             assert not one.lost
 
 
-async def test_one_request_without_an_answer_costs_nothing() -> None:
-    """As when one of several API servers dies without a word: the next request goes to another."""
+async def test_leader_survives_one_hung_request() -> None:
+    """If one of several API servers dies silently, the next request goes to another."""
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=1)
@@ -151,7 +151,7 @@ async def test_one_request_without_an_answer_costs_nothing() -> None:
 
 
 class Failing(ApiServer):
-    """Carries out one write, answers late, and then no more."""
+    """Executes one write, responds late, and then stops responding."""
 
     async def _write(self, *request: Any, **more: Any) -> web.Response:
         answer = await super()._write(*request, **more)
@@ -160,7 +160,7 @@ class Failing(ApiServer):
         return answer
 
 
-async def test_who_got_the_lease_by_a_late_answer_gives_it_up_in_time() -> None:
+async def test_late_response_does_not_extend_the_renewal_deadline() -> None:
     api = Failing()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=3, renew_seconds=2.4)
@@ -169,10 +169,10 @@ async def test_who_got_the_lease_by_a_late_answer_gives_it_up_in_time() -> None:
         async with running(one) as (task,):
             await asyncio.wait_for(task, 10)
             assert one.lost
-            assert clock() - before < 3  # when the lease runs out, which began before the answer came
+            assert clock() - before < 3  # when the Lease expires, counted from before the response
 
 
-async def test_a_lease_that_somebody_deletes_is_made_anew() -> None:
+async def test_deleted_lease_is_recreated() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one")
@@ -185,7 +185,7 @@ async def test_a_lease_that_somebody_deletes_is_made_anew() -> None:
             assert one.leads
 
 
-async def test_a_lease_taken_by_force_is_lost_at_once() -> None:
+async def test_stolen_lease_is_lost_immediately() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=60, renew_seconds=50)
@@ -199,7 +199,7 @@ async def test_a_lease_taken_by_force_is_lost_at_once() -> None:
             assert spec(api)["holderIdentity"] == "thief"
 
 
-async def test_somebody_who_only_touches_the_lease_takes_nothing() -> None:
+async def test_unrelated_update_does_not_affect_leadership() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one")
@@ -213,7 +213,7 @@ async def test_somebody_who_only_touches_the_lease_takes_nothing() -> None:
             assert one.leads
 
 
-async def test_it_is_released_also_when_its_last_renewal_was_not_waited_for() -> None:
+async def test_lease_is_released_after_a_cancelled_renewal() -> None:
     api = ApiServer()
     async with api.client() as client:
         one = Replica(client, "one", lease_seconds=60, renew_seconds=50, retry_seconds=20)
@@ -226,7 +226,7 @@ async def test_it_is_released_also_when_its_last_renewal_was_not_waited_for() ->
             assert spec(api)["holderIdentity"] == ""
 
 
-async def test_of_many_that_start_together_one_leads() -> None:
+async def test_exactly_one_concurrent_candidate_leads() -> None:
     api = ApiServer()
     async with api.client() as client:
         replicas = [Replica(client, f"r{n}") for n in range(8)]
@@ -235,6 +235,6 @@ async def test_of_many_that_start_together_one_leads() -> None:
             assert sum(r.leads for r in replicas) == 1
 
 
-def test_times_that_cannot_work_are_refused() -> None:
-    with pytest.raises(ValueError, match="outlast"):
+def test_inconsistent_durations_are_rejected() -> None:
+    with pytest.raises(ValueError, match="lease_seconds must exceed renew_seconds"):
         LeaderElection(None, "a", "b", "c", lease_seconds=5, renew_seconds=5)

@@ -1,4 +1,4 @@
-"""Single objects that are read by name: believed for a while, and unknown where the role does not allow it."""
+"""Cached reads of single objects, including those that RBAC forbids."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from common.kube.resource import NODE
 
 
 class Server:
-    """Answers with what it has, and counts."""
+    """A fake client that counts its requests."""
 
     def __init__(self) -> None:
         self.asked = 0
@@ -28,7 +28,7 @@ class Server:
 
 
 class Clock:
-    """Moves by hand."""
+    """A clock that the test advances."""
 
     now = 0.0
 
@@ -36,7 +36,7 @@ class Clock:
         return self.now
 
 
-async def test_an_answer_is_believed_for_some_seconds() -> None:
+async def test_result_is_cached_until_its_ttl() -> None:
     server, clock = Server(), Clock()
     lookup = Lookup(server, clock)
     assert await lookup.get(NODE, None, "one", Object) is not None
@@ -48,7 +48,7 @@ async def test_an_answer_is_believed_for_some_seconds() -> None:
     assert server.asked == 2
 
 
-async def test_what_may_not_be_read_is_unknown_and_not_absent() -> None:
+async def test_forbidden_object_is_unknown_rather_than_missing() -> None:
     server = Server()
     server.allowed = False
     lookup = Lookup(server)
@@ -58,7 +58,7 @@ async def test_what_may_not_be_read_is_unknown_and_not_absent() -> None:
     assert server.asked == 1
 
 
-async def test_only_so_many_answers_are_kept() -> None:
+async def test_cache_size_is_limited() -> None:
     server = Server()
     lookup = Lookup(server)
     for i in range(MAX_CACHED_OBJECTS + 1):

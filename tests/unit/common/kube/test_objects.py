@@ -1,11 +1,11 @@
-"""Projections against what API servers really send."""
+"""Decoding real API server responses into projections."""
 
 import msgspec
 
 from common.kube.objects import ObjectMeta, Pod
 
 
-def test_a_condition_whose_time_was_never_set_does_not_hide_its_pod() -> None:
+def test_pod_with_a_null_condition_time_is_decoded() -> None:
     sent = b"""{"metadata": {"name": "x"}, "status": {"conditions": [
         {"type": "example.com/gate", "status": "True", "lastProbeTime": null, "lastTransitionTime": null},
         {"type": "Ready", "status": "True", "lastProbeTime": null, "lastTransitionTime": "2026-01-01T00:00:00Z"}]}}"""
@@ -20,14 +20,14 @@ def _meta(name: str, **labels: str) -> ObjectMeta:
     return msgspec.json.decode(msgspec.json.encode(sent), type=ObjectMeta)
 
 
-def test_what_objects_say_alike_is_kept_once() -> None:
+def test_equal_metadata_is_shared() -> None:
     one, other = _meta("one"), _meta("other")
     assert one.labels is other.labels
     assert one.owner_references is other.owner_references
     assert one.namespace is other.namespace
 
 
-def test_what_they_say_differently_stays_apart() -> None:
+def test_different_metadata_is_not_shared() -> None:
     one, other = (_meta(f"x-{n}", **{"statefulset.kubernetes.io/pod-name": f"x-{n}"}) for n in "01")
     assert (one.labels["statefulset.kubernetes.io/pod-name"], one.labels["app"]) == ("x-0", "etcd")
     assert other.labels["statefulset.kubernetes.io/pod-name"] == "x-1"

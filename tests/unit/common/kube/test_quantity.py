@@ -14,12 +14,12 @@ from common.kube.quantity import QuantityError, parse
     [("1000m", "1"), ("0.5", "500m"), ("1024Mi", "1Gi"), ("1.5Gi", "1536Mi"), ("1k", "1e3"), ("1E", "1e18"), (1, "1"),
      (0.5, "500m"), ("+1", "1"), (".5", "0.5"), ("1.", "1"), ("100u", "0.1m"), ("0.0000000001", "1n")],
 )  # fmt: skip
-def test_one_value_has_many_spellings(one: str | int | float, other: str) -> None:
+def test_equivalent_notations_are_equal(one: str | int | float, other: str) -> None:
     assert parse(one) == parse(other)
 
 
 @pytest.mark.parametrize("text", ["", "Gi", "1GiB", "1 Gi", "1K", "-", "1e", "٣", "1\n", "9" * 100, "1e99999"])
-def test_what_is_no_quantity_is_refused(text: str) -> None:
+def test_invalid_quantity_is_rejected(text: str) -> None:
     with pytest.raises(QuantityError):
         parse(text)
 

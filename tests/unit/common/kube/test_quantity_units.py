@@ -18,16 +18,16 @@ def test_bytes(quantity: int | str, size: int) -> None:
 
 
 @pytest.mark.parametrize(("quantity", "millis"), [("100m", 100), ("0.5", 500), (2, 2000), ("1u", 1)])
-def test_cpu_in_thousandths(quantity: int | str, millis: int) -> None:
+def test_cpu_in_millicores(quantity: int | str, millis: int) -> None:
     assert to_millis(quantity) == millis
 
 
 @pytest.mark.parametrize("quantity", ["", "ten", "10 Gi", "10gi", "1" * 65, "10Gi\n"])
-def test_what_is_no_quantity_is_an_error(quantity: str) -> None:
+def test_invalid_quantity_is_an_error(quantity: str) -> None:
     with pytest.raises(QuantityError):
         to_bytes(quantity)
 
 
 @given(st.from_regex(r"[0-9]{1,4}(\.[0-9]{1,3})?([KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9])?", fullmatch=True))
-def test_whatever_a_schema_takes_for_a_quantity_can_be_read(quantity: str) -> None:
+def test_every_quantity_that_the_schema_accepts_is_parsed(quantity: str) -> None:
     assert parse(msgspec.convert(quantity, Quantity)) >= 0

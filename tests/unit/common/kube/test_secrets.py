@@ -13,42 +13,42 @@ def secret(**values: str) -> dict[str, Any]:
     return {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "s", "namespace": "a"}, "data": data}
 
 
-def seen(put: dict[str, Any]) -> ObjectMeta:
+def observed(put: dict[str, Any]) -> ObjectMeta:
     meta = put["metadata"]
     return ObjectMeta(name="s", namespace="a", uid=meta["uid"], resource_version=meta["resourceVersion"])
 
 
-async def test_each_state_is_read_once() -> None:
+async def test_each_version_is_read_once() -> None:
     api = ApiServer()
     async with api.client() as client:
         values = SecretCache(client)
         first = await api.put("secrets", secret(password="one"))
         for _ in range(3):
-            found = await values.read(seen(first))
+            found = await values.read(observed(first))
             assert found is not None
             assert found.data == {"password": b"one"}
         assert len(api.requests) == 1
         second = await api.put("secrets", secret(password="two"))
-        found = await values.read(seen(second))
+        found = await values.read(observed(second))
         assert found is not None
         assert found.data == {"password": b"two"}
-        assert await values.read(seen(first)) is found
+        assert await values.read(observed(first)) is found
         assert len(api.requests) == 2
 
 
-async def test_one_of_the_same_name_is_another() -> None:
+async def test_recreated_secret_is_read_again() -> None:
     api = ApiServer()
     async with api.client() as client:
         values = SecretCache(client)
-        await values.read(seen(await api.put("secrets", secret(password="one"))))
+        await values.read(observed(await api.put("secrets", secret(password="one"))))
         await api.remove("secrets", "a", "s")
         gone = ObjectMeta(name="s", namespace="a", uid="later", resource_version="1")
         assert await values.read(gone) is None
         again = await api.put("secrets", secret(password="two"))
-        assert await values.read(seen(again)) is not None
+        assert await values.read(observed(again)) is not None
 
 
-async def test_no_value_shows_in_a_representation() -> None:
+async def test_repr_hides_values() -> None:
     api = ApiServer()
     async with api.client() as client:
         await api.put("secrets", secret(password="s3cret"))

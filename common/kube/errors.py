@@ -110,9 +110,7 @@ def error_from_response(code: int, body: bytes | msgspec.Raw, *, secret: bool = 
         code = 422
     if secret:
         causes = (status.details and status.details.causes) or ()
-        message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or (
-            "details are hidden because they may contain Secret data"
-        )
+        message = ", ".join(f"{c.field}: {c.reason}" for c in causes) or "details hidden to protect Secret data"
     else:
         message = status.message[:MAX_MESSAGE_LENGTH]
     error_class = _BY_STATUS.get(code, ApiError)

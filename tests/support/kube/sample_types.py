@@ -43,7 +43,7 @@ class Storage(Struct, rename="camel", frozen=True):
 
 
 class Set(Struct, rename="camel", frozen=True):
-    """Members of one sort."""
+    """A group of members."""
 
     name: Label
     count: Annotated[int, doc("Number of members in the set.", defaulted=True), Meta(ge=0, le=100)] = 1
@@ -57,7 +57,7 @@ class Section(Struct, rename="camel", frozen=True):
 
 
 class Spec(Struct, rename="camel", frozen=True, kw_only=True):
-    """What is wanted.
+    """Desired state.
 
     This paragraph is for programmers.
     """
@@ -68,7 +68,7 @@ class Spec(Struct, rename="camel", frozen=True, kw_only=True):
     ]
     paused: bool = False
     ratio: Annotated[float, Meta(gt=0, lt=1)] | None = None
-    mode: Annotated[Mode, doc("How to go about it.", defaulted=True)] = Mode.SAFE
+    mode: Annotated[Mode, doc("The update mode.", defaulted=True)] = Mode.SAFE
     storage_type: Literal["S3", "PersistentVolume"] | None = None
     storage: Annotated[Storage, doc("Volume settings.", defaulted=True)] = Storage()
     sets: Annotated[tuple[Set, ...], doc("Groups of members."), Meta(max_length=10), keyed("name")] = ()

@@ -14,6 +14,7 @@ from common.kube.objects import ObjectMeta
 from common.kube.resource import STATEFUL_SET
 from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
 from common.snapshot.api import Destination
+from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import build_job, on_demand_job_name
 from common.snapshot.observation import SnapshotOutcome
 from common.snapshot.observe import find_missing_secrets, job_image, observe_runs
@@ -22,14 +23,7 @@ from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND, EtcdSnapshotSpec
-from etcd_operator.objects.backup import (
-    ClusterInfo,
-    SnapshotSource,
-    cluster_source,
-    default_destination,
-    snapshot_options,
-    snapshot_task,
-)
+from etcd_operator.objects.backup import ClusterInfo, SnapshotSource, cluster_source, snapshot_options, snapshot_task
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from msgspec import Struct
@@ -11,6 +11,7 @@ from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.snapshot.api import Destination, Retention, SnapshotSchedule
+from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,
@@ -143,11 +144,6 @@ def snapshot_job(observed: Observation, name: str, destination: Destination | No
     if place is None:
         return None
     return build_job(name, snapshot_task(observed_source(observed), snapshot_options(observed.key, place)))
-
-
-def default_destination(schedules: Iterable[SnapshotSchedule]) -> Destination | None:
-    """Where a snapshot goes of which nothing else is said."""
-    return next((s.destination for s in schedules), None)
 
 
 def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Manifest:

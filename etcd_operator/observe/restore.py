@@ -16,13 +16,13 @@ from common.kube.objects import Job, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.observe import job_image, jobs_with_pods, observe_cron_jobs, pod_start_error, termination_result
 from common.snapshot.restore import CREATED_BY_RESTORE
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
 from etcd_operator.client.members import ClusterReport
-from etcd_operator.objects.backup import default_destination
 from etcd_operator.objects.restore import (
     RESTORE_APPLICATION,
     RESTORE_ID_LABEL,

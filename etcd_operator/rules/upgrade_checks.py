@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import job_name
 from common.snapshot.rules import PendingSnapshot, require_snapshot
 from etcd_operator.api.versions import (
@@ -11,7 +12,7 @@ from etcd_operator.api.versions import (
     V2_STORE_REMOVED_IN,
     Version,
 )
-from etcd_operator.objects.backup import default_destination, snapshot_job
+from etcd_operator.objects.backup import snapshot_job
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.v2_log import v2_free_index

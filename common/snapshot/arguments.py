@@ -1,12 +1,56 @@
-"""TODO."""
+"""Builds the command lines, labels and Secret mounts of snapshot and restore Jobs. Pure.
+
+Credentials are passed as files, because anyone who can read a Job can read its arguments.
+"""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
+from typing import TypeVar
 
-from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.api import Destination, S3Location, SnapshotSchedule
+from common.snapshot.jobs import SECRETS_DIRECTORY, SecretMount
+
+S3_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/s3"
+V = TypeVar("V")
 
 
 def default_destination(schedules: Iterable[SnapshotSchedule]) -> Destination | None:
-    """Where a snapshot goes of which nothing else is said."""
+    """Return the destination of the first schedule, which a snapshot uses unless it names its own."""
     return next((s.destination for s in schedules), None)
+
+
+def key_prefix(destination: Destination, namespace: str, name: str) -> str:
+    """Return the destination's prefix, which defaults to the namespace and name of the cluster."""
+    return (destination.prefix or f"{namespace}/{name}").strip("/")
+
+
+def format_args(options: Mapping[str, object]) -> list[str]:
+    """Return `--name=value` for each option, in order. True is a switch, a list repeats, None and False are omitted."""
+    arguments = []
+    for name, value in options.items():
+        for item in value if isinstance(value, list) else [value]:
+            if item is not None and item is not False:
+                arguments.append(f"--{name}" if item is True else f"--{name}={item}")
+    return arguments
+
+
+def without_empty(values: Mapping[str, V]) -> dict[str, V]:
+    """Drop the options or labels whose value is empty or zero."""
+    return {name: value for name, value in values.items() if value}
+
+
+def connection_options(location: S3Location) -> dict[str, str | None]:
+    """Return the options that say how to reach the S3 server."""
+    credentials = S3_CREDENTIALS_DIRECTORY if location.secret_name else None
+    return {"s3-endpoint": location.endpoint, "region": location.region, "credentials": credentials}
+
+
+def bucket_options(location: S3Location) -> dict[str, str | None]:
+    """Return the options of a bucket, except `path-style`: existing Jobs have it last, and are immutable."""
+    return {"bucket": location.bucket, **connection_options(location)}
+
+
+def s3_mounts(location: S3Location) -> dict[str, SecretMount]:
+    """Return the mount of the Secret with the bucket's credentials, if there is one."""
+    return {"s3": SecretMount(location.secret_name)} if location.secret_name else {}

@@ -48,6 +48,29 @@ def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
     bucket.write(key, written)
 
 
+def write_manifest(bucket: Bucket, manifest: Manifest) -> None:
+    """Write a snapshot's manifest next to its object."""
+    bucket.write(manifest.key + MANIFEST_SUFFIX, msgspec.json.format(msgspec.json.encode(manifest), indent=2))
+
+
+def read_manifest_at(bucket: Bucket, key: str) -> Manifest | None:
+    """Return the manifest with this key; None if the object is missing or is not a manifest."""
+    try:
+        return _DECODER.decode(bucket.read(key))
+    except msgspec.MsgspecError:
+        return None
+    except Failure as gone:
+        if gone.reason != failure.OBJECT_MISSING:
+            raise
+        return None
+
+
+def verify_size(bucket: Bucket, key: str, size: int) -> None:
+    """Raise Failure unless the uploaded object has this size."""
+    if bucket.size(key) != size:
+        raise Failure(failure.CHECKSUM_MISMATCH, f"{key} is not of the {size} bytes that were sent")
+
+
 class Catalog:
     """The snapshots under one prefix, as they are listed now."""
 
@@ -150,16 +173,7 @@ def _batches(stored: Sequence[StoredObject]) -> Iterator[Sequence[StoredObject]]
 
 def _read_manifest(bucket: Bucket, stored: StoredObject) -> Manifest | None:
     """None for what is no manifest of ours, or has gone since it was listed."""
-    if stored.size > 1 << 16:
-        return None
-    try:
-        return _DECODER.decode(bucket.read(stored.key))
-    except msgspec.MsgspecError:
-        return None
-    except Failure as gone:
-        if gone.reason != failure.OBJECT_MISSING:
-            raise
-        return None
+    return None if stored.size > 1 << 16 else read_manifest_at(bucket, stored.key)
 
 
 HOLD_SUFFIX = ".held"

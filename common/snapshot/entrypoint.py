@@ -6,12 +6,18 @@ import argparse
 import faulthandler
 import logging
 import signal
-from collections.abc import Callable, Collection
+import time
+from collections.abc import Callable, Collection, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
+
+import msgspec
+from msgspec import Struct
 
 from common.control.logs import configure_logging
 from common.snapshot.failure import Failure
+from common.snapshot.manifest import Owner
+from common.snapshot.result import BaseResult, E, encode_with_newest
 from common.snapshot.s3 import BucketConfig
 
 log = logging.getLogger(__name__)
@@ -21,6 +27,8 @@ EXIT_RETRYABLE = 1
 EXIT_PERMANENT = 2
 """Exit code where only a person can help: the Job gives up at once."""
 MAX_MESSAGE_LENGTH = 1500  # characters
+S = TypeVar("S", bound=Struct)
+V = TypeVar("V")
 
 
 class _Interrupted(BaseException):
@@ -55,6 +63,81 @@ def run_job(
         Path(termination_log).write_bytes(message)
     log.info("Done", extra={"outcome": message.decode()})
     return code
+
+
+def run_snapshot_job(
+    work: Callable[[], tuple[E, Sequence[Struct]]],
+    result_type: type[E],
+    permanent_reasons: Collection[str],
+    termination_log: str,
+) -> int:
+    """Run work that returns a result and the newest snapshots; the message lists as many of those as fit."""
+
+    def failed(reason: str, message: str) -> bytes:
+        return encode_with_newest(result_type(reason=reason, message=message), ())
+
+    return run_job(lambda: encode_with_newest(*work()), failed, permanent_reasons, termination_log)
+
+
+def run_restore_job(work: Callable[[], BaseResult], permanent_reasons: Collection[str], termination_log: str) -> int:
+    """Run work whose result is the termination message."""
+
+    def failed(reason: str, message: str) -> bytes:
+        return msgspec.json.encode(BaseResult(reason=reason, message=message))
+
+    return run_job(lambda: msgspec.json.encode(work()), failed, permanent_reasons, termination_log)
+
+
+def retry_failures(call: Callable[[], V], timeout: float, reasons: Collection[str] | None = None) -> V:
+    """Repeat a call every second until the timeout, while it fails for one of these reasons (default: any)."""
+    deadline = time.monotonic() + timeout
+    while True:
+        try:
+            return call()
+        except Failure as failure:
+            if (reasons is not None and failure.reason not in reasons) or time.monotonic() >= deadline:
+                raise
+            time.sleep(1)
+
+
+class BaseSnapshotRequest(Struct, frozen=True, kw_only=True):
+    """The inputs that every snapshot Job has."""
+
+    place: BucketConfig
+    owner: Owner
+    schedule: str = ""
+    count: int | None = None
+    max_age: float | None = None
+    """Seconds."""
+
+
+def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentParser:
+    """Return a parser with the options that every snapshot Job has."""
+    command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take one snapshot into S3.")
+    add_bucket_options(command)
+    command.add_argument("--owner-uid", required=True)
+    command.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
+    command.add_argument("--schedule", default="", help="name of the schedule that this run belongs to")
+    command.add_argument("--keep", dest="count", type=int)
+    command.add_argument("--max-age", type=float, metavar="SECONDS")
+    command.add_argument(
+        "--patience", type=float, default=startup_timeout, metavar="SECONDS", help="how long to wait for the server"
+    )
+    add_termination_log_option(command)
+    return command
+
+
+def owner_from(options: argparse.Namespace, cluster_id: str = "") -> Owner:
+    """Return the owner that the options of a snapshot Job name."""
+    namespace, _, name = options.owner.partition("/")
+    return Owner(uid=options.owner_uid, namespace=namespace, name=name, cluster_id=cluster_id)
+
+
+def request_from(request_type: type[S], options: argparse.Namespace, **fields: Any) -> S:
+    """Build a request. `place` is the bucket; every other field that is not given comes from the option of its name."""
+    values = vars(options) | {"place": bucket_config_from(options)} | fields
+    selected = {name: values[name] for name in request_type.__struct_fields__}
+    return request_type(**{name: tuple(v) if isinstance(v, list) else v for name, v in selected.items()})
 
 
 def add_termination_log_option(command: argparse.ArgumentParser) -> None:

@@ -7,7 +7,10 @@ from typing import Any, Generic, Protocol, TypeVar
 from msgspec import Struct
 
 from common.control.condition import timestamp
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.control.key import Key
+from common.kube.objects import ObjectMeta
+from common.snapshot.api import Destination
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
 SCHEDULE_LABEL = "triad.dev/schedule"
 ON_DEMAND_LABEL = "triad.dev/snapshot"
@@ -80,6 +83,20 @@ class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True):
     def running(self) -> bool:
         """It has not ended."""
         return not self.ended
+
+
+R = TypeVar("R", bound=BaseResult)
+
+
+class ObservedJob(Struct, Generic[R], frozen=True, kw_only=True):
+    """A restore Job and the result that it reported."""
+
+    name: str = ""
+    ended: bool = False
+    succeeded: bool = False
+    result: R
+    start_error: str = ""
+    """Why its pod does not start."""
 
 
 class ObservedCronJob(Struct, frozen=True):
@@ -177,3 +194,30 @@ def _drill_status(drill: ObservedDrill) -> dict[str, Any]:
         "succeeded": drill.succeeded,
         "message": message,
     }
+
+
+class OnDemandObservation(Struct, frozen=True, kw_only=True):
+    """What every snapshot and restore controller observes of its own resource."""
+
+    key: Key
+    meta: ObjectMeta
+    status: dict[str, Any] = {}
+    """The previous status. Once its phase is final, it never changes."""
+    now: float = 0.0
+
+
+C = TypeVar("C")
+
+
+class OnDemandSnapshot(OnDemandObservation, Generic[T, C], frozen=True, kw_only=True):
+    """A resource that requests one snapshot of a cluster, with that cluster and the Job."""
+
+    spec: Any
+    """The operator's own spec type, which has `cluster_name` and `destination`."""
+    job_name: str
+    cluster_invalid: bool = False
+    source: C | None = None
+    """How a Job reaches the cluster; None if the cluster is missing or invalid."""
+    destination: Destination | None = None
+    run: ObservedRun[T] | None = None
+    missing_secrets: tuple[str, ...] = ()

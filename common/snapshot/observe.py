@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from typing import Generic, TypeVar
+from typing import Generic, Protocol, TypeVar
 
 import msgspec
 from msgspec import Struct
@@ -16,17 +16,22 @@ from common.control.operator import World
 from common.kube.objects import Job, Pod
 from common.kube.resource import CRON_JOB, JOB, POD, SECRET
 from common.resources.kind import CustomResource, Kind
+from common.snapshot.jobs import on_demand_job_name
 from common.snapshot.observation import (
     ON_DEMAND_LABEL,
     SCHEDULE_LABEL,
     SNAPSHOTS_CONDITION,
+    C,
     ObservedCronJob,
+    ObservedJob,
     ObservedRun,
     ObservedSnapshots,
+    OnDemandSnapshot,
+    R,
     SnapshotOutcome,
     T,
 )
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS, decode_result
 from common.workload import names
 from common.workload.registry import DEFAULT_OPERATOR_IMAGE, IMAGE_VARIABLE
 
@@ -41,6 +46,54 @@ class SnapshotJobFormat(Struct, Generic[T], frozen=True):
     taken: type[T]
     read: Callable[[str, str], SnapshotOutcome[T] | None]
     """A termination message, and the schedule's name; None for one that was killed before it could say anything."""
+
+
+S_co = TypeVar("S_co", covariant=True)
+
+
+class _SnapshotResult(Protocol[S_co]):
+    @property
+    def reason(self) -> str: ...
+    @property
+    def message(self) -> str: ...
+    @property
+    def bucket(self) -> str: ...
+    @property
+    def warning(self) -> str: ...
+    @property
+    def taken(self) -> S_co | None: ...
+    @property
+    def newest(self) -> Sequence[S_co]: ...
+
+
+def snapshot_outcome(result: _SnapshotResult[S_co] | None, to_status: Callable[[S_co], T]) -> SnapshotOutcome[T] | None:
+    """Convert the result of a snapshot Job, with each listed snapshot in the form that the status has."""
+    if result is None:
+        return None
+    return SnapshotOutcome(
+        reason=result.reason,
+        message=result.message,
+        bucket=result.bucket,
+        taken=to_status(result.taken) if result.taken is not None else None,
+        warning=result.warning,
+        newest=tuple(to_status(entry) for entry in result.newest),
+    )
+
+
+def observe_snapshot_request(key: Key, resource: CustomResource, job_suffix: str) -> OnDemandSnapshot[T, C]:
+    """Return what is known of an on-demand snapshot before its cluster is found."""
+    meta, job_name = resource.metadata, on_demand_job_name(resource.metadata, job_suffix)
+    return OnDemandSnapshot(key=key, meta=meta, spec=resource.spec, status=resource.status, job_name=job_name)
+
+
+def observe_snapshot_run(
+    observed: OnDemandSnapshot[T, C], cluster: Key, world: World, job_format: SnapshotJobFormat[T]
+) -> OnDemandSnapshot[T, C]:
+    """Add the Job of an on-demand snapshot, and the destination's Secret if it is missing."""
+    run = next((run for run in observe_runs(cluster, world, job_format) if run.name == observed.job_name), None)
+    secret = observed.destination.secret_name if observed.destination is not None else None
+    missing = find_missing_secrets(observed.key, world, [secret] if secret else [])
+    return msgspec.structs.replace(observed, run=run, missing_secrets=missing)
 
 
 def observe_snapshot_jobs(
@@ -173,6 +226,26 @@ def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[J
     for job in world.owned(key, JOB):
         if job.metadata.labels.get(names.APPLICATION) == application:
             yield job, pods.get(job.metadata.name, [])
+
+
+def observe_job(job: Job, pods: Sequence[Pod], result_type: type[R]) -> ObservedJob[R]:
+    """Read a restore Job. One that failed without reporting a reason gets the reason that Kubernetes gives."""
+    end = job.end
+    result = read_result(pods, result_type)
+    if end is not None and end.type != "Complete" and not result.reason:
+        result = result_type(reason=end.reason or "Failed", message=end.message)
+    return ObservedJob(
+        name=job.metadata.name,
+        ended=end is not None,
+        succeeded=end is not None and end.type == "Complete",
+        result=result,
+        start_error="" if end is not None else pod_start_error(pods),
+    )
+
+
+def read_result(pods: Sequence[Pod], result_type: type[R]) -> R:
+    """Return the result that the newest pod reported, or an empty result."""
+    return termination_result(pods, lambda message: decode_result(message, result_type)) or result_type()
 
 
 def termination_result(pods: Sequence[Pod], read: Callable[[str], X | None]) -> X | None:

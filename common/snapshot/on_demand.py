@@ -6,8 +6,12 @@ from collections.abc import Callable, Mapping
 from typing import Any
 
 from common.control.condition import timestamp
-from common.control.plan import Condition, Plan, Reason, Step
-from common.snapshot.observation import ObservedRun, SnapshotOutcome, T
+from common.control.key import Key
+from common.control.plan import Apply, Condition, Plan, Reason, Refused, Step
+from common.resources.kind import MAX_LABEL_LENGTH
+from common.snapshot.api import Destination
+from common.snapshot.jobs import JobTemplate, build_job
+from common.snapshot.observation import C, ObservedRun, OnDemandObservation, OnDemandSnapshot, SnapshotOutcome, T
 
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
 """Phases of one that is over: that stands for ever."""
@@ -36,18 +40,68 @@ def status_with_start_time(before: Mapping[str, Any], now: float, phase: str, me
     return {"phase": phase, "message": message, "startTime": before.get("startTime") or timestamp(now)}
 
 
+def final_status(observed: OnDemandObservation, failure: Reason | None) -> dict[str, Any]:
+    """Return the status of a restore that ends now: it succeeded unless there is a failure."""
+    phase, message = ("Succeeded", "") if failure is None else ("Failed", f"{failure.code}: {failure.message}")
+    status = status_with_start_time(observed.status, observed.now, phase, message)
+    return status | {"completionTime": timestamp(observed.now)}
+
+
+def name_too_long(key: Key) -> Reason | None:
+    """Return the failure of a resource whose name does not fit in the labels of its Jobs."""
+    message = f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most"
+    return Reason("NameTooLong", message) if len(key.name) > MAX_LABEL_LENGTH else None
+
+
+def missing_secret_message(name: str | None) -> str:
+    """Return the message for a Secret that does not exist."""
+    return f"the Secret {name} is not there; create it"
+
+
+def analyze_on_demand_snapshot(
+    observed: OnDemandSnapshot[T, C],
+    product: str,
+    job_template: Callable[[C, Destination], JobTemplate | Plan],
+    extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, Any]],
+) -> Plan:
+    """Create the Job once, and report it. `job_template` may instead return a plan that has to come first."""
+    cluster = observed.spec.cluster_name
+    if observed.status.get("phase") in FINAL_PHASES:
+        return Plan(status=observed.status, conditions=(snapshot_result_condition(observed.status),))
+    if observed.run is not None:
+        return snapshot_job_plan(observed.run, extra_status)
+    if (problem := name_too_long(observed.key)) is not None:
+        raise Refused(problem.code, problem.message)
+    if observed.cluster_invalid:
+        return pending_plan("ClusterInvalid", f"the cluster {cluster} cannot be read; see its own conditions")
+    if observed.source is None:
+        return pending_plan("ClusterMissing", f"there is no {product} cluster {cluster} in this namespace")
+    if observed.destination is None:
+        return pending_plan("NoDestination", f"say where to: in spec.destination, or in {cluster}'s schedules")
+    if observed.missing_secrets:
+        return pending_plan("SecretMissing", missing_secret_message(observed.missing_secrets[0]))
+    template = job_template(observed.source, observed.destination)
+    if isinstance(template, Plan):
+        return template
+    step = Step(Apply(build_job(observed.job_name, template)), "a snapshot is taken")
+    return pending_plan("Starting", "its Job is made", step)
+
+
+def running_plan(run: ObservedRun[T], started: float) -> Plan:
+    """Report a snapshot Job that is running, or whose pod does not start."""
+    code, message = ("DoesNotStart", run.complaint) if run.complaint else ("Running", f"{run.name} is at it")
+    return Plan(
+        conditions=(Condition("Succeeded", "Unknown", code, message),),
+        status={"phase": "Running", "startTime": timestamp(started), "message": run.complaint},
+        reasons=(Reason(code, message),),
+    )
+
+
 def snapshot_job_plan(run: ObservedRun[T], extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, Any]]) -> Plan:
     """What its Job does or did; `shown` is the part of the status that only this application has."""
-    status: dict[str, Any] = {"phase": "Running", "startTime": timestamp(run.started), "message": run.complaint}
     if run.running:
-        code = "DoesNotStart" if run.complaint else "Running"
-        message = run.complaint or f"{run.name} is at it"
-        return Plan(
-            conditions=(Condition("Succeeded", "Unknown", code, message),),
-            status=status,
-            reasons=(Reason(code, message),),
-        )
-    status["completionTime"] = timestamp(run.ended)
+        return running_plan(run, run.started)
+    status: dict[str, Any] = {"startTime": timestamp(run.started), "completionTime": timestamp(run.ended)}
     if not run.succeeded:
         status |= {"phase": "Failed", "message": f"{run.reason}: {run.message}"}
         return Plan(status=status, conditions=(Condition("Succeeded", "False", run.reason, run.message),))

@@ -5,69 +5,53 @@ from __future__ import annotations
 from typing import Any
 
 import msgspec
-from msgspec import Struct
 
-from common.control.condition import timestamp
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Call, Condition, Plan, Reason, Step
 from common.kube.client import Client
-from common.kube.objects import ObjectMeta
-from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
+from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
+from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import build_job, on_demand_job_name
-from common.snapshot.observe import find_missing_secrets, job_image, jobs_with_pods, pod_start_error, termination_result
-from common.snapshot.on_demand import FINAL_PHASES, final_condition, in_progress_plan, status_with_start_time
+from common.snapshot.observation import ObservedJob, OnDemandObservation
+from common.snapshot.observe import find_missing_secrets, jobs_with_pods, observe_job
+from common.snapshot.on_demand import (
+    FINAL_PHASES,
+    final_condition,
+    final_status,
+    in_progress_plan,
+    missing_secret_message,
+    name_too_long,
+    status_with_start_time,
+)
 from common.snapshot.restore import CreateCluster, create_cluster_call
-from common.workload.manifests import owner_reference
-from es_operator.act.keystore import write_keystore
 from es_operator.api import v1
-from es_operator.api.v1_restore import KIND, ElasticsearchRestoreSpec
-from es_operator.objects.backup import default_destination, job_target, repository_for
-from es_operator.objects.names import layout_of
-from es_operator.objects.restore import RESTORE_APPLICATION, restore_task
-from es_operator.observation.backup import JobTarget
-from es_operator.observation.calls import KeepKeys
-from es_operator.observation.restore import RestoreResult, SnapshotLocation, decode_restore_result
-from es_operator.observation.state import KeystoreState
+from es_operator.api.v1_restore import ElasticsearchRestoreSpec
+from es_operator.controllers.access import ClusterAccess, add_s3_keys, observe_access
+from es_operator.objects.backup import RESTORE_APPLICATION, repository_for
+from es_operator.objects.restore import restore_task
+from es_operator.observation.restore import RestoreResult, SnapshotLocation
 from es_operator.observe.cache import find_cluster
-from es_operator.observe.cluster import is_tls_enabled, keystore_blocker, observe_keystore
 from es_operator.observe.restore import locate_snapshot, restore_progress
-from es_operator.rules.keystore import await_s3_keys
 
 JOB_SUFFIX = "esrestore"
 PROGRESS_POLL_SECONDS = 3.0  # seconds between looks at how far it is
 PENDING_POLL_SECONDS = 10.0  # seconds between looks at what no watch tells of
 
 
-class RestoreJob(Struct, frozen=True, kw_only=True):
-    """Its Job."""
-
-    ended: bool = False
-    succeeded: bool = False
-    result: RestoreResult = RestoreResult()
-    complaint: str = ""
-
-
-class RestoreObservation(Struct, frozen=True, kw_only=True):
+class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """An ElasticsearchRestore and its cluster at one moment."""
 
-    key: Key
-    meta: ObjectMeta
     spec: ElasticsearchRestoreSpec
-    status: dict[str, Any]
-    """What was said of it before: once it is over, that stands for ever."""
-    now: float
-    source: JobTarget | None = None
+    source: ClusterAccess | None = None
     """How the cluster is reached; None where there is none."""
     formed: bool = False
     """The cluster has had an elected master."""
     place: SnapshotLocation | str = ""
     """Where the snapshots are, or why that is not known."""
-    keystore: KeystoreState | None = None
-    keys_withheld: Reason | None = None
     missing_secrets: tuple[str, ...] = ()
-    run: RestoreJob | None = None
+    run: ObservedJob[RestoreResult] | None = None
     percent: str = ""
     safety_repository: str = ""
     """The repository of the cluster's first schedule, if it has one."""
@@ -81,51 +65,23 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
     if found is None or found[1].spec is None:
         return observed
     cluster_key, cluster = found
-    layout = layout_of(cluster_key, cluster, cluster.hub)
-    owner = owner_reference(KIND.resource, resource.metadata)
     place = locate_snapshot(spec, key.namespace, world)
     secret = place.destination.secret_name if isinstance(place, SnapshotLocation) else None
-    run = _observe_job(cluster_key, on_demand_job_name(resource.metadata, JOB_SUFFIX), world)
-    under_way = run is not None and not run.ended and not run.complaint
+    name = on_demand_job_name(resource.metadata, JOB_SUFFIX)
+    jobs = jobs_with_pods(cluster_key, world, RESTORE_APPLICATION)
+    run = next((observe_job(job, pods, RestoreResult) for job, pods in jobs if job.metadata.name == name), None)
+    under_way = run is not None and not run.ended and not run.start_error
     own = default_destination(cluster.hub.snapshots)
-    pending = resource.status.get("phase") not in FINAL_PHASES
     return msgspec.structs.replace(
         observed,
-        source=job_target(
-            cluster_key,
-            cluster.metadata,
-            cluster.hub,
-            layout,
-            job_image(),
-            owner,
-            secured=is_tls_enabled(cluster_key, cluster, world),
-        ),
+        source=await observe_access(resource, cluster_key, cluster, secret, world),
         formed=bool(cluster.status.get("clusterUUID")),
         place=place,
-        keystore=observe_keystore(world, key.namespace, layout.keystore),
-        keys_withheld=await keystore_blocker(cluster_key, cluster, secret, world) if pending else None,
         missing_secrets=find_missing_secrets(key, world, [secret] if secret else []),
         run=run,
         safety_repository=repository_for(cluster_key, cluster.metadata.uid, own).name if own is not None else "",
         percent=await restore_progress(cluster_key, cluster, resource.metadata.uid, world) if under_way else "",
     )
-
-
-def _observe_job(cluster: Key, name: str, world: World) -> RestoreJob | None:
-    for existing, pods in jobs_with_pods(cluster, world, RESTORE_APPLICATION):
-        if existing.metadata.name == name:
-            end = existing.end
-            result = termination_result(pods, decode_restore_result) or RestoreResult()
-            if end is not None and end.type != "Complete" and not result.reason:
-                result = RestoreResult(reason=end.reason or "Failed", message=end.message)
-            over = end is not None
-            return RestoreJob(
-                ended=over,
-                succeeded=end is not None and end.type == "Complete",
-                result=result,
-                complaint="" if over else pod_start_error(pods),
-            )
-    return None
 
 
 def analyze(observed: RestoreObservation) -> Plan:
@@ -134,32 +90,22 @@ def analyze(observed: RestoreObservation) -> Plan:
         return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
     if observed.run is not None:
         return _report_job(observed, observed.run)
-    if len(observed.key.name) > MAX_LABEL_LENGTH:
-        return _finished(
-            observed,
-            RestoreResult(reason="NameTooLong", message=f"metadata.name: {MAX_LABEL_LENGTH} characters at most"),
-        )
+    if (problem := name_too_long(observed.key)) is not None:
+        return _finished(observed, RestoreResult(reason=problem.code, message=problem.message))
     if observed.source is None:
         return _without_cluster(observed)
     if isinstance(observed.place, str):
         return _in_progress(observed, "Pending", observed.place)
     if observed.missing_secrets:
-        return _in_progress(observed, "Pending", f"the Secret {observed.missing_secrets[0]} is not there; create it")
+        return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secrets[0]))
     if not observed.formed:
         return _in_progress(observed, "Pending", f"{observed.spec.cluster_name} has not elected a master yet")
-    if (later := await_s3_keys(observed.keystore, observed.place.destination, observed.keys_withheld)) is not None:
-        return _in_progress(observed, "Pending", later.reasons[0].message, later.steps)
-    client = observed.keystore.client(observed.place.destination.secret_name) if observed.keystore is not None else None
-    desired = restore_task(
-        observed.source,
-        observed.place,
-        client or "",
-        observed.spec,
-        observed.key.name,
-        observed.meta.uid,
-        observed.safety_repository,
-    )
-    step = Step(Apply(build_job(on_demand_job_name(observed.meta, JOB_SUFFIX), desired)), "indices are put back")
+    client = observed.source.s3_client(observed.place.destination)
+    if isinstance(client, Plan):
+        return _in_progress(observed, "Pending", client.reasons[0].message, client.steps)
+    target, meta, safety = observed.source.target, observed.meta, observed.safety_repository
+    desired = restore_task(target, observed.place, client, observed.spec, observed.key.name, meta.uid, safety)
+    step = Step(Apply(build_job(on_demand_job_name(meta, JOB_SUFFIX), desired)), "indices are put back")
     return _in_progress(observed, "Restoring", "the snapshot is chosen", (step,))
 
 
@@ -176,21 +122,16 @@ def _without_cluster(observed: RestoreObservation) -> Plan:
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
     """Make the cluster, or bring the keys into its keystore."""
-    resource = world.resource(key)
     if isinstance(call, CreateCluster):
         await create_restored_cluster(call, v1.KIND.resource, client)
-        return
-    if not isinstance(call, KeepKeys):
-        raise TypeError(f"{key.kind} has no call {type(call).__name__}")
-    found = find_cluster(world, key.namespace, resource.spec.cluster_name) if resource is not None else None
-    if found is not None:
-        await write_keystore(call, *found, world, client)
+    else:
+        await add_s3_keys(call, key, world, client)
 
 
-def _report_job(observed: RestoreObservation, run: RestoreJob) -> Plan:
+def _report_job(observed: RestoreObservation, run: ObservedJob[RestoreResult]) -> Plan:
     if run.ended:
         return _finished(observed, run.result, succeeded=run.succeeded)
-    result = run.complaint or ("shards come back" if observed.percent else "the snapshot is chosen")
+    result = run.start_error or ("shards come back" if observed.percent else "the snapshot is chosen")
     return _in_progress(observed, "Restoring", result)
 
 
@@ -202,9 +143,8 @@ def _in_progress(observed: RestoreObservation, phase: str, message: str, steps: 
 
 
 def _finished(observed: RestoreObservation, result: RestoreResult, *, succeeded: bool = False) -> Plan:
-    message = "" if succeeded else f"{result.reason}: {result.message}"
-    status = status_with_start_time(observed.status, observed.now, "Succeeded" if succeeded else "Failed", message)
-    status |= {"key": result.key, "indices": result.indices, "completionTime": timestamp(observed.now)}
+    status = final_status(observed, None if succeeded else Reason(result.reason, result.message))
+    status |= {"key": result.key, "indices": result.indices}
     if succeeded:
         status["progress"] = "100%"
     if result.safety_snapshot:

@@ -13,15 +13,14 @@ from datetime import UTC, datetime
 from itertools import pairwise
 
 import msgspec
-from msgspec import Struct
 
 from common.snapshot.catalog import claim_prefix
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
 from common.snapshot.retention import expired
-from common.snapshot.s3 import Bucket, BucketConfig
+from common.snapshot.s3 import Bucket
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
 from es_operator.jobs.repository import (
@@ -31,9 +30,10 @@ from es_operator.jobs.repository import (
     await_snapshot,
     connect_when_ready,
     ensure_repository,
+    repository_settings,
     retry_while_busy,
 )
-from es_operator.observation.backup import SnapshotEntry, SnapshotResult, encode_snapshot_result
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 
 log = logging.getLogger(__name__)
 SNAPSHOT_PARTIAL = "SnapshotPartial"
@@ -41,17 +41,14 @@ OLDEST_WITH_METADATA = Version(7, 3, 0)
 PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_PARTIAL}
 
 
-class SnapshotRequest(Struct, frozen=True, kw_only=True):
+class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     """All that a run needs to know."""
 
     host: str
-    place: BucketConfig
     base_path: str
     repository: str
     client: str = ""
     """Name of the S3 client in the nodes' keystore; empty where the nodes' own identity is used."""
-    owner: Owner
-    schedule: str = ""
     label: str = ""
     """What the snapshot's name ends with: the schedule, or the resource by hand."""
     run: str = ""
@@ -60,22 +57,11 @@ class SnapshotRequest(Struct, frozen=True, kw_only=True):
     indices: tuple[str, ...] = ()
     only_repository: bool = False
     """Take no snapshot: find out whether one could be taken."""
-    count: int | None = None
-    max_age: float | None = None
-    """Seconds."""
 
     @property
     def settings(self) -> dict[str, str]:
-        """Of the repository. Endpoint and path style stand here and not in elasticsearch.yml: no node restarts."""
-        given = {
-            "bucket": self.place.bucket,
-            "base_path": self.base_path,
-            "client": self.client,
-            "endpoint": self.place.endpoint,
-            "region": self.place.region,
-            "path_style_access": "true" if self.place.path_style else "",
-        }
-        return {name: value for name, value in given.items() if value}
+        """The settings of the repository."""
+        return repository_settings(self.place, self.base_path, self.client)
 
 
 async def run_backup(
@@ -214,56 +200,28 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> bytes:
-        result, newest = asyncio.run(run_backup(request_from_options(options), timeout=options.patience))
-        return encode_snapshot_result(result, newest)
+    def work() -> tuple[SnapshotResult, list[SnapshotEntry]]:
+        return asyncio.run(run_backup(request_from_options(options), timeout=options.patience))
 
-    def failed(reason: str, message: str) -> bytes:
-        return encode_snapshot_result(SnapshotResult(reason=reason, message=message))
-
-    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+    return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
     """The options; objects/ writes them."""
-    known = argparse.ArgumentParser(prog="es-operator snapshot", description="Take one snapshot into S3.")
+    known = snapshot_parser("es-operator", CONNECT_TIMEOUT_SECONDS)
     known.add_argument("--host", required=True, help="a Service or address of the cluster")
-    add_bucket_options(known)
     known.add_argument("--repository", required=True, metavar="NAME")
     known.add_argument("--base-path", default="", metavar="PATH")
     known.add_argument("--client", default="", metavar="NAME", help="of the S3 client in the nodes' keystore")
     known.add_argument("--style", default="plain", choices=("plain", "2017"))
     known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
     known.add_argument("--only-repository", action="store_true", help="register and try it, and take no snapshot")
-    known.add_argument("--owner-uid", required=True)
-    known.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
-    known.add_argument("--schedule", default="", help="name of the schedule that this run belongs to")
     known.add_argument("--label", default="", help="what the snapshot's name ends with")
     # A Job's pods are named after it.
     known.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
-    known.add_argument("--keep", type=int, metavar="COUNT")
-    known.add_argument("--max-age", type=float, metavar="SECONDS")
-    known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
-    add_termination_log_option(known)
     return known
 
 
 def request_from_options(options: argparse.Namespace) -> SnapshotRequest:
-    """The options as a wish."""
-    namespace, _, name = options.owner.partition("/")
-    return SnapshotRequest(
-        host=options.host,
-        place=bucket_config_from(options),
-        base_path=options.base_path,
-        repository=options.repository,
-        client=options.client,
-        owner=Owner(uid=options.owner_uid, namespace=namespace, name=name),
-        schedule=options.schedule,
-        label=options.label or options.schedule,
-        run=options.run,
-        style=options.style,
-        indices=tuple(options.indices),
-        only_repository=options.only_repository,
-        count=options.keep,
-        max_age=options.max_age,
-    )
+    """Build the request from the parsed options."""
+    return request_from(SnapshotRequest, options, owner=owner_from(options), label=options.label or options.schedule)

@@ -14,6 +14,7 @@ from typing import TypeVar
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from common.snapshot.jobs import SECRETS_DIRECTORY as SECRETS
+from common.snapshot.s3 import BucketConfig
 from es_operator.api.versions import parse_versions
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
 from es_operator.client.credentials import Credentials, parse_credentials
@@ -85,28 +86,36 @@ async def _verify_with_retries(
 
 async def retry_while_busy(call: Callable[[], Awaitable[None]], timeout: float = BUSY_TIMEOUT_SECONDS) -> None:
     """Make a call, again and again while something else is at work in the repository."""
-    deadline = time.monotonic() + timeout
-    while True:
-        try:
-            await call()
-        except Failure as failed:
-            if failed.reason != BUSY or time.monotonic() >= deadline:
-                raise
-            await asyncio.sleep(RETRY_SECONDS)
-        else:
-            return
+    await _retry_on(BUSY, call, timeout)
 
 
 async def retry_while_unreachable(call: Callable[[], Awaitable[T]], timeout: float = OUTAGE_TIMEOUT_SECONDS) -> T:
     """What a look at work under way says, once somebody answers: Elasticsearch goes on with it by itself."""
+    return await _retry_on(UNREACHABLE, call, timeout)
+
+
+async def _retry_on(reason: str, call: Callable[[], Awaitable[T]], timeout: float) -> T:
     deadline = time.monotonic() + timeout
     while True:
         try:
             return await call()
         except Failure as failed:
-            if failed.reason != UNREACHABLE or time.monotonic() >= deadline:
+            if failed.reason != reason or time.monotonic() >= deadline:
                 raise
             await asyncio.sleep(RETRY_SECONDS)
+
+
+def repository_settings(bucket: BucketConfig, base_path: str, client: str) -> dict[str, str]:
+    """Return a repository's settings. The endpoint is here and not in elasticsearch.yml, so no node has to restart."""
+    settings = {
+        "bucket": bucket.bucket,
+        "base_path": base_path,
+        "client": client,
+        "endpoint": bucket.endpoint,
+        "region": bucket.region,
+        "path_style_access": "true" if bucket.path_style else "",
+    }
+    return {name: value for name, value in settings.items() if value}
 
 
 def _same_settings(found: Mapping[str, object], desired: Mapping[str, str]) -> bool:

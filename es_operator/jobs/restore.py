@@ -14,14 +14,19 @@ import msgspec
 from msgspec import Struct
 
 from common.snapshot.catalog import OWNER_MARKER
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Owner
 from common.snapshot.s3 import Bucket, BucketConfig
 from es_operator.client.snapshots import PLUGIN_MISSING, SnapshotClient, SnapshotInfo
 from es_operator.jobs import safety
 from es_operator.jobs.recovery import RESTORE_INCOMPLETE, await_restore, restore_has_started
-from es_operator.jobs.repository import CONNECT_TIMEOUT_SECONDS, connect_when_ready, ensure_repository
+from es_operator.jobs.repository import (
+    CONNECT_TIMEOUT_SECONDS,
+    connect_when_ready,
+    ensure_repository,
+    repository_settings,
+)
 from es_operator.observation.restore import RestoreResult
 
 log = logging.getLogger(__name__)
@@ -99,16 +104,8 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
             FEATURE_STATES_UNSUPPORTED,
             "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead.",
         )
-    settings = {
-        "bucket": request.place.bucket,
-        "base_path": base,
-        "client": request.client,
-        "endpoint": request.place.endpoint,
-        "region": request.place.region,
-        "path_style_access": "true" if request.place.path_style else "",
-        "readonly": "true",  # one cluster alone may write there
-    }
-    await ensure_repository(snapshots, request.repository, {name: value for name, value in settings.items() if value})
+    settings = repository_settings(request.place, base, request.client) | {"readonly": "true"}  # only one may write
+    await ensure_repository(snapshots, request.repository, settings)
     try:
         chosen = select_snapshot(await snapshots.list_(request.repository, request.key or "*"), request, base)
         log.info("The snapshot is chosen", extra={"snapshot": chosen.snapshot, "state": chosen.state})
@@ -230,13 +227,10 @@ def main(arguments: Sequence[str]) -> int:
     """Restore, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> bytes:
-        return msgspec.json.encode(asyncio.run(run_restore(request_from_options(options), options.patience)))
+    def work() -> RestoreResult:
+        return asyncio.run(run_restore(request_from(RestoreRequest, options), options.patience))
 
-    def failed(reason: str, message: str) -> bytes:
-        return msgspec.json.encode(RestoreResult(reason=reason, message=message))
-
-    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+    return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -261,24 +255,3 @@ def parser() -> argparse.ArgumentParser:
     known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
     add_termination_log_option(known)
     return known
-
-
-def request_from_options(options: argparse.Namespace) -> RestoreRequest:
-    """The options as a wish."""
-    return RestoreRequest(
-        host=options.host,
-        place=bucket_config_from(options),
-        base_path=options.base_path,
-        below=options.below,
-        repository=options.repository,
-        client=options.client,
-        key=options.key,
-        before=options.before,
-        indices=tuple(options.indices),
-        rename_pattern=options.rename_pattern,
-        rename_replacement=options.rename_replacement,
-        global_state=options.global_state,
-        feature_states=tuple(options.feature_states),
-        safety_repository=options.safety_repository,
-        earlier_paths=options.earlier_paths,
-    )

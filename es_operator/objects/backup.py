@@ -3,23 +3,15 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE
 from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
-from common.snapshot.jobs import (
-    SECRETS_DIRECTORY,
-    JobTemplate,
-    Manifest,
-    SecretMount,
-    build_cron_job,
-    build_job,
-    cron_job_name,
-    job_name,
-)
+from common.snapshot.arguments import bucket_options, default_destination, format_args, s3_mounts, without_empty
+from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, build_job, cron_job_name, job_name
 from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names
 from common.workload.manifests import owner_reference
@@ -39,12 +31,12 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Layout
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
-"""The label that keeps these pods out of the Services and the count of nodes."""
+RESTORE_APPLICATION = "elasticsearch-restore"
+"""The labels that keep these pods out of the Services and the count of nodes."""
 VERIFICATION_LABEL = "triad.dev/trial"
 """Label: a run that takes no snapshot and finds out whether one could be taken."""
 JOB_DEADLINE_SECONDS = 86400.0
 """After which a run is ended. The first snapshot of some terabytes takes hours."""
-S3_CREDENTIALS_DIRECTORY = f"{SECRETS_DIRECTORY}/s3"
 
 
 def repository_for(key: Key, uid: str, destination: Destination) -> Repository:
@@ -54,101 +46,68 @@ def repository_for(key: Key, uid: str, destination: Destination) -> Repository:
     bucket's name, with everything at its top.
     Source: Elasticsearch, "Register a snapshot repository": only one cluster should have write access.
     """
-    if key.kind == enterprises_v1.KIND.key:
-        return Repository(
-            name=destination.bucket, base_path=_base_path(destination.prefix or ""), destination=destination
-        )
-    path = _base_path(destination.prefix or f"{key.namespace}/{key.name}/{uid}")
-    return Repository(
-        name=f"{destination.bucket}-{_location_digest(destination, path)}", base_path=path, destination=destination
+    legacy = _is_legacy(key)
+    default = "" if legacy else f"{key.namespace}/{key.name}/{uid}"
+    path = (destination.prefix or default).strip("/")  # Elasticsearch rejects a slash at either end
+    name = (
+        destination.bucket
+        if legacy
+        else f"{destination.bucket}-{_digest(destination.endpoint, destination.region, path)}"
     )
+    return Repository(name=name, base_path=path, destination=destination)
 
 
-def _base_path(prefix: str) -> str:
-    """Elasticsearch takes no slash at either end."""
-    return prefix.strip("/")
+def _digest(*parts: str | None) -> str:
+    return hashlib.sha256("\0".join(part or "" for part in parts).encode()).hexdigest()[:8]
 
 
-def _location_digest(destination: Destination, path: str) -> str:
-    parts = (destination.endpoint or "", destination.region or "", path)
-    return hashlib.sha256("\0".join(parts).encode()).hexdigest()[:8]
-
-
-def job_credentials(layout: Layout) -> JobCredentials:
-    """Of a cluster that encrypts."""
-    return JobCredentials(layout.secrets.operator_user, layout.secrets.http)
-
-
-def credential_mounts(access: JobCredentials | None) -> dict[str, SecretMount]:
-    """What the Job's pod needs of them; never the nodes' key."""
-    if access is None:
-        return {}
-    return {
-        USER_MOUNT: SecretMount(access.user),
-        TRUST_MOUNT: SecretMount(access.http_certificate, (CA_BUNDLE, CERTIFICATE)),
-    }
-
-
-def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
-    """One run."""
-    secret = job_spec.repository.destination.secret_name
+def job_template(
+    target: JobTarget, program: str, options: Mapping[str, object], labels: Mapping[str, str], destination: Destination
+) -> JobTemplate:
+    """Return the template of a Job that connects to the cluster. It never mounts the nodes' private key."""
+    key, secrets = target.key, s3_mounts(destination)
+    if target.access is not None:
+        secrets[USER_MOUNT] = SecretMount(target.access.user)
+        secrets[TRUST_MOUNT] = SecretMount(target.access.http_certificate, (CA_BUNDLE, CERTIFICATE))
+    application = SNAPSHOT_APPLICATION if program == "snapshot" else RESTORE_APPLICATION
     return JobTemplate(
-        program="snapshot",
-        namespace=target.key.namespace,
-        labels=_job_labels(target.key, job_spec),
+        program=program,
+        namespace=key.namespace,
+        labels=names.labels(OPERATOR, application, key.kind, key.name) | without_empty(labels),
         owner=target.owner,
         image=target.image,
-        arguments=["es_operator", "snapshot", *snapshot_arguments(target, job_spec)],
-        secrets=({"s3": SecretMount(secret)} if secret else {}) | credential_mounts(target.access),
+        arguments=["es_operator", program, *format_args({"host": target.host, **options})],
+        secrets=secrets,
         longest=JOB_DEADLINE_SECONDS,
         pod_template=target.pod_template,
     )
 
 
-def _job_labels(key: Key, job_spec: SnapshotJobSpec) -> dict[str, str]:
-    """By these the result finds its way back to who asked."""
-    more = {
+def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
+    """Return the template of one snapshot run; jobs/backup.py reads its options."""
+    destination = job_spec.repository.destination
+    options = {
+        **bucket_options(destination),
+        "repository": job_spec.repository.name,
+        "base-path": job_spec.repository.base_path or None,
+        "client": job_spec.client or None,
+        "style": "2017" if _is_legacy(target.key) else None,
+        "index": list(job_spec.indices),
+        "owner-uid": target.uid,
+        "owner": f"{target.key.namespace}/{target.key.name}",
+        "schedule": job_spec.schedule or None,
+        "label": job_spec.on_demand or None,
+        "keep": job_spec.retention.count,
+        "max-age": job_spec.retention.oldest,
+        "path-style": destination.path_style,
+        "only-repository": bool(job_spec.verification),
+    }
+    labels = {
         SCHEDULE_LABEL: job_spec.schedule,
         ON_DEMAND_LABEL: job_spec.on_demand,
         VERIFICATION_LABEL: job_spec.verification,
     }
-    return names.labels(OPERATOR, SNAPSHOT_APPLICATION, key.kind, key.name) | {
-        name: text for name, text in more.items() if text
-    }
-
-
-def snapshot_arguments(target: JobTarget, job_spec: SnapshotJobSpec) -> list[str]:
-    """The program's options; jobs/backup.py reads them. Secrets are files: never here, where everybody may see them."""
-    to = job_spec.repository.destination
-    given: list[tuple[str, str | int | None]] = [
-        ("--host", target.host),
-        *bucket_arguments(to),
-        ("--repository", job_spec.repository.name),
-        ("--base-path", job_spec.repository.base_path or None),
-        ("--client", job_spec.client or None),
-        ("--style", "2017" if target.key.kind == enterprises_v1.KIND.key else None),
-        *(("--index", pattern) for pattern in job_spec.indices),
-        ("--owner-uid", target.uid),
-        ("--owner", f"{target.key.namespace}/{target.key.name}"),
-        ("--schedule", job_spec.schedule or None),
-        ("--label", job_spec.on_demand or None),
-        ("--keep", job_spec.retention.count),
-        ("--max-age", job_spec.retention.oldest),
-    ]
-    flags = [
-        f for f, given_ in (("--path-style", to.path_style), ("--only-repository", job_spec.verification)) if given_
-    ]
-    return [f"{option}={value}" for option, value in given if value is not None] + flags
-
-
-def bucket_arguments(destination: Destination) -> list[tuple[str, str | None]]:
-    """The options of a bucket."""
-    return [
-        ("--bucket", destination.bucket),
-        ("--s3-endpoint", destination.endpoint),
-        ("--region", destination.region),
-        ("--credentials", S3_CREDENTIALS_DIRECTORY if destination.secret_name else None),
-    ]
+    return job_template(target, "snapshot", options, labels, destination)
 
 
 def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
@@ -177,8 +136,7 @@ def verification_job(observed: Observation, schedule: IndexSchedule, client: str
     job_spec = _scheduled_job_spec(observed, schedule, client)
     place = job_spec.repository
     to = place.destination
-    parts = (place.name, place.base_path, client, to.endpoint or "", to.region or "", str(to.path_style))
-    digest = hashlib.sha256("\0".join(parts).encode()).hexdigest()[:8]
+    digest = _digest(place.name, place.base_path, client, to.endpoint, to.region, str(to.path_style))
     tried = SnapshotJobSpec(repository=place, client=client, schedule=schedule.name, verification=digest)
     return build_job(
         job_name(observed.key.name, f"repository-{digest}"), snapshot_task(observed_job_target(observed), tried)
@@ -204,11 +162,6 @@ def snapshot_job(observed: Observation, name: str) -> Manifest | None:
             observed_job_target(observed), SnapshotJobSpec(repository=repository, client=client, on_demand=name)
         ),
     )
-
-
-def default_destination(schedules: Iterable[IndexSchedule]) -> Destination | None:
-    """Where a snapshot goes of which nothing else is said."""
-    return next((s.destination for s in schedules), None)
 
 
 def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: str) -> SnapshotJobSpec:
@@ -247,7 +200,7 @@ def job_target(
         uid=meta.uid,
         host=f"{layout.http_service}.{key.namespace}.svc",
         image=image,
-        access=job_credentials(layout) if secured else None,
+        access=JobCredentials(layout.secrets.operator_user, layout.secrets.http) if secured else None,
         pod_template=next((s.pod_template for s in hub.node_sets if s.pod_template), {}),
     )
 

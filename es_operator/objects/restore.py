@@ -6,25 +6,17 @@ from typing import Any
 
 import msgspec
 
-from common.snapshot.jobs import JobTemplate, Manifest, SecretMount, build_cron_job, drill_name
+from common.snapshot.arguments import bucket_options, without_empty
+from common.snapshot.jobs import JobTemplate, Manifest, build_cron_job, drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
-from common.workload import names
 from common.workload.manifests import container_security
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.snapshots import IndexSchedule
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.api.versions import Version
-from es_operator.objects.backup import (
-    JOB_DEADLINE_SECONDS,
-    bucket_arguments,
-    credential_mounts,
-    cron_job_prefix,
-    observed_job_target,
-    repository_for,
-)
+from es_operator.objects.backup import cron_job_prefix, job_template, observed_job_target, repository_for
 from es_operator.objects.keystore import keystore_file_name, keystore_format
 from es_operator.objects.metadata import TEMPLATES
-from es_operator.objects.names import OPERATOR
 from es_operator.objects.settings import java_options, mmap_settings, render_settings, security_settings
 from es_operator.objects.storage import group_pvcs, storage_class_for, volume_bytes
 from es_operator.objects.workloads import RUN_AS_GROUP, RUN_AS_USER, plugin_installer
@@ -33,8 +25,6 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.restore import SnapshotLocation
 from es_operator.observation.upgrade import Release
 
-RESTORE_APPLICATION = "elasticsearch-restore"
-"""The label that keeps these pods out of the Services and the count of nodes."""
 RESTORE_LABEL = "triad.dev/restore"
 """Label: the resource that it belongs to."""
 DRILL_STARTUP_SECONDS = 600
@@ -58,67 +48,41 @@ def restore_task(
 ) -> JobTemplate:
     """The one run. Its repository is named for the resource, so that a second pod finds what the first one began."""
     rename, to = spec.rename, place.destination
-    given: list[tuple[str, str | None]] = [
-        ("--host", target.host),
-        *bucket_arguments(to),
-        ("--below" if place.below else "--base-path", place.below or place.base_path),
-        ("--repository", f"restore-{uid}"),
-        ("--client", client or None),
-        ("--key", place.key or None),
-        ("--before", spec.source.before),
-        *(("--index", pattern) for pattern in spec.indices),
-        ("--rename-pattern", rename.pattern if rename is not None else None),
-        ("--rename-replacement", rename.replacement if rename is not None else None),
-        *(("--feature-state", feature) for feature in spec.feature_states),
-        ("--safety-repository", None if spec.skip_safety_snapshot else safety_repository or None),
-    ]
-    switches = {
-        "--path-style": to.path_style,
-        "--global-state": spec.include_global_state,
-        "--earlier-paths": place.earlier_paths,
+    options = {
+        **bucket_options(to),
+        "below" if place.below else "base-path": place.below or place.base_path,
+        "repository": f"restore-{uid}",
+        "client": client or None,
+        "key": place.key or None,
+        "before": spec.source.before,
+        "index": list(spec.indices),
+        "rename-pattern": rename.pattern if rename is not None else None,
+        "rename-replacement": rename.replacement if rename is not None else None,
+        "feature-state": list(spec.feature_states),
+        "safety-repository": None if spec.skip_safety_snapshot else safety_repository or None,
+        "path-style": to.path_style,
+        "global-state": spec.include_global_state,
+        "earlier-paths": place.earlier_paths,
     }
-    flags = [flag for flag, on in switches.items() if on]
-    key = target.key
-    return JobTemplate(
-        program="restore",
-        namespace=key.namespace,
-        labels=names.labels(OPERATOR, RESTORE_APPLICATION, key.kind, key.name) | {RESTORE_LABEL: name},
-        owner=target.owner,
-        image=target.image,
-        arguments=["es_operator", "restore", *(f"{o}={v}" for o, v in given if v is not None), *flags],
-        secrets=({"s3": SecretMount(to.secret_name)} if to.secret_name else {}) | credential_mounts(target.access),
-        longest=JOB_DEADLINE_SECONDS,
-        pod_template=target.pod_template,
-    )
+    return job_template(target, "restore", options, {RESTORE_LABEL: name}, to)
 
 
 def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, release: Release) -> Manifest:
     """Restores the newest snapshot at the drill's times, operator or no operator. The cluster itself is not touched."""
     place = repository_for(observed.key, observed.meta.uid, schedule.destination)
-    ours = observed_job_target(observed)
+    local = msgspec.structs.replace(observed_job_target(observed), host="127.0.0.1", access=None)
     to = msgspec.structs.replace(schedule.destination, secret_name=None)  # the node alone has the keys
-    given = [
-        ("--host", "127.0.0.1"),
-        *bucket_arguments(to),
-        ("--base-path", place.base_path),
-        ("--repository", "drill"),
-        ("--client", client or None),
-        ("--patience", str(DRILL_STARTUP_SECONDS)),
-        *(("--index", pattern) for pattern in ("*", *DRILL_EXCLUDED_INDICES)),
-    ]
-    flags = ["--path-style"] if to.path_style else []
-    run = JobTemplate(
-        program="restore",
-        namespace=observed.key.namespace,
-        labels=names.labels(OPERATOR, RESTORE_APPLICATION, observed.key.kind, observed.key.name)
-        | {SCHEDULE_LABEL: schedule.name},
-        owner=ours.owner,
-        image=ours.image,
-        arguments=["es_operator", "restore", *(f"{option}={value}" for option, value in given if value), *flags],
-        longest=JOB_DEADLINE_SECONDS,
-        pod_template=ours.pod_template,
-        more=_drill_node(observed, release),
-    )
+    options = {
+        **bucket_options(to),
+        "base-path": place.base_path,
+        "repository": "drill",
+        "client": client,
+        "patience": DRILL_STARTUP_SECONDS,
+        "index": ["*", *DRILL_EXCLUDED_INDICES],
+        "path-style": to.path_style,
+    }
+    run = job_template(local, "restore", without_empty(options), {SCHEDULE_LABEL: schedule.name}, to)
+    run = msgspec.structs.replace(run, more=_drill_node(observed, release))
     manifest = build_cron_job(drill_name(cron_job_prefix(observed.key), schedule.name), run, schedule.drill or "")
     manifest["spec"] |= {"successfulJobsHistoryLimit": 1, "failedJobsHistoryLimit": 1}
     manifest["spec"]["jobTemplate"]["spec"]["ttlSecondsAfterFinished"] = DRILL_TTL_SECONDS

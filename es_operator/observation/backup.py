@@ -10,7 +10,7 @@ from msgspec import Struct
 from common.control.key import Key
 from common.snapshot import observation
 from common.snapshot.api import Destination, Retention
-from common.snapshot.result import BaseResult, decode_result, encode_with_newest
+from common.snapshot.result import BaseResult
 from es_operator.api.snapshots import SnapshotSummary
 
 SnapshotRun = observation.ObservedRun[SnapshotSummary]
@@ -91,13 +91,3 @@ class SnapshotResult(BaseResult, frozen=True, kw_only=True):
     """What went wrong after the snapshot was safe."""
     newest: tuple[SnapshotEntry, ...] = ()
     """Good ones of the same schedule, newest first, as many as have room."""
-
-
-def encode_snapshot_result(result: SnapshotResult, newest: Sequence[SnapshotEntry] = ()) -> bytes:
-    """The message; as many of the newest go in as fit."""
-    return encode_with_newest(result, newest)
-
-
-def decode_snapshot_result(message: str) -> SnapshotResult | None:
-    """The message of a container that has ended; None for one that was killed before it could say anything."""
-    return decode_result(message, SnapshotResult)

@@ -5,7 +5,7 @@ from __future__ import annotations
 from msgspec import Struct
 
 from common.snapshot.api import Destination
-from common.snapshot.result import BaseResult, decode_result
+from common.snapshot.result import BaseResult
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
@@ -18,11 +18,6 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     """The snapshot of what the restore overwrote."""
     unprotected: bool = False
     """It may have overwritten data, and took no safety snapshot."""
-
-
-def decode_restore_result(message: str) -> RestoreResult | None:
-    """The message of a container that has ended; None for one that was killed before it could say anything."""
-    return decode_result(message, RestoreResult)
 
 
 class SnapshotLocation(Struct, frozen=True, kw_only=True):

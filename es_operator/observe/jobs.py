@@ -10,16 +10,16 @@ from common.control.operator import World
 from common.kube.objects import Job, Pod
 from common.resources.kind import CustomResource
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills, SnapshotOutcome
-from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, termination_result
+from common.snapshot.observe import SnapshotJobFormat, jobs_with_pods, observe_cron_jobs, read_result, snapshot_outcome
+from common.snapshot.result import decode_result
 from es_operator.api.snapshots import SnapshotSummary
-from es_operator.objects.backup import SNAPSHOT_APPLICATION
-from es_operator.objects.restore import RESTORE_APPLICATION
-from es_operator.observation.backup import SnapshotEntry, decode_snapshot_result
-from es_operator.observation.restore import RestoreResult, decode_restore_result
+from es_operator.objects.backup import RESTORE_APPLICATION, SNAPSHOT_APPLICATION
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult
+from es_operator.observation.restore import RestoreResult
 
 
 def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[SnapshotSummary] | None:
-    result = decode_snapshot_result(message)
+    result = decode_result(message, SnapshotResult)
     if result is None:
         return None
 
@@ -29,14 +29,7 @@ def _parse_snapshot_result(message: str, schedule: str) -> SnapshotOutcome[Snaps
             size=one.size, version=one.version,
         )  # fmt: skip
 
-    return SnapshotOutcome(
-        reason=result.reason,
-        message=result.message,
-        bucket=result.bucket,
-        taken=taken(result.taken) if result.taken is not None else None,
-        warning=result.warning,
-        newest=tuple(taken(one) for one in result.newest),
-    )
+    return snapshot_outcome(result, taken)
 
 
 SNAPSHOT_JOBS = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotSummary, _parse_snapshot_result)
@@ -56,7 +49,7 @@ def observe_drills(key: Key, resource: CustomResource, world: World) -> Observed
 
 
 def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
-    end, result = job.end, termination_result(pods, decode_restore_result) or RestoreResult()
+    end, result = job.end, read_result(pods, RestoreResult)
     assert end is not None  # noqa: S101 - observe_drills picked those that have one
     return ObservedDrill(
         name=job.metadata.name,

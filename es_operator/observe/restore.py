@@ -10,11 +10,12 @@ from common.control.operator import World
 from common.kube.resource import POD
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
+from common.snapshot.arguments import default_destination
 from common.workload import names
 from es_operator.api import v1_snapshot
 from es_operator.api.v1_restore import ElasticsearchRestoreSpec
 from es_operator.client.cluster import RequestFailed, Unreachable, connect
-from es_operator.objects.backup import default_destination, repository_for
+from es_operator.objects.backup import repository_for
 from es_operator.objects.names import APPLICATION
 from es_operator.observation.restore import SnapshotLocation
 from es_operator.observe.cache import find_cluster

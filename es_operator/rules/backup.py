@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.plan import Apply, Condition, Delete, Step
+from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import job_name
 from common.snapshot.observation import SNAPSHOTS_CONDITION
 from common.snapshot.rules import (
@@ -17,13 +18,7 @@ from common.snapshot.rules import (
 from common.snapshot.schedule import schedule_error
 from es_operator.api.snapshots import IndexSchedule, SnapshotSummary
 from es_operator.api.versions import Version
-from es_operator.objects.backup import (
-    default_destination,
-    snapshot_cron_job,
-    snapshot_cron_job_name,
-    snapshot_job,
-    verification_job,
-)
+from es_operator.objects.backup import snapshot_cron_job, snapshot_cron_job_name, snapshot_job, verification_job
 from es_operator.observation.cluster import Observation
 from es_operator.rules.keystore import PLUGIN_MISSING, s3_keys_blocker
 

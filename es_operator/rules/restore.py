@@ -7,12 +7,13 @@ import json
 import msgspec
 
 from common.control.plan import Apply, Refused, Step
+from common.snapshot.arguments import default_destination
 from common.snapshot.restore import without_nulls
 from common.snapshot.rules import delete_obsolete_drills, schedules_with_drills
 from common.workload.manifests import owner_reference, to_unstructured
 from es_operator.api.snapshots import RestoreFrom
 from es_operator.api.v1_restore import KIND
-from es_operator.objects.backup import cron_job_prefix, default_destination
+from es_operator.objects.backup import cron_job_prefix
 from es_operator.objects.restore import drill_cron_job
 from es_operator.observation.calls import AskForRestore
 from es_operator.observation.cluster import Observation

@@ -4,16 +4,15 @@ from __future__ import annotations
 
 from typing import Any
 
-from msgspec import Struct
-
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Condition, Delete, Event, Plan, Reason, Refused, Step
-from common.kube.objects import ObjectMeta
-from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
+from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, Retention
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
+from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import observe_snapshot_jobs
+from common.snapshot.on_demand import missing_secret_message, name_too_long
 from common.workload.manifests import owner_reference
 from etcd_operator.api.coreos_v1beta2_backup import KIND, PERIODIC, BackupPolicy, BackupSpec, rejection_condition
 from etcd_operator.api.ports import CLIENT_PORT
@@ -28,13 +27,10 @@ MIN_TIMEOUT_SECONDS = 30.0
 """A pod takes some of it to start: less than this, whatever the timeout says, is no time for a backup."""
 
 
-class EtcdBackupObservation(Struct, frozen=True, kw_only=True):
+class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
     """An EtcdBackup and its Jobs."""
 
-    key: Key
-    meta: ObjectMeta
     spec: BackupSpec
-    status: dict[str, Any]
     snapshots: BackupObservation
 
 
@@ -61,7 +57,7 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
     policy = observed.spec.backup_policy or BackupPolicy()
     source, options = _source(observed), _options(observed, policy)
     if observed.snapshots.missing_secrets:
-        raise Refused("SecretMissing", f"the Secret {observed.snapshots.missing_secrets[0]} is not there; create it")
+        raise Refused("SecretMissing", missing_secret_message(observed.snapshots.missing_secrets[0]))
     stale = tuple(
         Step(Delete("batch/v1", "CronJob", observed.key.namespace, c.name, c.uid), "one backup is wanted, no series")
         for c in observed.snapshots.schedules
@@ -72,12 +68,8 @@ def analyze(observed: EtcdBackupObservation) -> Plan:
         manifest = build_cron_job(name, snapshot_task(source, options), f"@every {policy.interval}s")
         steps: tuple[Step, ...] = (Step(Apply(manifest), f"a backup every {policy.interval} s"),)
     elif _one_time_job(observed) is None and not _is_finished(observed.status):
-        steps = (
-            Step(
-                Apply(build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))),
-                "a backup is taken",
-            ),
-        )
+        manifest = build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))
+        steps = (Step(Apply(manifest), "a backup is taken"),)
     else:
         steps = ()
     return _with_status(observed, stale + steps, periodic=bool(policy.interval))
@@ -89,7 +81,7 @@ def _is_finished(status: dict[str, Any]) -> bool:
 
 
 def _one_time_job(observed: EtcdBackupObservation) -> ObservedSnapshotJob | None:
-    return next((r for r in observed.snapshots.runs if r.name == on_demand_job_name(observed.meta, JOB_PREFIX)), None)
+    return observed.snapshots.run(on_demand_job_name(observed.meta, JOB_PREFIX))
 
 
 def _source(observed: EtcdBackupObservation) -> SnapshotSource:
@@ -99,8 +91,8 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         endpoints = (f"{scheme}://{observed.spec.cluster_name}-client.{observed.key.namespace}.svc:{CLIENT_PORT}",)
     if not endpoints:
         raise Refused("NoEndpoints", "spec.etcdEndpoints: name at least one URL of the cluster")
-    if len(observed.key.name) > MAX_LABEL_LENGTH:
-        raise Refused("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    if (problem := name_too_long(observed.key)) is not None:
+        raise Refused(problem.code, problem.message)
     return SnapshotSource(
         key=observed.key,
         operator=OPERATOR,

@@ -6,7 +6,6 @@ from collections.abc import Mapping
 from typing import Any
 
 import msgspec
-from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.control.key import Key
@@ -14,13 +13,21 @@ from common.control.one_shot import block
 from common.control.operator import World
 from common.control.plan import Call, Condition, Plan, Reason, Step
 from common.kube.client import Client
-from common.kube.objects import ObjectMeta, RawObject, StatefulSet
+from common.kube.objects import RawObject, StatefulSet
 from common.kube.quantity import to_bytes
 from common.kube.resource import CONFIG_MAP, POD, PVC, SECRET, STATEFUL_SET
-from common.resources.kind import MAX_LABEL_LENGTH, CustomResource
+from common.resources.kind import CustomResource
 from common.snapshot.act import create_restored_cluster
+from common.snapshot.observation import OnDemandObservation
 from common.snapshot.observe import job_image
-from common.snapshot.on_demand import FINAL_PHASES, final_condition, in_progress_plan, status_with_start_time
+from common.snapshot.on_demand import (
+    FINAL_PHASES,
+    final_condition,
+    in_progress_plan,
+    missing_secret_message,
+    name_too_long,
+    status_with_start_time,
+)
 from common.snapshot.restore import CREATED_BY_RESTORE, CreateCluster, create_cluster_call
 from common.workload import names
 from common.workload.manifests import has_previous_owner, owner_reference, to_unstructured
@@ -54,14 +61,9 @@ REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # seconds between looks at what no watch tells of
 
 
-class EtcdRestoreObservation(Struct, frozen=True, kw_only=True):
+class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """An EtcdRestore and its cluster at one moment."""
 
-    key: Key
-    meta: ObjectMeta
-    status: dict[str, Any]
-    """What was said of it before: once it is over, that stands for ever."""
-    now: float
     cluster: str
     name_mismatch: bool = False
     """An EtcdRestore of the older type has to have its cluster's name."""
@@ -195,16 +197,14 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
 def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
     if observed.waits_for:
         return _in_progress(observed, "Pending", f"EtcdRestore {observed.waits_for} comes first")
-    if len(observed.key.name) > MAX_LABEL_LENGTH:
-        return _failed(
-            observed, "NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most"
-        )
+    if (problem := name_too_long(observed.key)) is not None:
+        return _failed(observed, problem.code, problem.message)
     if observed.request.source is None and observed.key.kind == coreos_v1beta2_restore.KIND.key:
         return _failed(observed, "NotServed", observed.request.complaint)
     if observed.request.source is None:
         return _in_progress(observed, "Pending", observed.request.complaint)
     if observed.missing_secret:
-        return _in_progress(observed, "Pending", f"the Secret {observed.missing_secret} is not there; create it")
+        return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secret))
     if observed.blocker:  # before its Job: what that has chosen is forgotten after a while, and all read through again
         return _in_progress(observed, "Pending", observed.blocker)
     run = observed.run

@@ -13,20 +13,26 @@ from typing import Any
 import grpc  # type: ignore[import-untyped]
 import msgspec
 from aetcd import rpc
-from msgspec import Struct
 
 from common.control.condition import timestamp
 from common.snapshot import failure
-from common.snapshot.catalog import Catalog, claim_prefix
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.catalog import Catalog, claim_prefix, read_manifest_at, verify_size, write_manifest
+from common.snapshot.entrypoint import (
+    BaseSnapshotRequest,
+    owner_from,
+    request_from,
+    retry_failures,
+    run_snapshot_job,
+    snapshot_parser,
+)
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.s3 import Bucket, BucketConfig, StoredObject, upload
+from common.snapshot.s3 import Bucket, StoredObject, upload
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
-from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
+from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, SnapshotSummary, summarize_manifest
 
 log = logging.getLogger(__name__)
 CONNECT_TIMEOUT_SECONDS = 30.0  # for a cluster that elects, or whose Service is as new as itself
@@ -37,70 +43,34 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> bytes:
-        result, newest = take_snapshot(request_from_options(options), patience=options.patience)
-        return encode_snapshot_result(result, newest)
+    def work() -> tuple[SnapshotResult, list[SnapshotSummary]]:
+        request = request_from(SnapshotRequest, options, owner=owner_from(options))
+        result, newest = take_snapshot(request, patience=options.patience)
+        return result, [summarize_manifest(manifest) for manifest in newest]
 
-    def failed(reason: str, message: str) -> bytes:
-        return encode_snapshot_result(SnapshotResult(reason=reason, message=message))
-
-    return run_job(work, failed, PERMANENT_REASONS, options.termination_log)
+    return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
     """The options; objects/backup.py writes them."""
-    known = argparse.ArgumentParser(prog="etcd-operator snapshot", description="Take one snapshot into S3.")
+    known = snapshot_parser("etcd-operator", CONNECT_TIMEOUT_SECONDS)
     known.add_argument("--endpoint", dest="endpoints", action="append", required=True, metavar="URL")
-    known.add_argument("--tls", default="", metavar="FOLDER", help="CA, certificate and key to connect to etcd with")
-    known.add_argument("--tls-server-name", default="", metavar="NAME", help="that members' certificates carry")
-    add_bucket_options(known)
+    known.add_argument("--tls", dest="tls_folder", default="", metavar="FOLDER", help="CA, client certificate and key")
+    known.add_argument("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify")
     known.add_argument("--prefix", required=True, help="what keys begin with; for --style once, the key")
     known.add_argument("--style", default="plain", choices=("plain", "backup", "once", "2017"))
-    known.add_argument("--owner-uid", required=True)
-    known.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
-    known.add_argument("--schedule", default="", help="name of the schedule that this run belongs to")
-    known.add_argument("--keep", type=int, metavar="COUNT")
-    known.add_argument("--max-age", type=float, metavar="SECONDS")
     known.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS")
-    known.add_argument(
-        "--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS", help="to wait for etcd"
-    )
-    add_termination_log_option(known)
     return known
 
 
-def request_from_options(options: argparse.Namespace) -> SnapshotRequest:
-    """The options as a wish."""
-    namespace, _, name = options.owner.partition("/")
-    return SnapshotRequest(
-        endpoints=tuple(options.endpoints),
-        tls_folder=options.tls,
-        server_name=options.tls_server_name,
-        place=bucket_config_from(options),
-        prefix=options.prefix,
-        style=options.style,
-        owner=Owner(uid=options.owner_uid, namespace=namespace, name=name),
-        schedule=options.schedule,
-        count=options.keep,
-        max_age=options.max_age,
-        longest=options.longest,
-    )
-
-
-class SnapshotRequest(Struct, frozen=True, kw_only=True):
+class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     """All that a run needs to know."""
 
     endpoints: tuple[str, ...]
     tls_folder: str = ""
     server_name: str = ""
-    place: BucketConfig
     prefix: str
     style: KeyStyle = "plain"
-    owner: Owner
-    schedule: str = ""
-    count: int | None = None
-    max_age: float | None = None
-    """Seconds."""
     longest: float = 3600.0
     """Seconds after which a run is over for certain: an upload that is older than this is nobody's."""
 
@@ -113,7 +83,7 @@ def take_snapshot(
     bucket = Bucket(request.place)
     # A bucket that cannot be read is found out before etcd is troubled.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
-    member = _await_member(etcd, patience)
+    member = retry_failures(lambda: select_member(etcd.candidates()), patience, (UNREACHABLE, NO_QUORUM))
     owner = msgspec.structs.replace(request.owner, cluster_id=f"{member.cluster_id:x}")
     abort_stale_uploads(bucket, request, clock() - request.longest)
     if request.style in ("plain", "2017"):
@@ -125,10 +95,9 @@ def take_snapshot(
     checked = _stream_to_bucket(etcd, member, bucket, key, request.longest)
     if before is not None:  # what is there now has to fit it, whatever becomes of this run
         changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
-        _write_manifest(bucket, msgspec.structs.replace(before, **changed))
+        write_manifest(bucket, msgspec.structs.replace(before, **changed))
     revision = read_revision(lambda first, length: bucket.read(key, first, length))
-    if bucket.size(key) != checked.size:
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{key} is not of the {checked.size} bytes that were sent")
+    verify_size(bucket, key, checked.size)
     hash_kv, compacted = _kv_hash(etcd, member, revision)
     manifest = Manifest(
         key=key,
@@ -142,7 +111,7 @@ def take_snapshot(
         hash_kv=hash_kv,
         compact_revision=compacted,
     )
-    _write_manifest(bucket, manifest)
+    write_manifest(bucket, manifest)
     log.info("The snapshot is written", extra={"key": key, "bytes": checked.size, "revision": revision})
     deleted, newest, warning = apply_retention(bucket, request, owner, clock())
     return (
@@ -156,17 +125,6 @@ def take_snapshot(
         ),
         newest,
     )
-
-
-def _await_member(etcd: SnapshotClient, patience: float) -> Candidate:
-    until = time.monotonic() + patience
-    while True:
-        try:
-            return select_member(etcd.candidates())
-        except Failure as failed:
-            if failed.reason not in (UNREACHABLE, NO_QUORUM) or time.monotonic() >= until:
-                raise
-            time.sleep(1)
 
 
 def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float) -> None:
@@ -194,21 +152,14 @@ def delete_incomplete_snapshots(
                 bucket.delete(entry.key)
 
 
-def _write_manifest(bucket: Bucket, manifest: Manifest) -> None:
-    bucket.write(manifest.key + MANIFEST_SUFFIX, msgspec.json.format(msgspec.json.encode(manifest), indent=2))
-
-
 def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | None:
     """What is there under the key. Raises Failure where that is another's.
 
     Names hold the time, but for an EtcdBackup's single one and those of 2017: they may be written anew by whoever wrote
     them before.
     """
-    try:
-        found = msgspec.json.decode(bucket.read(key + MANIFEST_SUFFIX), type=Manifest)
-    except (Failure, msgspec.MsgspecError) as missing:
-        if isinstance(missing, Failure) and missing.reason != failure.OBJECT_MISSING:
-            raise
+    found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
+    if found is None:
         return None
     if not owner.is_same(found.owner):
         theirs = f"{found.owner} ({found.owner.uid})"

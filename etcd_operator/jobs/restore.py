@@ -3,12 +3,17 @@
 from __future__ import annotations
 
 import argparse
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.entrypoint import (
+    add_bucket_options,
+    add_termination_log_option,
+    bucket_config_from,
+    run_restore_job,
+)
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.s3 import Bucket
 from etcd_operator.observation.restore_result import (
@@ -17,7 +22,6 @@ from etcd_operator.observation.restore_result import (
     SNAPSHOT_TOO_NEW,
     SNAPSHOT_TOO_OLD,
     RestoreResult,
-    encode_restore_result,
 )
 
 if TYPE_CHECKING:
@@ -32,62 +36,33 @@ _PERMANENT_FAILURES = PERMANENT_REASONS | {
 def main(arguments: Sequence[str]) -> int:
     """Do one thing, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
-
-    def work() -> bytes:
-        result: RestoreResult = options.do(options)
-        return encode_restore_result(result)
-
-    def failed(reason: str, message: str) -> bytes:
-        return encode_restore_result(RestoreResult(reason=reason, message=message))
-
-    return run_job(work, failed, _PERMANENT_FAILURES, options.termination_log)
+    return run_restore_job(lambda: options.do(options), _PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
     """The commands; objects/restore_args.py writes them."""
     top = argparse.ArgumentParser(prog="etcd-operator restore", description="Put a snapshot back.")
     commands = top.add_subparsers(required=True)
-    _add_command(
-        commands, "choose", _choose, "choose a snapshot, and read it through", add_bucket_options, _query_options
-    )
-    _add_command(
-        commands,
-        "fetch",
-        _fetch,
-        "bring the chosen one to a volume",
-        add_bucket_options,
-        _object_options,
-        _volume_options,
-        _pod_options,
-    )
-    _add_command(commands, "swap", _swap, "put what was restored in place", _volume_options)
-    _add_command(commands, "keep", _keep, "copy the data before a cluster of one is made of it", _volume_options)
-    _add_command(commands, "tidy", _tidy, "take the old data away", _folder_options)
-    _add_command(
-        commands,
-        "drill",
-        _drill,
-        "bring the newest snapshot to a volume",
-        add_bucket_options,
-        _query_options,
-        _folder_options,
-    )
-    _add_command(commands, "compare", _compare, "compare the etcd beside with what was snapshotted", _folder_options)
-    _add_command(
-        commands, "check", _check, "wait until the etcd beside is a cluster of one", _member_options, _volume_options
-    )
+
+    def add(name: str, do: Callable[[argparse.Namespace], RestoreResult], text: str, *option_groups: Any) -> None:
+        command = commands.add_parser(name, help=text)
+        command.set_defaults(do=do)
+        for add_options in (add_termination_log_option, *option_groups):
+            add_options(command)
+
+    add("choose", _choose, "choose a snapshot, and read it through", _query_options)
+    add("fetch", _fetch, "bring the chosen one to a volume", _object_options, _volume_options, _pod_options)
+    add("swap", _swap, "put what was restored in place", _volume_options)
+    add("keep", _keep, "copy the data before a cluster of one is made of it", _volume_options)
+    add("tidy", _tidy, "take the old data away", _folder_options)
+    add("drill", _drill, "bring the newest snapshot to a volume", _query_options, _folder_options)
+    add("compare", _compare, "compare the etcd beside with what was snapshotted", _folder_options)
+    add("check", _check, "wait until the etcd beside is a cluster of one", _member_options, _volume_options)
     return top
 
 
-def _add_command(commands: Any, name: str, do: Any, text: str, *options: Any) -> None:
-    command = commands.add_parser(name, help=text)
-    add_termination_log_option(command)
-    command.set_defaults(do=do)
-    for add in options:
-        add(command)
-
-
 def _query_options(command: argparse.ArgumentParser) -> None:
+    add_bucket_options(command)
     command.add_argument("--prefix", default="")
     command.add_argument("--key", default="", help="this very object")
     command.add_argument("--before", default="", metavar="TIME", help="RFC 3339")
@@ -96,6 +71,7 @@ def _query_options(command: argparse.ArgumentParser) -> None:
 
 
 def _object_options(command: argparse.ArgumentParser) -> None:
+    add_bucket_options(command)
     command.add_argument("--key", required=True)
     command.add_argument("--size", required=True, type=int)
     command.add_argument("--sha256", required=True)

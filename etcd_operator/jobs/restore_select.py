@@ -11,7 +11,7 @@ import msgspec
 from msgspec import Struct
 
 from common.snapshot import failure
-from common.snapshot.catalog import Catalog
+from common.snapshot.catalog import Catalog, read_manifest_at
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.s3 import Bucket
@@ -143,15 +143,8 @@ def _describe_query(query: SnapshotQuery) -> str:
 
 def read_manifest(bucket: Bucket, key: str) -> Manifest | None:
     """None for an object that another program wrote: then etcd's own checksum at its end is all there is to go by."""
-    try:
-        found = msgspec.json.decode(bucket.read(key + MANIFEST_SUFFIX), type=Manifest)
-    except msgspec.MsgspecError:
-        return None
-    except Failure as missing:
-        if missing.reason != failure.OBJECT_MISSING:
-            raise
-        return None
-    return found if found.key == key else None
+    found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
+    return found if found is not None and found.key == key else None
 
 
 def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:

@@ -11,7 +11,14 @@ from common.control.key import Key
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
 from common.snapshot.api import Destination, Retention, SnapshotSchedule
-from common.snapshot.arguments import default_destination
+from common.snapshot.arguments import (
+    connection_options,
+    default_destination,
+    format_args,
+    key_prefix,
+    s3_mounts,
+    without_empty,
+)
 from common.snapshot.jobs import (
     SECRETS_DIRECTORY,
     JobTemplate,
@@ -37,7 +44,6 @@ SNAPSHOT_APPLICATION = "etcd-snapshot"
 """The label that keeps these pods out of the Services and the count of members."""
 DEFAULT_TIMEOUT_SECONDS = 7200.0
 """After which a run is ended: a database of 8 GiB, the most that etcd is made for, at 1.2 MB a second."""
-S3_DIR = f"{SECRETS_DIRECTORY}/s3"
 TLS_DIR = f"{SECRETS_DIRECTORY}/tls"
 
 
@@ -76,62 +82,42 @@ class SnapshotOptions(Struct, frozen=True, kw_only=True):
     longest: float = DEFAULT_TIMEOUT_SECONDS
 
 
-def snapshot_prefix(destination: Destination, key: Key) -> str:
-    """The prefix that is asked for, else namespace and name of the cluster."""
-    return (destination.prefix or f"{key.namespace}/{key.name}").strip("/")
-
-
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
     """One run."""
-    secrets = {
-        "s3": SecretMount(options.destination.secret_name or ""),
-        "tls": SecretMount(source.tls_secret, source.tls_keys),
-    }
+    key = source.key
+    labels = names.labels(source.operator, SNAPSHOT_APPLICATION, key.kind, key.name)
+    tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
     return JobTemplate(
         program="snapshot",
-        namespace=source.key.namespace,
-        labels=snapshot_labels(source, options),
+        namespace=key.namespace,
+        labels=labels | without_empty({SCHEDULE_LABEL: options.schedule, ON_DEMAND_LABEL: options.resource_name}),
         owner=source.owner,
         image=source.image,
-        arguments=["etcd_operator", "snapshot", *snapshot_args(source, options)],
-        secrets={folder: mounted for folder, mounted in secrets.items() if mounted.secret},
+        arguments=["etcd_operator", "snapshot", *format_args(_command_options(source, options))],
+        secrets=s3_mounts(options.destination) | tls,
         longest=options.longest,
         pod_template=source.pod_template,
     )
 
 
-def snapshot_labels(source: SnapshotSource, options: SnapshotOptions) -> dict[str, str]:
-    """By these the result finds its way back to who asked."""
-    labels = names.labels(source.operator, SNAPSHOT_APPLICATION, source.key.kind, source.key.name)
-    if options.schedule:
-        labels[SCHEDULE_LABEL] = options.schedule
-    if options.resource_name:
-        labels[ON_DEMAND_LABEL] = options.resource_name
-    return labels
-
-
-def snapshot_args(source: SnapshotSource, options: SnapshotOptions) -> list[str]:
-    """The options that jobs/backup.py reads. Secrets are passed as files, because arguments are publicly visible."""
-    to = options.destination
-    given: list[tuple[str, str | int | None]] = [
-        *(("--endpoint", url) for url in source.endpoints),
-        ("--tls", TLS_DIR if source.tls_secret else None),
-        ("--tls-server-name", source.server_name or None),
-        ("--bucket", to.bucket),
-        ("--prefix", options.prefix),
-        ("--style", options.style),
-        ("--s3-endpoint", to.endpoint),
-        ("--region", to.region),
-        ("--credentials", S3_DIR if to.secret_name else None),
-        ("--owner-uid", source.uid),
-        ("--owner", f"{source.key.namespace}/{source.key.name}"),
-        ("--schedule", options.schedule or None),
-        ("--keep", options.retention.count),
-        ("--max-age", options.retention.oldest),
-        ("--longest", str(round(options.longest))),
-    ]
-    flags = ["--path-style"] if to.path_style else []
-    return [f"{option}={value}" for option, value in given if value is not None] + flags
+def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[str, object]:
+    """The options that jobs/backup.py reads."""
+    return {
+        "endpoint": list(source.endpoints),
+        "tls": TLS_DIR if source.tls_secret else None,
+        "tls-server-name": source.server_name or None,
+        "bucket": options.destination.bucket,
+        "prefix": options.prefix,
+        "style": options.style,
+        **connection_options(options.destination),
+        "owner-uid": source.uid,
+        "owner": f"{source.key.namespace}/{source.key.name}",
+        "schedule": options.schedule or None,
+        "keep": options.retention.count,
+        "max-age": options.retention.oldest,
+        "longest": round(options.longest),
+        "path-style": options.destination.path_style,
+    }
 
 
 def snapshot_job(observed: Observation, name: str, destination: Destination | None = None) -> Manifest | None:
@@ -159,7 +145,7 @@ def snapshot_options(
     key: Key, destination: Destination, schedule: SnapshotSchedule | None = None, resource_name: str = ""
 ) -> SnapshotOptions:
     """What a run is to do."""
-    prefix = snapshot_prefix(destination, key)
+    prefix = key_prefix(destination, key.namespace, key.name)
     if schedule is None:
         return SnapshotOptions(destination=destination, prefix=prefix, resource_name=resource_name)
     return SnapshotOptions(

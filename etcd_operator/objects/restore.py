@@ -8,17 +8,16 @@ from typing import Any
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.snapshot.api import ScheduleWithDrill
+from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.workload import names
 from common.workload.manifests import container_security, owner_reference, pod_security
 from common.workload.registry import Registry
 from etcd_operator.api.versions import parse_version
-from etcd_operator.objects.backup import snapshot_prefix
 from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, RUN_AS_USER, TEMPLATES, Manifest, image_for_version
 from etcd_operator.objects.restore_args import (
     DATA_DIR,
-    S3_CREDENTIALS_DIR,
     check_args,
     choose_args,
     drill_args,
@@ -155,7 +154,8 @@ def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manife
     parsed = parse_version(version)
     assert parsed is not None  # noqa: S101 - refuse_version came first
     image, secret = member_image(observed), schedule.destination.secret_name
-    source = RestoreSource(destination=schedule.destination, prefix=snapshot_prefix(schedule.destination, observed.key))
+    prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
+    source = RestoreSource(destination=schedule.destination, prefix=prefix)
     labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster) | {
         RESTORE_PART_LABEL: "drill",
         SCHEDULE_LABEL: schedule.name,
@@ -214,7 +214,7 @@ def _job(
         RESTORE_ID_LABEL: id_,
         RESTORE_PART_LABEL: part,
     }
-    labels |= {k: v for k, v in ((RESTORE_MEMBER_LABEL, member), (RESTORE_NAME_LABEL, resource_name)) if v}
+    labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
     number = member.rpartition("-")[2]
     return TEMPLATES.render(
         "restore_job",
@@ -230,7 +230,7 @@ def _job(
 
 
 _DATA_MOUNT = {"name": "data", "mountPath": DATA_DIR}
-_S3_MOUNT = {"name": "s3", "mountPath": S3_CREDENTIALS_DIR, "readOnly": True}
+_S3_MOUNT = {"name": "s3", "mountPath": S3_CREDENTIALS_DIRECTORY, "readOnly": True}
 
 
 def _pvc_volume(pod: str) -> Manifest:

@@ -8,12 +8,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from common.snapshot.api import S3Location
+from common.snapshot.arguments import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.restore import RestoreSource
 
-S3_CREDENTIALS_DIR = "/var/run/triad/s3"
 DATA_DIR = "/var/etcd"
 ETCDUTL_SINCE = Version(3, 5, 0)
 """The first release with etcdutl; before it, etcdctl restores."""
@@ -31,20 +31,13 @@ def subcommand_args(part: str, *options: str) -> list[str]:
 
 def bucket_args(to: S3Location) -> list[str]:
     """Where the bucket is."""
-    given = [
-        ("--bucket", to.bucket), ("--s3-endpoint", to.endpoint), ("--region", to.region),
-        ("--credentials", S3_CREDENTIALS_DIR if to.secret_name else None),
-    ]  # fmt: skip
-    return [f"{option}={value}" for option, value in given if value] + (["--path-style"] if to.path_style else [])
+    return format_args(without_empty({**bucket_options(to), "path-style": to.path_style}))
 
 
 def choose_args(source: RestoreSource, version: str) -> list[str]:
     """Which snapshot is looked for."""
-    given = [
-        ("--prefix", source.prefix), ("--key", source.key), ("--before", source.before),
-        ("--before-revision", source.before_revision), ("--etcd-version", version),
-    ]  # fmt: skip
-    options = [f"{option}={value}" for option, value in given if value]
+    query = {"prefix": source.prefix, "key": source.key, "before": source.before}
+    options = format_args(without_empty({**query, "before-revision": source.before_revision, "etcd-version": version}))
     return subcommand_args("choose", *bucket_args(source.destination), *options)
 
 

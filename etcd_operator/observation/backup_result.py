@@ -8,7 +8,7 @@ from typing import Literal
 from msgspec import Struct
 
 from common.snapshot.manifest import Manifest
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult, decode_result, encode_with_newest
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult, encode_with_newest
 
 KeyStyle = Literal["plain", "backup", "once", "2017"]
 """plain: `<prefix>/<time>-<revision>-<schedule>.db`, ours; without the schedule for one by hand. backup and once:
@@ -51,8 +51,3 @@ def summarize_manifest(manifest: Manifest) -> SnapshotSummary:
 def encode_snapshot_result(result: SnapshotResult, newest: Sequence[Manifest] = ()) -> bytes:
     """The message; as many of the newest go in as fit."""
     return encode_with_newest(result, [summarize_manifest(m) for m in newest[:MAX_LISTED_SNAPSHOTS]])
-
-
-def decode_snapshot_result(message: str) -> SnapshotResult | None:
-    """The message of a container that has ended; None for one that was killed before it could say anything."""
-    return decode_result(message, SnapshotResult)

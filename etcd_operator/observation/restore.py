@@ -10,6 +10,7 @@ import msgspec
 from msgspec import Struct
 
 from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.arguments import default_destination
 from common.snapshot.observation import ObservedDrills
 from common.workload.registry import Registry
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec
@@ -130,7 +131,7 @@ def resolve_source(
         if found is None:
             return f"there is no EtcdSnapshot {requested.snapshot_name} that has succeeded"
         return RestoreSource(destination=found[0], key=found[1], bump=requested.bump_revision)
-    destination = requested.destination or next((s.destination for s in schedules), None)
+    destination = requested.destination or default_destination(schedules)
     if destination is None:
         return "say where the snapshots are: in source.destination, or in the cluster's schedules"
     return RestoreSource(

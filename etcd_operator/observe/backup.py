@@ -3,24 +3,15 @@
 from __future__ import annotations
 
 from common.snapshot.observation import SnapshotOutcome
-from common.snapshot.observe import SnapshotJobFormat
+from common.snapshot.observe import SnapshotJobFormat, snapshot_outcome
+from common.snapshot.result import decode_result
 from etcd_operator.api.v1 import SnapshotTaken
 from etcd_operator.objects.backup import SNAPSHOT_APPLICATION
-from etcd_operator.observation.backup_result import SnapshotSummary, decode_snapshot_result
+from etcd_operator.observation.backup_result import SnapshotResult, SnapshotSummary
 
 
 def _parse_report(message: str, schedule: str) -> SnapshotOutcome[SnapshotTaken] | None:
-    result = decode_snapshot_result(message)
-    if result is None:
-        return None
-    return SnapshotOutcome(
-        reason=result.reason,
-        message=result.message,
-        bucket=result.bucket,
-        taken=_to_status(result.taken, schedule) if result.taken is not None else None,
-        warning=result.warning,
-        newest=tuple(_to_status(entry, schedule) for entry in result.newest),
-    )
+    return snapshot_outcome(decode_result(message, SnapshotResult), lambda entry: _to_status(entry, schedule))
 
 
 def _to_status(entry: SnapshotSummary, schedule: str) -> SnapshotTaken:

@@ -18,7 +18,8 @@ from common.resources.kind import CustomResource
 from common.snapshot.api import Destination, SnapshotSchedule
 from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
-from common.snapshot.observe import job_image, jobs_with_pods, observe_cron_jobs, pod_start_error, termination_result
+from common.snapshot.observe import job_image, jobs_with_pods, observe_cron_jobs, pod_start_error, read_result
+from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.restore import CREATED_BY_RESTORE
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
@@ -41,7 +42,7 @@ from etcd_operator.observation.restore import (
     resolve_legacy_source,
     resolve_source,
 )
-from etcd_operator.observation.restore_result import RestoreResult, decode_restore_result
+from etcd_operator.observation.restore_result import RestoreResult
 from etcd_operator.observation.state import ClusterRecord, decode_record
 from etcd_operator.observe.pods import is_stuck_terminating, pod_problem
 from etcd_operator.observe.resources import find_cluster
@@ -138,7 +139,7 @@ def target_cluster_name(resource: CustomResource) -> str:
 
 def is_finished(resource: CustomResource) -> bool:
     """It came to its end, well or not; maybe years ago."""
-    return resource.status.get("phase") in {"Succeeded", "Failed"} or legacy_final_status(resource.status) is not None
+    return resource.status.get("phase") in FINAL_PHASES or legacy_final_status(resource.status) is not None
 
 
 def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
@@ -198,11 +199,7 @@ def observe_restore_jobs(key: Key, world: World) -> tuple[ObservedRestoreJob, ..
 
 
 def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJob:
-    labels, end, outcome = (
-        job.metadata.labels,
-        job.end,
-        termination_result(pods, decode_restore_result) or RestoreResult(),
-    )
+    labels, end, outcome = job.metadata.labels, job.end, read_result(pods, RestoreResult)
     ending = job.metadata.deletion_timestamp is not None
     succeeded = end is not None and end.type == "Complete"
     if end is not None and not succeeded and not outcome.reason:

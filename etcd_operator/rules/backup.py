@@ -8,18 +8,12 @@ import msgspec
 
 from common.control.plan import Apply, Plan, Reason, Step
 from common.snapshot.api import Destination
-from common.snapshot.arguments import default_destination
+from common.snapshot.arguments import default_destination, key_prefix
 from common.snapshot.jobs import build_job, cron_job_name, job_name
 from common.snapshot.rules import delete_obsolete_cron_jobs, delete_obsolete_drills, schedules_with_drills
 from common.snapshot.schedule import schedule_error
 from etcd_operator.api.v1 import SnapshotTaken
-from etcd_operator.objects.backup import (
-    SnapshotOptions,
-    observed_source,
-    snapshot_cron_job,
-    snapshot_prefix,
-    snapshot_task,
-)
+from etcd_operator.objects.backup import SnapshotOptions, observed_source, snapshot_cron_job, snapshot_task
 from etcd_operator.objects.restore import drill_cron_job
 from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
@@ -79,7 +73,7 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     if destination.secret_name in observed.snapshots.missing_secrets:
         return SafetySnapshot(skipped=f"Secret {destination.secret_name} does not exist")
     # Below the prefix, so that "the newest snapshot" never means the data that the user wanted to get rid of.
-    prefix = f"{snapshot_prefix(destination, observed.key)}/before-restore-{restore_id}"
+    prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{restore_id}"
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
     step = Step(
         Apply(build_job(name, snapshot_task(observed_source(observed), options))),

@@ -12,20 +12,25 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import msgspec
-from msgspec import Struct
 
 from common.control.condition import timestamp
-from common.snapshot import failure
-from common.snapshot.catalog import Catalog, claim_prefix
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.catalog import Catalog, claim_prefix, verify_size, write_manifest
+from common.snapshot.entrypoint import (
+    BaseSnapshotRequest,
+    owner_from,
+    request_from,
+    retry_failures,
+    run_snapshot_job,
+    snapshot_parser,
+)
 from common.snapshot.failure import PERMANENT_REASONS, Failure
-from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
+from common.snapshot.manifest import Manifest
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.s3 import PART_BYTES, Bucket, BucketConfig, upload
+from common.snapshot.s3 import PART_BYTES, Bucket, upload
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
 from prom_operator.jobs.archive import HashingStream, block_files, pack, read_blocks
 from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
-from prom_operator.server.observation.job_results import SnapshotResult, encode_snapshot_result, summarize
+from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary, summarize
 
 log = logging.getLogger(__name__)
 
@@ -39,24 +44,18 @@ MAX_DOWN_SECONDS = 60.0
 PERMANENT_FAILURES = PERMANENT_REASONS | {ADMIN_API_OFF, WRONG_VOLUME}
 
 
-class SnapshotRequest(Struct, frozen=True, kw_only=True):
+class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     """All that a run needs to know."""
 
     url: str
     data: Path
     """Folder of the server's database."""
-    place: BucketConfig
     prefix: str
     shard: int = 0
-    owner: Owner
     label: str = ""
     """What the key ends with."""
-    schedule: str = ""
     run: str = ""
     """The Job."""
-    count: int | None = None
-    max_age: float | None = None
-    """Seconds."""
     longest: float = 3600.0
     """Seconds after which a run is over for certain."""
 
@@ -72,31 +71,19 @@ def take_snapshot(
     )  # before Prometheus is troubled: it says what is wrong with the bucket
     _abort_stale_uploads(bucket, request.prefix, clock() - request.longest)
     server = PrometheusClient(request.url)
-    version = _wait_for_version(server, timeout)
+    version = retry_failures(server.version, timeout)
     moment = clock()
     with temporary_snapshot(request.data, request.run, lambda: server.snapshot(request.longest), moment) as directory:
         manifest = _upload(request, bucket, server, directory, moment)
     manifest = msgspec.structs.replace(manifest, version=version)
-    if bucket.size(manifest.key) != manifest.size:
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{manifest.key} is not of the {manifest.size} bytes that were sent")
-    bucket.write(manifest.key + MANIFEST_SUFFIX, msgspec.json.format(msgspec.json.encode(manifest), indent=2))
+    verify_size(bucket, manifest.key, manifest.size)
+    write_manifest(bucket, manifest)
     log.info("The snapshot is written", extra={"key": manifest.key, "bytes": manifest.size})
     deleted, newest, warning = _apply_retention(bucket, request, clock())
     done = SnapshotResult(
         bucket=bucket.name, shard=request.shard, taken=summarize(manifest), deleted=deleted, warning=warning
     )
     return done, newest
-
-
-def _wait_for_version(server: PrometheusClient, timeout: float) -> str:
-    until = time.monotonic() + timeout
-    while True:
-        try:
-            return server.version()
-        except Failure:
-            if time.monotonic() >= until:
-                raise
-            time.sleep(1)
 
 
 def _upload(
@@ -168,58 +155,24 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> bytes:
-        result, newest = take_snapshot(parse_request(options), timeout=options.patience)
-        return encode_snapshot_result(result, newest)
+    def work() -> tuple[SnapshotResult, list[SnapshotSummary]]:
+        owner = owner_from(options, volume_id(options.data, options.volume_uid))
+        result, newest = take_snapshot(request_from(SnapshotRequest, options, owner=owner), timeout=options.patience)
+        return result, [summarize(manifest) for manifest in newest]
 
-    def failed(reason: str, message: str) -> bytes:
-        return encode_snapshot_result(SnapshotResult(reason=reason, message=message))
-
-    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+    return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
     """The options; jobs.py writes them."""
-    parser_ = argparse.ArgumentParser(prog="prom-operator snapshot", description="Take one snapshot into S3.")
+    parser_ = snapshot_parser("prom-operator", STARTUP_TIMEOUT_SECONDS)
     parser_.add_argument("--url", required=True, help="of the replica whose data is mounted here")
     parser_.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="of its database")
-    add_bucket_options(parser_)
     parser_.add_argument("--prefix", required=True, help="what keys begin with")
     parser_.add_argument("--shard", type=int, default=0, metavar="NUMBER")
-    parser_.add_argument("--owner-uid", required=True)
-    parser_.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
     parser_.add_argument("--volume-uid", default="", help="of the claim: whoever has the same data may go on here")
     parser_.add_argument("--label", required=True, help="what the key ends with")
-    parser_.add_argument("--schedule", default="", help="what retention goes by; empty for a single one")
     # A Job's pods are named after it.
     parser_.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
-    parser_.add_argument("--keep", type=int, metavar="COUNT")
-    parser_.add_argument("--max-age", type=float, metavar="SECONDS")
     parser_.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS")
-    parser_.add_argument("--patience", type=float, default=STARTUP_TIMEOUT_SECONDS, metavar="SECONDS")
-    add_termination_log_option(parser_)
     return parser_
-
-
-def parse_request(options: argparse.Namespace) -> SnapshotRequest:
-    """The options as a wish."""
-    namespace, _, name = options.owner.partition("/")
-    return SnapshotRequest(
-        url=options.url,
-        data=options.data,
-        place=bucket_config_from(options),
-        prefix=options.prefix,
-        shard=options.shard,
-        owner=Owner(
-            uid=options.owner_uid,
-            namespace=namespace,
-            name=name,
-            cluster_id=volume_id(options.data, options.volume_uid),
-        ),
-        label=options.label,
-        schedule=options.schedule,
-        run=options.run,
-        count=options.keep,
-        max_age=options.max_age,
-        longest=options.longest,
-    )

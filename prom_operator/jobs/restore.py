@@ -14,7 +14,7 @@ from msgspec import Struct
 
 from common.snapshot import failure
 from common.snapshot.catalog import Catalog
-from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, bucket_config_from, run_job
+from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Manifest
 from common.snapshot.s3 import Bucket, BucketConfig
@@ -142,13 +142,10 @@ def main(arguments: Sequence[str]) -> int:
     """Restore, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> bytes:
-        return msgspec.json.encode(restore_snapshot(parse_request(options)))
+    def work() -> RestoreResult:
+        return restore_snapshot(request_from(RestoreRequest, options))
 
-    def failed(reason: str, message: str) -> bytes:
-        return msgspec.json.encode(RestoreResult(reason=reason, message=message))
-
-    return run_job(work, failed, PERMANENT_FAILURES, options.termination_log)
+    return run_restore_job(work, PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
@@ -164,17 +161,3 @@ def parser() -> argparse.ArgumentParser:
     parser_.add_argument("--before", default="", metavar="TIME")
     add_termination_log_option(parser_)
     return parser_
-
-
-def parse_request(options: argparse.Namespace) -> RestoreRequest:
-    """The options as a wish."""
-    return RestoreRequest(
-        data=options.data,
-        place=bucket_config_from(options),
-        prefix=options.prefix,
-        shard=options.shard,
-        shards=options.shards,
-        key=options.key,
-        schedule=options.schedule,
-        before=options.before,
-    )

@@ -4,11 +4,17 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.control.condition import timestamp
 from common.control.plan import Apply, Condition, Plan, Reason, Step
-from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.jobs import build_job, on_demand_job_name
-from common.snapshot.on_demand import FINAL_PHASES, final_condition, in_progress_plan, status_with_start_time
+from common.snapshot.on_demand import (
+    FINAL_PHASES,
+    final_condition,
+    final_status,
+    in_progress_plan,
+    missing_secret_message,
+    name_too_long,
+    status_with_start_time,
+)
 from common.snapshot.restore import create_cluster_call
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.api.v1 import PROMETHEUS
@@ -23,10 +29,8 @@ from prom_operator.controllers.restore.observation import (
 from prom_operator.controllers.snapshot.replica import volume_blocker
 from prom_operator.server import names
 
-POLL_SECONDS, RETRY_SECONDS = (
-    3.0,
-    10.0,
-)  # seconds between looks: while something happens, and for what no watch tells of
+POLL_SECONDS = 3.0
+RETRY_SECONDS = 10.0  # for changes that no watch reports
 
 
 def analyze_restore(observed: RestoreObservation) -> Plan:
@@ -45,15 +49,15 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
         return _in_progress(observed, Reason("SourceMissing", observed.location))
     if observed.secret_missing:
         secret = observed.location.destination.secret_name
-        return _in_progress(observed, Reason("SecretMissing", f"the Secret {secret} is not there; create it"))
+        return _in_progress(observed, Reason("SecretMissing", missing_secret_message(secret)))
     return _restore(observed, observed.location)
 
 
 def _permanent_failure(observed: RestoreObservation) -> Reason | None:
     """What no waiting mends."""
     name, template = observed.spec.prometheus_name, observed.template
-    if len(observed.key.name) > MAX_LABEL_LENGTH:
-        return Reason("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    if (too_long := name_too_long(observed.key)) is not None:
+        return too_long
     if observed.created_by is not None:
         return Reason("PrometheusExists", f"there is a Prometheus {name}; a restore makes a new one: name another")
     if isinstance(template, str):
@@ -93,9 +97,9 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
 
 
 def _waiting_for(pending: list[RestoreRun]) -> Reason:
-    stuck = next((run for run in pending if run.problem), None)
+    stuck = next((run for run in pending if run.start_error), None)
     if stuck is not None:
-        return Reason("DoesNotStart", f"{stuck.name}: {stuck.problem}")
+        return Reason("DoesNotStart", f"{stuck.name}: {stuck.start_error}")
     return Reason("Restoring", f"volumes are filled: {len(pending)} to go")
 
 
@@ -108,10 +112,8 @@ def _in_progress(observed: RestoreObservation, reason: Reason, *steps: Step) -> 
 
 
 def _finished(observed: RestoreObservation, problem: Reason | None = None) -> Plan:
-    phase, message = ("Succeeded", "") if problem is None else ("Failed", f"{problem.code}: {problem.message}")
-    status = status_with_start_time(observed.status, observed.now, phase, message)
     keys = sorted({run.result.key for run in observed.runs if run.result.key})
-    status |= {"completionTime": timestamp(observed.now), "keys": keys}
+    status = final_status(observed, problem) | {"keys": keys}
     return Plan(status=status, conditions=(_final_condition(status),))
 
 

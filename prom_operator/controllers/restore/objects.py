@@ -5,14 +5,15 @@ from __future__ import annotations
 from typing import Any
 
 from common.kube.objects import ObjectMeta
-from common.snapshot.jobs import JobTemplate, SecretMount
+from common.snapshot.arguments import bucket_options, format_args, s3_mounts
+from common.snapshot.jobs import JobTemplate
 from common.snapshot.restore import CREATED_BY_RESTORE
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_restore import KIND, PrometheusRestoreSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.controllers.restore.observation import SnapshotLocation
-from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS, bucket_flags, format_flags
+from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
 from prom_operator.controllers.snapshot.replica import Replica
 from prom_operator.server import names
 
@@ -41,18 +42,13 @@ def restore_task(
     replica: Replica, location: SnapshotLocation, owner: ObjectMeta, spec: PrometheusRestoreSpec, image: str
 ) -> JobTemplate:
     """One run for one volume."""
-    prometheus, secret = replica.spec, location.destination.secret_name
-    secrets = {"s3": SecretMount(secret)} if secret else {}
+    prometheus, secrets = replica.spec, s3_mounts(location.destination)
     labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
-    pod_patch = replica.pod_patch("restore", secrets)
-    pod_patch["spec"] |= {
-        "affinity": _anti_affinity(prometheus.affinity, labels),
-        "nodeSelector": prometheus.node_selector,
-    }
+    placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": prometheus.node_selector}
     key = location.keys.get(replica.shard)
     configured = {
         "data": DATA_DIR,
-        **bucket_flags(location.destination),
+        **bucket_options(location.destination),
         "prefix": location.prefix,
         "shard": replica.shard,
         "shards": max(1, prometheus.shards),
@@ -60,6 +56,7 @@ def restore_task(
         "key": key,
         # All replicas take the same one, also where a snapshot is taken meanwhile.
         "before": None if key else spec.source.before or owner.creation_timestamp,
+        "path-style": location.destination.path_style,
     }
     return JobTemplate(
         program="restore",
@@ -67,13 +64,11 @@ def restore_task(
         labels=labels,
         owner=owner_reference(KIND.resource, owner),
         image=image,
-        arguments=["prom_operator", "restore", *format_flags(configured, location.destination)],
+        arguments=["prom_operator", "restore", *format_args(configured)],
         secrets=secrets,
         longest=DEADLINE_SECONDS,
-        pod_template={
-            "spec": {"tolerations": prometheus.tolerations, "imagePullSecrets": prometheus.image_pull_secrets}
-        },
-        more=pod_patch,
+        pod_template=replica.pod_template,
+        more=replica.pod_patch("restore", secrets, placement),
     )
 
 

@@ -7,10 +7,9 @@ from typing import Any
 
 from msgspec import Struct
 
-from common.control.key import Key
 from common.control.plan import Call
-from common.kube.objects import ObjectMeta
 from common.snapshot.api import Destination
+from common.snapshot.observation import ObservedJob, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.controllers.snapshot.replica import Replica
@@ -30,25 +29,13 @@ class SnapshotLocation(Struct, frozen=True, kw_only=True):
     """Only those of this schedule."""
 
 
-class RestoreRun(Struct, frozen=True, kw_only=True):
-    """The Job of one volume."""
-
-    name: str
-    ended: bool = False
-    succeeded: bool = False
-    result: RestoreResult = RestoreResult()
-    problem: str = ""
+RestoreRun = ObservedJob[RestoreResult]
 
 
-class RestoreObservation(Struct, frozen=True, kw_only=True):
+class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """A PrometheusRestore at one moment."""
 
-    key: Key
-    meta: ObjectMeta
     spec: PrometheusRestoreSpec
-    status: dict[str, Any] = {}
-    """What was said of it before: once it is over, that stands for ever."""
-    now: float = 0.0
     created_by: str | None = None
     """UID of the restore that made the Prometheus of that name; None where there is no such Prometheus."""
     template: PrometheusSpec | str = ""

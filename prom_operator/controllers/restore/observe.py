@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import Job, Pod
 from common.kube.resource import PVC
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
-from common.snapshot.observe import job_image, jobs_with_pods, pod_start_error, termination_result
+from common.snapshot.arguments import key_prefix
+from common.snapshot.observe import job_image, jobs_with_pods, observe_job
 from common.snapshot.restore import CREATED_BY_RESTORE
 from prom_operator.api import v1_snapshot
 from prom_operator.api.v1 import KIND as PROMETHEUS
@@ -16,11 +16,10 @@ from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec
 from prom_operator.controllers.restore.objects import APPLICATION
-from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, RestoreRun, SnapshotLocation
-from prom_operator.controllers.snapshot.objects import key_prefix
+from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreObservation, SnapshotLocation
 from prom_operator.controllers.snapshot.observe import secret_missing
 from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
-from prom_operator.server.observation.job_results import RestoreResult, decode_restore_result
+from prom_operator.server.observation.job_results import RestoreResult
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -44,7 +43,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         and secret_missing(namespace, location.destination, world),
         replicas=replicas,
         claims=frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None),
-        runs=tuple(_observe_run(job, pods) for job, pods in jobs_with_pods(key, world, APPLICATION)),
+        runs=tuple(observe_job(job, pods, RestoreResult) for job, pods in jobs_with_pods(key, world, APPLICATION)),
         image=job_image(),
     )
 
@@ -54,20 +53,6 @@ def _replicas(name: str, spec: PrometheusSpec) -> tuple[Replica, ...]:
         return ()
     each = range(max(1, spec.replicas))
     return tuple(Replica(name, spec, shard, number) for shard in range(max(1, spec.shards)) for number in each)
-
-
-def _observe_run(job: Job, pods: list[Pod]) -> RestoreRun:
-    end = job.end
-    result = termination_result(pods, decode_restore_result) or RestoreResult()
-    if end is not None and end.type != "Complete" and not result.reason:
-        result = RestoreResult(reason=end.reason or "Failed", message=end.message)
-    return RestoreRun(
-        name=job.metadata.name,
-        ended=end is not None,
-        succeeded=end is not None and end.type == "Complete",
-        result=result,
-        problem="" if end is not None else pod_start_error(pods),
-    )
 
 
 def resolve_location(spec: PrometheusRestoreSpec, namespace: str, world: World) -> SnapshotLocation | str:

@@ -9,10 +9,16 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.control.plan import Apply, Condition, Event, Plan, Reason, Step
-from common.resources.kind import MAX_LABEL_LENGTH
 from common.snapshot.api import SnapshotSchedule
 from common.snapshot.jobs import build_cron_job, build_job, cron_job_name, on_demand_job_name
-from common.snapshot.on_demand import FINAL_PHASES, final_condition
+from common.snapshot.on_demand import (
+    FINAL_PHASES,
+    final_condition,
+    in_progress_plan,
+    missing_secret_message,
+    name_too_long,
+    running_plan,
+)
 from common.snapshot.on_demand import POLL_SECONDS as PATIENCE
 from common.snapshot.rules import (
     delete_obsolete_cron_jobs,
@@ -39,8 +45,8 @@ def analyze_snapshot(observed: SnapshotObservation) -> Plan:
 def blocker(observed: SnapshotObservation) -> Reason | None:
     """What a person has to change first. Nothing is changed meanwhile, and a schedule that runs goes on."""
     name, prometheus, schedule = observed.spec.prometheus_name, observed.prometheus, observed.spec.schedule
-    if len(observed.key.name) > MAX_LABEL_LENGTH:
-        return Reason("NameTooLong", f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most")
+    if (too_long := name_too_long(observed.key)) is not None:
+        return too_long
     if schedule is not None and (problem := schedule_error(schedule)):
         return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is none: {problem}")
     if prometheus is None:
@@ -55,7 +61,7 @@ def blocker(observed: SnapshotObservation) -> Reason | None:
     if prometheus.listen_local:
         return Reason("ListensLocally", f"Prometheus {name} answers nobody outside of its pods: spec.listenLocal")
     if observed.secret_missing:
-        return Reason("SecretMissing", f"the Secret {observed.spec.destination.secret_name} is not there; create it")
+        return Reason("SecretMissing", missing_secret_message(observed.spec.destination.secret_name))
     return None
 
 
@@ -84,13 +90,12 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
 
 def _pending(reason: Reason, steps: tuple[Step, ...]) -> Plan:
     """Nothing is in its way but time."""
-    return Plan(
-        steps=steps,
-        conditions=(_possible(), Condition(SUCCEEDED, "Unknown", reason.code, reason.message)),
-        status={"phase": "Pending", "message": reason.message},
-        reasons=(reason,),
-        requeue_after=POLL_SECONDS,
-    )
+    status = {"phase": "Pending", "message": reason.message}
+    return _with_possible(in_progress_plan(reason.code, status, steps, POLL_SECONDS))
+
+
+def _with_possible(plan: Plan) -> Plan:
+    return msgspec.structs.replace(plan, conditions=(_possible(), *plan.conditions))
 
 
 def _scheduled(observed: SnapshotObservation) -> Plan:
@@ -159,24 +164,16 @@ def _describe(used: SnapshotInfo) -> str:
 
 def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> Plan:
     """What the Jobs of a single snapshot do or did."""
-    status: dict[str, Any] = {"phase": "Running", "startTime": timestamp(min(r.started for r in runs)), "message": ""}
-    running = [run for run in runs if run.running]
-    if running:
-        stuck = next((run for run in running if run.complaint), None)
-        code, message = ("DoesNotStart", stuck.complaint) if stuck else ("Running", f"{running[0].name} is at it")
-        return Plan(
-            conditions=(_possible(), Condition(SUCCEEDED, "Unknown", code, message)),
-            status=status | {"message": stuck.complaint if stuck else ""},
-            reasons=(Reason(code, message),),
-        )
+    started = min(run.started for run in runs)
+    if running := [run for run in runs if run.running]:
+        return _with_possible(running_plan(next((run for run in running if run.complaint), running[0]), started))
+    status: dict[str, Any] = {"phase": "Succeeded", "startTime": timestamp(started), "message": ""}
     status["completionTime"] = timestamp(max(r.ended for r in runs))
     status |= snapshot_status(observed.snapshots)
     status["bucket"] = next((r.said.bucket for r in runs if r.said and r.said.bucket), "")
     failed = next((run for run in runs if not run.succeeded), None)
     if failed is not None:
         status |= {"phase": "Failed", "message": f"{failed.reason}: {failed.message}"}
-    else:
-        status |= {"phase": "Succeeded"}
     return Plan(status=status, conditions=_final_conditions(status), events=_events(observed))
 
 

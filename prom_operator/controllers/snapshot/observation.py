@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from msgspec import Struct
 
-from common.control.key import Key
 from common.kube.objects import ObjectMeta
-from common.snapshot.observation import ObservedRun, ObservedSnapshots
+from common.snapshot.observation import ObservedRun, ObservedSnapshots, OnDemandObservation
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.replica import Replica
@@ -28,15 +25,10 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     image: str
 
 
-class SnapshotObservation(Struct, frozen=True, kw_only=True):
+class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
     """A PrometheusSnapshot at one moment."""
 
-    key: Key
-    meta: ObjectMeta
     spec: PrometheusSnapshotSpec
-    status: dict[str, Any] = {}
-    """What was said of it before: once a single one is over, that stands for ever."""
-    now: float = 0.0
     prometheus: PrometheusSpec | None = None
     """None where there is none of that name, or where it cannot be read."""
     sources: tuple[SnapshotSource, ...] = ()

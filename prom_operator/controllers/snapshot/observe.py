@@ -13,14 +13,15 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.snapshot.api import Destination
 from common.snapshot.observation import SnapshotOutcome
-from common.snapshot.observe import SnapshotJobFormat, job_image, observe_snapshot_jobs
+from common.snapshot.observe import SnapshotJobFormat, job_image, observe_snapshot_jobs, snapshot_outcome
+from common.snapshot.result import decode_result
 from prom_operator.api.v1 import KIND as PROMETHEUS
 from prom_operator.api.v1_snapshot import PrometheusSnapshotSpec, SnapshotInfo
 from prom_operator.controllers.snapshot.objects import APPLICATION
 from prom_operator.controllers.snapshot.observation import SnapshotObservation, SnapshotSource
 from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
 from prom_operator.server import names
-from prom_operator.server.observation.job_results import SnapshotSummary, decode_snapshot_result
+from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from prom_operator.server.observe.views import find_referenced
 
 ADMIN_API_FLAG = b"--web.enable-admin-api"
@@ -83,7 +84,7 @@ def secret_missing(namespace: str, destination: Destination, world: World) -> bo
 
 
 def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None:
-    result = decode_snapshot_result(message)
+    result = decode_result(message, SnapshotResult)
     if result is None:
         return None
 
@@ -93,14 +94,7 @@ def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None
             samples_from=timestamp(item.min_time / 1000), samples_until=timestamp((item.max_time - 1) / 1000),
         )  # fmt: skip
 
-    return SnapshotOutcome(
-        reason=result.reason,
-        message=result.message,
-        bucket=result.bucket,
-        taken=used(result.taken) if result.taken is not None else None,
-        warning=result.warning,
-        newest=tuple(used(item) for item in result.newest),
-    )
+    return snapshot_outcome(result, used)
 
 
 RESULT_FORMAT = SnapshotJobFormat(APPLICATION, SnapshotInfo, _parse_message)

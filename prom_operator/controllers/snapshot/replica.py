@@ -46,7 +46,12 @@ class Replica(Struct, frozen=True):
         """The claim's name, as its StatefulSet forms it."""
         return f"{self.pvc_template['metadata']['name']}-{self.pod}"
 
-    def pod_patch(self, program: str, secrets: Iterable[str]) -> dict[str, Any]:
+    @property
+    def pod_template(self) -> dict[str, Any]:
+        """The parts of the replica's pod template that a Job's pod inherits."""
+        return {"spec": {"tolerations": self.spec.tolerations, "imagePullSecrets": self.spec.image_pull_secrets}}
+
+    def pod_patch(self, program: str, secrets: Iterable[str], placement: Mapping[str, Any]) -> dict[str, Any]:
         """What a Job's pod needs to work on its data: the volume, as the user that the files belong to."""
         mount = data_mount(self.spec.storage, DATA_VOLUME, DATA_DIR, "prometheus-db") | {"name": DATA_VOLUME}
         configured = self.spec.security_context
@@ -60,6 +65,7 @@ class Replica(Struct, frozen=True):
                 "securityContext": {**security, "fsGroupChangePolicy": "OnRootMismatch", "$patch": "replace"},
                 "volumes": volumes,
                 "containers": [{"name": program, "volumeMounts": [mount]}],
+                **placement,
             }
         }
 

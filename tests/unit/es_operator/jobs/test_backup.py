@@ -10,7 +10,7 @@ import pytest
 
 from common.snapshot.failure import ACCESS_DENIED, PREFIX_TAKEN, Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result, encode_with_newest
 from common.snapshot.s3 import BucketConfig
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import KEYS_NOT_LOADED, PLUGIN_MISSING, ShardFailure, SnapshotClient, SnapshotInfo
@@ -26,7 +26,7 @@ from es_operator.jobs.backup import (
     take_snapshot,
 )
 from es_operator.jobs.repository import SNAPSHOT_FAILED
-from es_operator.observation.backup import SnapshotEntry, SnapshotResult, decode_snapshot_result, encode_snapshot_result
+from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 from tests.support.es.snapshot_api import Elasticsearch
 
 OWNER = Owner(uid="u-1", namespace="ns", name="c", cluster_id="c-1")
@@ -52,7 +52,7 @@ async def take(
 ) -> SnapshotResult:
     parts = Version(*map(int, version.split(".")))
     result, newest = await take_snapshot(SnapshotClient(there, parts), wanted, owner, lambda: there.clock)
-    return decode_snapshot_result(encode_snapshot_result(result, newest).decode()) or SnapshotResult()
+    return decode_result(encode_with_newest(result, newest).decode(), SnapshotResult) or SnapshotResult()
 
 
 async def test_the_repository_is_registered_and_a_snapshot_named_by_its_time() -> None:
@@ -220,8 +220,8 @@ def test_as_many_of_the_newest_are_told_as_have_room() -> None:
     many = [
         SnapshotEntry(f"20261125t0254{n:02}z-{'x' * 200}", "2026-11-25T02:54:11Z", 3, 10, "8.19.0") for n in range(20)
     ]
-    message = encode_snapshot_result(SnapshotResult(taken=many[0]), many)
-    told = decode_snapshot_result(message.decode())
+    message = encode_with_newest(SnapshotResult(taken=many[0]), many)
+    told = decode_result(message.decode(), SnapshotResult)
     assert told is not None
     assert len(message) <= MAX_MESSAGE_BYTES
     assert 0 < len(told.newest) < len(many)

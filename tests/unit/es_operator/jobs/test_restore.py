@@ -6,6 +6,7 @@ from typing import Any
 
 import pytest
 
+from common.snapshot.entrypoint import request_from
 from common.snapshot.failure import Failure
 from common.snapshot.s3 import BucketConfig, StoredObject
 from es_operator.api.versions import Version
@@ -18,7 +19,6 @@ from es_operator.jobs.restore import (
     RestoreRequest,
     newest_repository_path,
     parser,
-    request_from_options,
     restore_from_path,
 )
 from es_operator.observation.restore import RestoreResult
@@ -165,5 +165,5 @@ def test_progress_counts_only_this_restore() -> None:
 
 def test_options_are_what_the_jobs_write() -> None:
     words = ["--host=c-es", "--bucket=b", "--below=ns/c", "--repository=r", "--rename-pattern=(.+)", "--global-state"]
-    found = request_from_options(parser().parse_args(words))
+    found = request_from(RestoreRequest, parser().parse_args(words))
     assert (found.below, found.rename_pattern, found.global_state) == ("ns/c", "(.+)", True)

@@ -6,15 +6,17 @@ import msgspec
 import pytest
 
 from common.control import one_shot
+from common.snapshot.entrypoint import request_from
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
+from common.snapshot.observation import ObservedJob
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.versions import Version
 from es_operator.client.snapshots import SnapshotClient
 from es_operator.controllers import restore as restore_controller
 from es_operator.jobs import restore as restore_job
 from es_operator.jobs import safety
-from es_operator.jobs.restore import parser, request_from_options
+from es_operator.jobs.restore import RestoreRequest, parser
 from es_operator.observation.restore import RestoreResult
 from tests.unit.es_operator.controllers.test_restore import PLACE, There
 from tests.unit.es_operator.jobs.test_restore import Bucket, holding, wish
@@ -53,7 +55,7 @@ async def test_feature_states_are_restored_when_the_resource_names_them():
     objects = There()
     objects.cluster(place=PLACE)
     words = await objects.words(objects.restore(featureStates=["security"]))
-    options = request_from_options(parser().parse_args([word for word in words if word.startswith("--")]))
+    options = request_from(RestoreRequest, parser().parse_args([word for word in words if word.startswith("--")]))
     there = cluster()
     await restore(there, feature_states=options.feature_states)
     assert body_with(there, "ignore_index_settings")["feature_states"] == ["security"]
@@ -123,7 +125,7 @@ async def final_status(result, **spec):
     key = there.restore(**spec)
     observed = await restore_controller.observe(key, there.world.resource(key), there.world)
     return restore_controller.analyze(
-        msgspec.structs.replace(observed, run=restore_controller.RestoreJob(ended=True, succeeded=True, result=result))
+        msgspec.structs.replace(observed, run=ObservedJob(ended=True, succeeded=True, result=result))
     ).status
 
 

@@ -18,7 +18,7 @@ from hypothesis import strategies as st
 
 from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 from common.snapshot.manifest import Manifest, Owner
-from common.snapshot.result import MAX_MESSAGE_BYTES
+from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result
 from common.snapshot.s3 import BucketConfig, StoredObject
 from etcd_operator.jobs import backup as program
 from etcd_operator.jobs.backup import SnapshotRequest, abort_stale_uploads, apply_retention, delete_incomplete_snapshots
@@ -33,12 +33,7 @@ from etcd_operator.jobs.backup_source import (
 )
 from etcd_operator.jobs.restore_fetch import empty_snapshot
 from etcd_operator.jobs.snapshot_file import NOT_AN_ETCD_SNAPSHOT, STREAM_CUT, VerifiedStream, read_revision
-from etcd_operator.observation.backup_result import (
-    KeyStyle,
-    SnapshotResult,
-    decode_snapshot_result,
-    encode_snapshot_result,
-)
+from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result
 
 AT = 1_795_575_251.0  # 2026-11-25T02:54:11Z
 
@@ -319,7 +314,7 @@ def test_a_result_fits_into_a_termination_message() -> None:
     newest = [manifest(i) for i in range(40)]
     message = encode_snapshot_result(SnapshotResult(bucket="b"), newest)
     assert len(message) <= MAX_MESSAGE_BYTES
-    found = decode_snapshot_result(message.decode())
+    found = decode_result(message.decode(), SnapshotResult)
     assert found is not None
     assert [m.revision for m in found.newest] == list(range(len(found.newest)))
     assert len(found.newest) >= 15
@@ -327,12 +322,12 @@ def test_a_result_fits_into_a_termination_message() -> None:
 
 def test_long_keys_leave_room_for_fewer() -> None:
     message = encode_snapshot_result(SnapshotResult(bucket="b"), [manifest(i, "p" * 900) for i in range(10)])
-    found = decode_snapshot_result(message.decode())
+    found = decode_result(message.decode(), SnapshotResult)
     assert len(message) <= MAX_MESSAGE_BYTES
     assert found is not None
     assert 0 < len(found.newest) < 10
 
 
 def test_a_message_that_is_none_of_ours_says_nothing() -> None:
-    assert decode_snapshot_result("OOMKilled") is None
-    assert decode_snapshot_result("") is None
+    assert decode_result("OOMKilled", SnapshotResult) is None
+    assert decode_result("", SnapshotResult) is None

@@ -15,6 +15,7 @@ import pytest
 
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
+from common.snapshot.result import decode_result
 from common.snapshot.s3 import StoredObject
 from etcd_operator.jobs import restore_volume
 from etcd_operator.jobs.restore import parser
@@ -29,8 +30,6 @@ from etcd_operator.observation.restore_result import (
     VOLUME_TOO_SMALL,
     RestoreResult,
     SelectedSnapshot,
-    decode_restore_result,
-    encode_restore_result,
 )
 
 
@@ -307,8 +306,8 @@ def test_the_placeholder_is_whole() -> None:
 
 def test_an_outcome_comes_through_a_termination_message() -> None:
     told = RestoreResult(chosen=SelectedSnapshot(bucket="b", key="k", size=1, sha256="s", revision=2), revision=3)
-    assert decode_restore_result(encode_restore_result(told).decode()) == told
-    assert decode_restore_result("Killed") is None
+    assert decode_result(msgspec.json.encode(told).decode(), RestoreResult) == told
+    assert decode_result("Killed", RestoreResult) is None
 
 
 def test_every_command_has_a_parser() -> None:

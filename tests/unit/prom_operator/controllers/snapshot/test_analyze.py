@@ -8,8 +8,9 @@ from typing import Any
 import pytest
 
 from common.control.plan import Delete, Plan
+from common.snapshot.result import encode_with_newest
 from prom_operator.api.v1_snapshot import KIND
-from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary, encode_snapshot_result
+from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary
 from tests.support.prom.observations import Cluster, Manifest, applied, prometheus, resource
 
 PLACE = {"bucket": "backups", "endpoint": "http://s3:7070", "pathStyle": True, "secretName": "s3"}
@@ -158,11 +159,11 @@ def test_it_succeeds_when_every_shard_has_and_that_stands_for_ever() -> None:
     for shard, item in enumerate(jobs):
         taken = SnapshotSummary(f"default/p/shard-{shard}/x.tar", "2026-01-01T00:00:00Z", 9, 1_000, 61_001, "3.5.0")
         for manifest in job(
-            item, encode_snapshot_result(SnapshotResult(bucket="backups", shard=shard, taken=taken)), ended=shard == 0
+            item, encode_with_newest(SnapshotResult(bucket="backups", shard=shard, taken=taken), ()), ended=shard == 0
         ):
             cluster.put(manifest)
     assert look(cluster).status["phase"] == "Running"
-    for manifest in job(jobs[1], encode_snapshot_result(SnapshotResult(bucket="backups", shard=1, taken=taken))):
+    for manifest in job(jobs[1], encode_with_newest(SnapshotResult(bucket="backups", shard=1, taken=taken), ())):
         cluster.put(manifest)
     plan = look(cluster)
     assert (plan.status["phase"], plan.status["bucket"]) == ("Succeeded", "backups")
@@ -178,7 +179,7 @@ def test_it_succeeds_when_every_shard_has_and_that_stands_for_ever() -> None:
 def test_a_failure_is_told_in_the_words_of_its_job() -> None:
     cluster = world(prometheus(**READY), snapshot())
     (item,) = applied(look(cluster))
-    result = encode_snapshot_result(SnapshotResult(reason="PrefixTaken", message="backups/default/p holds others'"))
+    result = encode_with_newest(SnapshotResult(reason="PrefixTaken", message="backups/default/p holds others'"), ())
     for manifest in job(item, result, succeeded=False):
         cluster.put(manifest)
     plan = look(cluster)

@@ -1,0 +1,60 @@
+"""Gives the Job of a snapshot or restore access to its cluster, and the cluster access to the bucket."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+from common.control.key import Key
+from common.control.operator import World
+from common.control.plan import Call, Plan, Reason
+from common.kube.client import Client
+from common.resources.kind import CustomResource
+from common.snapshot.api import Destination
+from common.snapshot.observe import job_image
+from common.snapshot.on_demand import FINAL_PHASES
+from common.workload.manifests import owner_reference
+from es_operator.act.keystore import write_keystore
+from es_operator.objects.backup import job_target
+from es_operator.objects.names import layout_of
+from es_operator.observation.backup import JobTarget
+from es_operator.observation.calls import KeepKeys
+from es_operator.observation.state import KeystoreState
+from es_operator.observe.cache import find_cluster
+from es_operator.observe.cluster import is_tls_enabled, keystore_blocker, observe_keystore
+from es_operator.rules.keystore import await_s3_keys
+
+
+class ClusterAccess(Struct, frozen=True):
+    """How a Job reaches the cluster, and which S3 credentials the nodes have."""
+
+    target: JobTarget
+    keystore: KeystoreState | None = None
+    keys_withheld: Reason | None = None
+
+    def s3_client(self, destination: Destination) -> str | Plan:
+        """Return the name of the S3 client with the destination's credentials, or the plan that waits for them."""
+        if (waiting := await_s3_keys(self.keystore, destination, self.keys_withheld)) is not None:
+            return waiting
+        return (self.keystore.client(destination.secret_name) if self.keystore is not None else None) or ""
+
+
+async def observe_access(
+    resource: CustomResource, key: Key, cluster: CustomResource, secret: str | None, world: World
+) -> ClusterAccess:
+    """Observe the cluster with this key on behalf of a snapshot or restore resource."""
+    layout, secured = layout_of(key, cluster, cluster.hub), is_tls_enabled(key, cluster, world)
+    owner = owner_reference(resource.kind.resource, resource.metadata)
+    target = job_target(key, cluster.metadata, cluster.hub, layout, job_image(), owner, secured=secured)
+    keystore = observe_keystore(world, key.namespace, layout.keystore)
+    pending = resource.status.get("phase") not in FINAL_PHASES
+    return ClusterAccess(target, keystore, await keystore_blocker(key, cluster, secret, world) if pending else None)
+
+
+async def add_s3_keys(call: Call, key: Key, world: World, client: Client) -> None:
+    """Add S3 credentials to the keystore of the cluster that a snapshot or restore resource names."""
+    if not isinstance(call, KeepKeys):
+        raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+    resource = world.resource(key)
+    found = find_cluster(world, key.namespace, resource.spec.cluster_name) if resource is not None else None
+    if found is not None:
+        await write_keystore(call, *found, world, client)

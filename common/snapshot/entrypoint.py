@@ -7,7 +7,7 @@ import faulthandler
 import logging
 import signal
 import time
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection
 from pathlib import Path
 from typing import Any, TypeVar
 
@@ -17,7 +17,7 @@ from msgspec import Struct
 from common.control.logs import configure_logging
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.result import BaseResult, E, encode_with_newest
+from common.snapshot.result import BaseResult, encode_with_newest
 from common.snapshot.s3 import BucketConfig
 
 log = logging.getLogger(__name__)
@@ -66,17 +66,14 @@ def run_job(
 
 
 def run_snapshot_job(
-    work: Callable[[], tuple[E, Sequence[Struct]]],
-    result_type: type[E],
-    permanent_reasons: Collection[str],
-    termination_log: str,
+    work: Callable[[], bytes], result_type: type[BaseResult], permanent_reasons: Collection[str], termination_log: str
 ) -> int:
-    """Run work that returns a result and the newest snapshots; the message lists as many of those as fit."""
+    """Run work that returns an encoded result. A failure is shortened if it does not fit the termination message."""
 
     def failed(reason: str, message: str) -> bytes:
         return encode_with_newest(result_type(reason=reason, message=message), ())
 
-    return run_job(lambda: encode_with_newest(*work()), failed, permanent_reasons, termination_log)
+    return run_job(work, failed, permanent_reasons, termination_log)
 
 
 def run_restore_job(work: Callable[[], BaseResult], permanent_reasons: Collection[str], termination_log: str) -> int:

@@ -93,6 +93,13 @@ def job_name(resource: str, suffix: str) -> str:
     return readable if plain else _hashed_name(readable.replace(".", "-"), readable, MAX_JOB_NAME_LENGTH)
 
 
+def inherited_pod_fields(pod_template: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the template values that a Job's pod takes from the application's pod template."""
+    spec = pod_template.get("spec")
+    spec = spec if isinstance(spec, Mapping) else {}
+    return {"pull_secrets": spec.get("imagePullSecrets") or [], "tolerations": spec.get("tolerations") or []}
+
+
 def _hashed_name(readable: str, exact: str, max_length: int) -> str:
     digest = hashlib.sha256(exact.encode()).hexdigest()[:8]
     return f"{readable[: max_length - 9].rstrip('-')}-{digest}"
@@ -108,8 +115,6 @@ def _metadata(name: str, job_template: JobTemplate) -> Manifest:
 
 
 def _spec(job_template: JobTemplate) -> Manifest:
-    application_spec = job_template.pod_template.get("spec")
-    application_spec = application_spec if isinstance(application_spec, Mapping) else {}
     template = _TEMPLATES.render(
         "job_pod",
         labels=job_template.labels,
@@ -125,8 +130,7 @@ def _spec(job_template: JobTemplate) -> Manifest:
             }
             for name, mounted in job_template.secrets.items()
         ],
-        pull_secrets=application_spec.get("imagePullSecrets") or [],
-        tolerations=application_spec.get("tolerations") or [],
+        **inherited_pod_fields(job_template.pod_template),
         pod_security=pod_security(JOB_USER_ID),
         container_security=container_security(),
     )

@@ -301,3 +301,23 @@ def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
         bucket.abort(key, number)
     except Failure:
         return
+
+
+class HashingStream:
+    """A stream of which size and SHA-256 are known at its end."""
+
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self._pieces = chunks
+        self._digest = hashlib.sha256()
+        self.size = 0
+
+    def __iter__(self) -> Iterator[bytes]:
+        for chunk in self._pieces:
+            self._digest.update(chunk)
+            self.size += len(chunk)
+            yield chunk
+
+    @property
+    def sha256(self) -> str:
+        """Of all that has come."""
+        return self._digest.hexdigest()

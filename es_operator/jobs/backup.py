@@ -18,7 +18,7 @@ from common.snapshot.catalog import claim_prefix
 from common.snapshot.entrypoint import BaseSnapshotRequest, owner_from, request_from, run_snapshot_job, snapshot_parser
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Owner
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
 from common.snapshot.retention import expired
 from common.snapshot.s3 import Bucket
 from es_operator.api.versions import Version
@@ -200,8 +200,8 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> tuple[SnapshotResult, list[SnapshotEntry]]:
-        return asyncio.run(run_backup(request_from_options(options), timeout=options.patience))
+    def work() -> bytes:
+        return encode_with_newest(*asyncio.run(run_backup(request_from_options(options), timeout=options.patience)))
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 

@@ -32,7 +32,7 @@ from common.snapshot.s3 import Bucket, StoredObject, upload
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
-from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, SnapshotSummary, summarize_manifest
+from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
 log = logging.getLogger(__name__)
 CONNECT_TIMEOUT_SECONDS = 30.0  # for a cluster that elects, or whose Service is as new as itself
@@ -43,10 +43,9 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> tuple[SnapshotResult, list[SnapshotSummary]]:
+    def work() -> bytes:
         request = request_from(SnapshotRequest, options, owner=owner_from(options))
-        result, newest = take_snapshot(request, patience=options.patience)
-        return result, [summarize_manifest(manifest) for manifest in newest]
+        return encode_snapshot_result(*take_snapshot(request, patience=options.patience))
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS, options.termination_log)
 

@@ -11,7 +11,6 @@ from __future__ import annotations
 import base64
 import hashlib
 import logging
-import os
 import shutil
 import zlib
 from pathlib import Path
@@ -20,8 +19,8 @@ from msgspec import Struct
 
 from common.snapshot import failure
 from common.snapshot.failure import Failure
-from common.snapshot.s3 import Bucket, BucketConfig
-from etcd_operator.jobs.restore_volume import MemberDataDir, remove
+from common.snapshot.s3 import Bucket, BucketConfig, HashingStream
+from etcd_operator.jobs.restore_volume import MemberDataDir, remove, write_file
 from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL
 
 log = logging.getLogger(__name__)
@@ -86,10 +85,9 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     remove(part)
     ensure_free_space(volume, snapshot.size)
     log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
-    try:
-        digest, size = _download(Bucket(snapshot.place), snapshot.key, part)
-    except OSError as error:
-        raise Failure(VOLUME_TOO_SMALL, f"{part}: {error.strerror or error}") from None
+    stream = HashingStream(Bucket(snapshot.place).stream(snapshot.key, CHUNK_BYTES))
+    write_file(part, stream)
+    digest, size = stream.sha256, stream.size
     if (digest, size) != (snapshot.sha256, snapshot.size):
         remove(part)
         raise Failure(
@@ -97,18 +95,6 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
             f"{snapshot.place.bucket}/{snapshot.key} has changed since it was chosen: {size} bytes, SHA-256 {digest}",
         )
     part.rename(volume.snapshot)
-
-
-def _download(bucket: Bucket, key: str, file: Path) -> tuple[str, int]:
-    digest, size = hashlib.sha256(), 0
-    with file.open("wb") as out:
-        for chunk in bucket.stream(key, CHUNK_BYTES):
-            digest.update(chunk)
-            size += len(chunk)
-            out.write(chunk)
-        out.flush()
-        os.fsync(out.fileno())
-    return digest.hexdigest(), size
 
 
 def ensure_free_space(volume: MemberDataDir, size: int) -> None:

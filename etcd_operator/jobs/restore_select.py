@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 import re
 from collections.abc import Iterable
 from pathlib import Path
@@ -16,13 +15,12 @@ from common.snapshot.failure import Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from common.snapshot.s3 import Bucket
 from etcd_operator.api.versions import parse_version
-from etcd_operator.jobs.restore_volume import remove
+from etcd_operator.jobs.restore_volume import remove, write_file
 from etcd_operator.jobs.snapshot_file import VerifiedStream, read_revision
 from etcd_operator.observation.restore_result import (
     SNAPSHOT_MISSING,
     SNAPSHOT_TOO_NEW,
     SNAPSHOT_TOO_OLD,
-    VOLUME_TOO_SMALL,
     SelectedSnapshot,
 )
 
@@ -152,14 +150,7 @@ def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> Se
     remove(folder / "data")  # of an attempt before, where the pod began anew
     selected = select_snapshot(bucket, query)
     _reject_newer_corrupt(bucket, query, selected)
-    try:
-        with (folder / DRILL_SNAPSHOT_FILE).open("wb") as out:
-            for chunk in bucket.stream(selected.key):
-                out.write(chunk)
-            out.flush()
-            os.fsync(out.fileno())
-    except OSError as error:
-        raise Failure(VOLUME_TOO_SMALL, f"{folder}: {error.strerror or error}") from None
+    write_file(folder / DRILL_SNAPSHOT_FILE, bucket.stream(selected.key))
     (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
     return selected
 

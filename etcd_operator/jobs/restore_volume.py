@@ -12,8 +12,12 @@ from __future__ import annotations
 
 import os
 import shutil
+from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
+
+from common.snapshot.failure import Failure
+from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
 
 SPARE_BYTES = 192 << 20
 """What etcd needs beside a copy and its own growth: 64 MB for each file of its log, and room to write."""
@@ -158,3 +162,14 @@ def fsync_path(path: Path) -> None:
         os.fsync(opened)
     finally:
         os.close(opened)
+
+
+def write_file(file: Path, chunks: Iterable[bytes]) -> None:
+    """Write a download to the volume and sync it. Raises Failure if the volume cannot take it."""
+    try:
+        with file.open("wb") as out:
+            out.writelines(chunks)
+            out.flush()
+            os.fsync(out.fileno())
+    except OSError as error:
+        raise Failure(VOLUME_TOO_SMALL, f"{file}: {error.strerror or error}") from None

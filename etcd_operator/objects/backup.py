@@ -159,12 +159,12 @@ def key_style(key: Key) -> KeyStyle:
     return "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
 
 
-def observed_source(observed: Observation, owner: dict[str, Any] | None = None) -> SnapshotSource:
+def observed_source(observed: Observation) -> SnapshotSource:
     """How the cluster is reached."""
     cluster = ClusterInfo(
         observed.key, observed.resource, observed.meta, observed.spec, observed.tls, observed.credentials
     )
-    return cluster_source(cluster, observed.snapshots.image, owner)
+    return cluster_source(cluster, observed.snapshots.image)
 
 
 class ClusterInfo(Struct, frozen=True):

@@ -5,11 +5,13 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from msgspec import Struct
+
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.snapshot.api import ScheduleWithDrill
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
-from common.snapshot.jobs import drill_name
+from common.snapshot.jobs import drill_name, inherited_pod_fields
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.workload import names
 from common.workload.manifests import container_security, owner_reference, pod_security
@@ -43,21 +45,16 @@ _TTL_SECONDS = 900
 _TTL_WITH_PVC_SECONDS = 30
 
 
-class JobContext:
+class JobContext(Struct, frozen=True):
     """Whose Jobs they are, and what their pods need to run."""
 
-    def __init__(
-        self, kind: str, namespace: str, cluster: str, image: str, owner: Mapping[str, Any],
-        pod_template: Mapping[str, Any], registry: Registry | None = None,
-    ) -> None:  # fmt: skip
-        self.kind = kind
-        self.namespace = namespace
-        self.cluster = cluster
-        self.image = image
-        self.owner = owner
-        self.registry = registry or Registry()
-        theirs = pod_template.get("spec")
-        self.pod_spec: Mapping[str, Any] = theirs if isinstance(theirs, Mapping) else {}
+    kind: str
+    namespace: str
+    cluster: str
+    image: str
+    owner: Mapping[str, Any]
+    pod_template: Mapping[str, Any]
+    registry: Registry = Registry()
 
 
 def job_context(observed: Observation) -> JobContext:
@@ -200,8 +197,7 @@ def _pod_template(context: JobContext, labels: Mapping[str, str], **pod: Any) ->
         image=context.image,
         **({"beside": "", "etcd": None, "steps": []} | pod),
         resources=HELPER_RESOURCES,
-        pull_secrets=context.pod_spec.get("imagePullSecrets") or [],
-        tolerations=context.pod_spec.get("tolerations") or [],
+        **inherited_pod_fields(context.pod_template),
         pod_security=pod_security(RUN_AS_USER),
         container_security=container_security(),
     )

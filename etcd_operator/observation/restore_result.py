@@ -36,8 +36,3 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
     chosen: SelectedSnapshot | None = None
     revision: int = 0
     """Of an etcd that was asked."""
-
-    @property
-    def succeeded(self) -> bool:
-        """It did what it was to do."""
-        return not self.reason

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 import io
 import re
 import shutil
@@ -59,26 +58,6 @@ def pack(directory: Path) -> Iterator[bytes]:
             raise Failure(CHANGED, f"{path} changed while it was read")
         yield bytes(-member.size % _TAR_BLOCK_BYTES)
     yield bytes(2 * _TAR_BLOCK_BYTES)
-
-
-class HashingStream:
-    """A stream of which size and SHA-256 are known at its end."""
-
-    def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._pieces = chunks
-        self._digest = hashlib.sha256()
-        self.size = 0
-
-    def __iter__(self) -> Iterator[bytes]:
-        for chunk in self._pieces:
-            self._digest.update(chunk)
-            self.size += len(chunk)
-            yield chunk
-
-    @property
-    def sha256(self) -> str:
-        """Of all that has come."""
-        return self._digest.hexdigest()
 
 
 def unpack(chunks: Iterable[bytes], into: Path) -> None:

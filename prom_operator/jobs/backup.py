@@ -25,12 +25,12 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Manifest
-from common.snapshot.result import MAX_LISTED_SNAPSHOTS
-from common.snapshot.s3 import PART_BYTES, Bucket, upload
+from common.snapshot.result import MAX_LISTED_SNAPSHOTS, encode_with_newest
+from common.snapshot.s3 import PART_BYTES, Bucket, HashingStream, upload
 from prom_operator.client.replica import ADMIN_API_OFF, PrometheusClient
-from prom_operator.jobs.archive import HashingStream, block_files, pack, read_blocks
+from prom_operator.jobs.archive import block_files, pack, read_blocks
 from prom_operator.jobs.volume import WRONG_VOLUME, remove_leftovers, temporary_snapshot, volume_id
-from prom_operator.server.observation.job_results import SnapshotResult, SnapshotSummary, summarize
+from prom_operator.server.observation.job_results import SnapshotResult, summarize
 
 log = logging.getLogger(__name__)
 
@@ -155,10 +155,10 @@ def main(arguments: Sequence[str]) -> int:
     """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
     options = parser().parse_args(arguments)
 
-    def work() -> tuple[SnapshotResult, list[SnapshotSummary]]:
+    def work() -> bytes:
         owner = owner_from(options, volume_id(options.data, options.volume_uid))
         result, newest = take_snapshot(request_from(SnapshotRequest, options, owner=owner), timeout=options.patience)
-        return result, [summarize(manifest) for manifest in newest]
+        return encode_with_newest(result, [summarize(manifest) for manifest in newest])
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_FAILURES, options.termination_log)
 

@@ -17,8 +17,8 @@ from common.snapshot.catalog import Catalog
 from common.snapshot.entrypoint import add_bucket_options, add_termination_log_option, request_from, run_restore_job
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS, Failure
 from common.snapshot.manifest import Manifest
-from common.snapshot.s3 import Bucket, BucketConfig
-from prom_operator.jobs.archive import BLOCK_NAME, NOT_BLOCKS, HashingStream, unpack
+from common.snapshot.s3 import Bucket, BucketConfig, HashingStream
+from prom_operator.jobs.archive import BLOCK_NAME, NOT_BLOCKS, unpack
 from prom_operator.server.observation.job_results import RestoreResult
 
 log = logging.getLogger(__name__)

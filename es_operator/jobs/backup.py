@@ -58,11 +58,6 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     only_repository: bool = False
     """Take no snapshot: find out whether one could be taken."""
 
-    @property
-    def settings(self) -> dict[str, str]:
-        """The settings of the repository."""
-        return repository_settings(self.place, self.base_path, self.client)
-
 
 async def run_backup(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
@@ -79,7 +74,8 @@ async def take_snapshot(
     snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, clock: Callable[[], float]
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
     """The same, of a cluster that answers, into a place that is the owner's."""
-    await ensure_repository(snapshots, request.repository, request.settings, KEY_PROPAGATION_SECONDS)
+    settings = repository_settings(request.place, request.base_path, request.client)
+    await ensure_repository(snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS)
     base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
     if request.only_repository:
         return base, []

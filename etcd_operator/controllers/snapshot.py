@@ -21,7 +21,7 @@ from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND
-from etcd_operator.objects.backup import ClusterInfo, SnapshotSource, cluster_source, snapshot_options, snapshot_task
+from etcd_operator.objects.backup import SnapshotSource, cluster_source, snapshot_options, snapshot_task
 from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import find_cluster
@@ -42,8 +42,8 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     if spec is None:
         return msgspec.structs.replace(observed, cluster_invalid=True)
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
-    info = ClusterInfo(cluster_key, cluster.kind.resource, cluster.metadata, spec, tls.certificates, tls.credentials)
-    source = cluster_source(info, job_image(), owner_reference(KIND.resource, resource.metadata))
+    owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
+    source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = msgspec.structs.replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT)

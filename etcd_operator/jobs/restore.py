@@ -16,6 +16,7 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.s3 import Bucket
+from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
     DRILL_DIFFERS,
     SNAPSHOT_MISSING,
@@ -120,7 +121,6 @@ def _query(options: argparse.Namespace) -> SnapshotQuery:
 
 def _fetch(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_fetch import SnapshotObject, fetch_snapshot, needs_restore
-    from etcd_operator.jobs.restore_volume import MemberDataDir
 
     volume = MemberDataDir(options.folder, options.id)
     snapshot = SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256)
@@ -129,7 +129,6 @@ def _fetch(options: argparse.Namespace) -> RestoreResult:
 
 
 def _swap(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.restore_volume import MemberDataDir
 
     volume = MemberDataDir(options.folder, options.id)
     volume.swap()
@@ -138,14 +137,12 @@ def _swap(options: argparse.Namespace) -> RestoreResult:
 
 
 def _keep(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data
 
     kept = back_up_data(MemberDataDir(options.folder, options.id))
     return RestoreResult(message="" if kept else "there is no room for a copy of the data")
 
 
 def _tidy(options: argparse.Namespace) -> RestoreResult:
-    from etcd_operator.jobs.restore_volume import remove_old_data
 
     return RestoreResult(message=", ".join(remove_old_data(options.folder)))
 
@@ -168,7 +165,6 @@ def _compare(options: argparse.Namespace) -> RestoreResult:
 
 def _check(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_verify import LocalEtcd, verify_single_member
-    from etcd_operator.jobs.restore_volume import MemberDataDir, mark_rebuilt
 
     revision = verify_single_member(LocalEtcd(), options.member)
     mark_rebuilt(MemberDataDir(options.folder, options.id))

@@ -27,7 +27,6 @@ log = logging.getLogger(__name__)
 
 WAL_BYTES = 128 << 20
 """etcd sets 64 MB aside for the log that it writes, and for the next one."""
-CHUNK_BYTES = 1 << 20
 _COMPRESSED_EMPTY_SNAPSHOT = (
     "eNrt2j1v00AYB/DYCW9VRNkZqE6qQCKkfmlt4hFYkMpSVCQKIbjORbXql8p2IqrSgQ8AfAGGjkxIDN1BMLEzwABSJyQUdhbgTB5HcUVrJKiIyv"
     "8X2efHPsd3PsvSc3KpNFChsv++2pfTjVP5/Znv5AjFx6l8szTx8fzdS60SAAAAAAAAAIwd6Q/z/2NUTn9qPv12//Zr3FEAAAAAAACA8SMPy4nh"
@@ -85,8 +84,11 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     remove(part)
     ensure_free_space(volume, snapshot.size)
     log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
-    stream = HashingStream(Bucket(snapshot.place).stream(snapshot.key, CHUNK_BYTES))
-    write_file(part, stream)
+    try:
+        stream = HashingStream(Bucket(snapshot.place).stream(snapshot.key))
+        write_file(part, stream)
+    except OSError as error:
+        raise Failure(VOLUME_TOO_SMALL, f"{part}: {error.strerror or error}") from None
     digest, size = stream.sha256, stream.size
     if (digest, size) != (snapshot.sha256, snapshot.size):
         remove(part)

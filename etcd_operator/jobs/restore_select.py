@@ -21,6 +21,7 @@ from etcd_operator.observation.restore_result import (
     SNAPSHOT_MISSING,
     SNAPSHOT_TOO_NEW,
     SNAPSHOT_TOO_OLD,
+    VOLUME_TOO_SMALL,
     SelectedSnapshot,
 )
 
@@ -150,7 +151,10 @@ def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> Se
     remove(folder / "data")  # of an attempt before, where the pod began anew
     selected = select_snapshot(bucket, query)
     _reject_newer_corrupt(bucket, query, selected)
-    write_file(folder / DRILL_SNAPSHOT_FILE, bucket.stream(selected.key))
+    try:
+        write_file(folder / DRILL_SNAPSHOT_FILE, bucket.stream(selected.key))
+    except OSError as error:
+        raise Failure(VOLUME_TOO_SMALL, f"{folder}: {error.strerror or error}") from None
     (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
     return selected
 

@@ -16,9 +16,6 @@ from collections.abc import Iterable
 from contextlib import suppress
 from pathlib import Path
 
-from common.snapshot.failure import Failure
-from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
-
 SPARE_BYTES = 192 << 20
 """What etcd needs beside a copy and its own growth: 64 MB for each file of its log, and room to write."""
 
@@ -165,11 +162,8 @@ def fsync_path(path: Path) -> None:
 
 
 def write_file(file: Path, chunks: Iterable[bytes]) -> None:
-    """Write a download to the volume and sync it. Raises Failure if the volume cannot take it."""
-    try:
-        with file.open("wb") as out:
-            out.writelines(chunks)
-            out.flush()
-            os.fsync(out.fileno())
-    except OSError as error:
-        raise Failure(VOLUME_TOO_SMALL, f"{file}: {error.strerror or error}") from None
+    """Write a file and sync it to the volume."""
+    with file.open("wb") as out:
+        out.writelines(chunks)
+        out.flush()
+        os.fsync(out.fileno())

@@ -8,8 +8,6 @@ from typing import Any
 from msgspec import Struct
 
 from common.control.key import Key
-from common.kube.objects import ObjectMeta
-from common.kube.resource import Resource
 from common.snapshot.api import Destination, Retention, SnapshotSchedule
 from common.snapshot.arguments import (
     connection_options,
@@ -161,35 +159,31 @@ def key_style(key: Key) -> KeyStyle:
 
 def observed_source(observed: Observation) -> SnapshotSource:
     """How the cluster is reached."""
-    cluster = ClusterInfo(
-        observed.key, observed.resource, observed.meta, observed.spec, observed.tls, observed.credentials
-    )
-    return cluster_source(cluster, observed.snapshots.image)
+    owner, image = owner_reference(observed.resource, observed.meta), observed.snapshots.image
+    key, uid = observed.key, observed.meta.uid
+    return cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
 
 
-class ClusterInfo(Struct, frozen=True):
-    """So much of a cluster as has to be known to take a snapshot of it."""
-
-    key: Key
-    resource: Resource
-    meta: ObjectMeta
-    spec: EtcdClusterSpec
-    tls: TlsObservation
-    credentials: Credentials | None = None
-
-
-def cluster_source(cluster: ClusterInfo, image: str, owner: dict[str, Any] | None = None) -> SnapshotSource:
-    """The same, for those who have seen no more of it."""
-    key, spec, tls_config = cluster.key, cluster.spec, cluster.tls.config
-    named = cluster.credentials.server_name if cluster.credentials is not None else client_service_host(key)
+def cluster_source(
+    key: Key,
+    uid: str,
+    spec: EtcdClusterSpec,
+    tls: TlsObservation,
+    credentials: Credentials | None,
+    image: str,
+    owner: Mapping[str, Any],
+) -> SnapshotSource:
+    """Return how a Job reaches the cluster with this key and UID."""
+    tls_config = tls.config
+    named = credentials.server_name if credentials is not None else client_service_host(key)
     # Where members ask for no certificate, all that a Job needs is whom to trust.
-    only_trust = (cluster.tls.keys_of("server").authorities,) if tls_config.server and not tls_config.client else ()
+    only_trust = (tls.keys_of("server").authorities,) if tls_config.server and not tls_config.client else ()
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return SnapshotSource(
         key=key,
         operator=OPERATOR,
-        owner=owner or owner_reference(cluster.resource, cluster.meta),
-        uid=cluster.meta.uid,
+        owner=owner,
+        uid=uid,
         endpoints=(f"{tls_config.client_scheme}://{client_service_host(key)}{suffix}:{CLIENT_PORT}",),
         tls_secret=tls_config.client or tls_config.server,
         tls_keys=only_trust,

@@ -25,7 +25,7 @@ from es_operator.jobs.backup import (
     snapshots_to_delete,
     take_snapshot,
 )
-from es_operator.jobs.repository import SNAPSHOT_FAILED
+from es_operator.jobs.repository import SNAPSHOT_FAILED, repository_settings
 from es_operator.observation.backup import SnapshotEntry, SnapshotResult
 from tests.support.es.snapshot_api import Elasticsearch
 
@@ -233,4 +233,5 @@ def test_options_are_what_the_jobs_write() -> None:
         parser().parse_args([*words, "--index=logs-*", "--index=-logs-old", "--path-style", "--keep=3"])
     )
     assert (found.indices, found.count, found.label) == (("logs-*", "-logs-old"), 3, "hourly")
-    assert found.settings == {"bucket": "b", "path_style_access": "true"}
+    settings = repository_settings(found.place, found.base_path, found.client)
+    assert settings == {"bucket": "b", "path_style_access": "true"}

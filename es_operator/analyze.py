@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import msgspec
 
+from common.control.outcome import with_reason
 from common.control.plan import (
     Apply,
     Plan,
@@ -21,113 +22,94 @@ from es_operator.objects.storage import storage_classes
 from es_operator.observation.calls import SetSecretOwners
 from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import Release
-from es_operator.rules.auth import await_password, sync_mounted_secrets, user_steps
-from es_operator.rules.backup import describe_snapshot, snapshot_steps
-from es_operator.rules.bootstrap import (
-    await_bootstrap,
-    await_previous_cluster_deletion,
-    desired_config_map,
-    replace_initial_masters,
-)
-from es_operator.rules.cluster_settings import (
-    clear_read_only_blocks,
-    clear_voting_exclusions,
-    enable_allocation,
-    enable_allocation_despite_invalid_spec,
-    reconcile_allocation_exclusions,
-    reconcile_awareness,
-    reconcile_minimum_masters,
-    retry_failed_allocations,
+from es_operator.rules import (
+    auth,
+    backup,
+    bootstrap,
+    cluster_settings,
+    keystore,
+    remediation,
+    restore,
+    rollout,
+    scaling,
+    status,
+    storage,
+    tls,
+    upgrade,
+    validation,
 )
 from es_operator.rules.drain import drain
-from es_operator.rules.keystore import keystore_step, legacy_s3_secret_step, sync_secure_settings
-from es_operator.rules.outcome import with_reason
-from es_operator.rules.remediation import await_master, await_ready_pod, replace_broken_pods, replace_rejected_nodes
-from es_operator.rules.restore import drill_steps, initial_restore_steps
-from es_operator.rules.rollout import rolling_restart
-from es_operator.rules.scaling import delete_empty_workloads, desired_workloads, observed_replicas
-from es_operator.rules.status import (
-    HEALTH_POLL_SECONDS,
-    cluster_conditions,
-    cluster_status,
-    monitor_health,
-    with_health,
-)
-from es_operator.rules.storage import (
-    delete_drained_pvcs,
-    expand_full_volumes,
-    expand_volumes,
-    record_cluster_on_pvcs,
-    recreate_stateful_set,
-    retention_policy_steps,
-)
-from es_operator.rules.tls import await_ca_rotation, certificate_steps, renew_despite_invalid_spec
-from es_operator.rules.upgrade import UPGRADE_POLL_SECONDS, prepare_upgrade, target_release
-from es_operator.rules.validation import check_version, validate
 
 INDEPENDENT_RULES = (
-    expand_volumes,
-    expand_full_volumes,
-    sync_mounted_secrets,
-    clear_read_only_blocks,
-    retry_failed_allocations,
-    record_cluster_on_pvcs,
-    delete_drained_pvcs,
+    storage.expand_volumes,
+    storage.expand_full_volumes,
+    auth.sync_mounted_secrets,
+    cluster_settings.clear_read_only_blocks,
+    cluster_settings.retry_failed_allocations,
+    storage.record_cluster_on_pvcs,
+    storage.delete_drained_pvcs,
 )
 """Rules that wait for no other, and that no other waits for. Their steps come last: a volume that a quota does not let
 grow is refused again and again, which must not keep a node from being replaced."""
 RULES = (
-    replace_broken_pods,
-    await_ready_pod,
-    await_bootstrap,
-    await_password,
-    await_master,
-    replace_rejected_nodes,
-    reconcile_minimum_masters,
-    enable_allocation,
-    clear_voting_exclusions,
-    reconcile_allocation_exclusions,
-    reconcile_awareness,
+    remediation.replace_broken_pods,
+    remediation.await_ready_pod,
+    bootstrap.await_bootstrap,
+    auth.await_password,
+    remediation.await_master,
+    remediation.replace_rejected_nodes,
+    cluster_settings.reconcile_minimum_masters,
+    cluster_settings.enable_allocation,
+    cluster_settings.clear_voting_exclusions,
+    cluster_settings.reconcile_allocation_exclusions,
+    cluster_settings.reconcile_awareness,
     drain,
-    delete_empty_workloads,
-    rolling_restart,
-    await_ca_rotation,
-    recreate_stateful_set,
-    prepare_upgrade,
-    monitor_health,
+    scaling.delete_empty_workloads,
+    rollout.rolling_restart,
+    tls.await_ca_rotation,
+    storage.recreate_stateful_set,
+    upgrade.prepare_upgrade,
+    status.monitor_health,
 )
-REMEDIATION_RULES = (replace_broken_pods, replace_rejected_nodes, enable_allocation)
+REMEDIATION_RULES = (
+    remediation.replace_broken_pods,
+    remediation.replace_rejected_nodes,
+    cluster_settings.enable_allocation,
+)
 """What goes on also while the API server refuses a StatefulSet: it rests on those that are there, and on the nodes."""
 
 
 def analyze(observed: Observation) -> Plan:
     """The plan for one cluster. Raises Refused where only a person can go on."""
-    former = await_previous_cluster_deletion(observed)
+    former = bootstrap.await_previous_cluster_deletion(observed)
     if former is not None:
         # Without a status: what answers now is another cluster, with another UUID.
         return msgspec.structs.replace(former, provisional=True)
     if observed.hub.paused:
-        check_version(observed)  # what there is to say of a cluster follows from its version
+        validation.check_version(observed)  # what there is to say of a cluster follows from its version
         return _with_status(
-            observed, Plan(requeue_after=HEALTH_POLL_SECONDS)
+            observed, Plan(requeue_after=status.HEALTH_POLL_SECONDS)
         )  # whoever is woken by its health is not paused
     try:
-        validate(observed)
+        validation.validate(observed)
     except Refused as refused:
-        watched = Plan(requeue_after=HEALTH_POLL_SECONDS) if observed.workloads else None
-        return with_health(
+        watched = Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None
+        return status.with_health(
             observed,
             refused_with_steps(
-                refused, watched, enable_allocation_despite_invalid_spec(observed), renew_despite_invalid_spec(observed)
+                refused,
+                watched,
+                cluster_settings.enable_allocation_despite_invalid_spec(observed),
+                tls.renew_despite_invalid_spec(observed),
             ),
         )
-    if (first := sync_secure_settings(observed)) is not None:
+    if (first := keystore.sync_secure_settings(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, first), provisional=True)
-    replacement = replace_initial_masters(observed)
+    replacement = bootstrap.replace_initial_masters(observed)
     if replacement is not None:
         # Written down before their pods go: then nothing would be left to tell that their volumes hold nothing.
         noted = Step(
-            Apply(desired_config_map(observed, target_release(observed))),
+            Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed))),
             "no first master ever ran",
             alone=True,
             quiet=True,
@@ -136,19 +118,19 @@ def analyze(observed: Observation) -> Plan:
             observed,
             msgspec.structs.replace(replacement, steps=(noted, *replacement.steps) if replacement.steps else ()),
         )
-    release = target_release(observed)
+    release = upgrade.target_release(observed)
     independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
     rule, outcome = next((rule, plan) for rule in RULES if (plan := rule(observed)) is not None)
     plan = merge_plans([*independent, outcome])
     if release.blocker is not None:
-        plan = with_reason(plan, release.blocker, UPGRADE_POLL_SECONDS)
+        plan = with_reason(plan, release.blocker, upgrade.UPGRADE_POLL_SECONDS)
     next_steps = remediation_steps(outcome) if rule in REMEDIATION_RULES else outcome.steps
     steps = (
         *apply_objects(observed, release),
-        *retention_policy_steps(observed, outcome),
+        *storage.retention_policy_steps(observed, outcome),
         *next_steps,
-        *snapshot_steps(observed),
-        *drill_steps(observed, release),
+        *backup.snapshot_steps(observed),
+        *restore.drill_steps(observed, release),
     )
     steps += tuple(step for one in independent for step in one.steps)
     return _with_status(observed, Plan(steps, reasons=plan.reasons, requeue_after=plan.requeue_after))
@@ -160,21 +142,28 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
     """
     new = not observed.workloads
     why = "create the cluster" if new else "as the resource says"
-    remembered = Step(Apply(desired_config_map(observed, release)), f"{why}: settings, and who may form it", alone=True)
+    remembered = Step(
+        Apply(bootstrap.desired_config_map(observed, release)), f"{why}: settings, and who may form it", alone=True
+    )
     independent = (*storage_classes(observed), *services(observed), pod_disruption_budget(observed))
     independent += (*companion_objects(observed), *network_policies(observed))
     secured = [
-        msgspec.structs.replace(step, quiet=new) for step in (*certificate_steps(observed), *user_steps(observed))
+        msgspec.structs.replace(step, quiet=new)
+        for step in (*tls.certificate_steps(observed), *auth.user_steps(observed))
     ]
-    keys = tuple(step for step in (legacy_s3_secret_step(observed), keystore_step(observed)) if step is not None)
+    keys = tuple(
+        step
+        for step in (keystore.legacy_s3_secret_step(observed), keystore.keystore_step(observed))
+        if step is not None
+    )
     return (
-        *initial_restore_steps(observed),
+        *restore.initial_restore_steps(observed),
         *secured,
         remembered,
         *keys,
         *(
-            Step(Apply(manifest, observed_replicas(observed, manifest)), why)
-            for manifest in desired_workloads(observed, release)
+            Step(Apply(manifest, scaling.observed_replicas(observed, manifest)), why)
+            for manifest in scaling.desired_workloads(observed, release)
         ),
         *apply_all(independent, why),
         *delete_unused_objects(observed),
@@ -190,10 +179,10 @@ def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
 def _with_status(observed: Observation, plan: Plan) -> Plan:
     return Plan(
         steps=plan.steps,
-        conditions=tuple(cluster_conditions(observed, plan)),
-        status=cluster_status(observed, plan),
+        conditions=tuple(status.cluster_conditions(observed, plan)),
+        status=status.cluster_status(observed, plan),
         reasons=plan.reasons,
         requeue_after=plan.requeue_after,
-        events=snapshot_events(observed.snapshots, describe_snapshot),
+        events=snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics=snapshot_metrics(observed.snapshots),
     )

@@ -5,23 +5,9 @@ from __future__ import annotations
 from common.control.key import owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, owned_state
 from common.kube import informer
+from common.kube import resource as kinds
 from common.kube.informer import Watch
 from common.kube.objects import Deployment, Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.kube.resource import (
-    CONFIG_MAP,
-    CRON_JOB,
-    DEPLOYMENT,
-    DISRUPTION_BUDGET,
-    JOB,
-    NETWORK_POLICY,
-    NODE,
-    POD,
-    PVC,
-    SECRET,
-    SERVICE,
-    STATEFUL_SET,
-    STORAGE_CLASS,
-)
 from common.workload.names import MANAGED_BY
 from es_operator.act.cluster import act
 from es_operator.act.shutdown import enable_allocation_on_shutdown
@@ -47,25 +33,25 @@ OPERATOR = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        Watch(POD, Pod, MANAGED_SELECTOR, owner_key),
-        Watch(STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
-        Watch(DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key),
-        Watch(SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(NETWORK_POLICY, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
-        Watch(JOB, Job, MANAGED_SELECTOR, owner_key),
-        Watch(CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(STORAGE_CLASS, RawObject, fallback=informer.fallback_unknown),
+        Watch(kinds.POD, Pod, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.NETWORK_POLICY, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.STORAGE_CLASS, RawObject, fallback=informer.fallback_unknown),
         Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
-        Watch(NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
-        Watch(SECRET, Object, key_of=owner_key, only_metadata=True),
+        Watch(kinds.NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
+        Watch(kinds.SECRET, Object, key_of=owner_key, only_metadata=True),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,
     act=ROLES.act,
     affected=affected_keys,
-    state=owned_state(PVC, SECRET, CONFIG_MAP),
+    state=owned_state(kinds.PVC, kinds.SECRET, kinds.CONFIG_MAP),
     on_shutdown=enable_allocation_on_shutdown,
 )

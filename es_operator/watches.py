@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from common.control.key import Key
-from common.control.operator import World
+from common.control.operator import PerResourceCache, World
 from common.kube.resource import JOB, NODE, POD, SECRET, STORAGE_CLASS, Resource
 from common.resources.kind import CustomResource
 from common.snapshot.observation import ON_DEMAND_LABEL
@@ -14,7 +14,6 @@ from common.snapshot.observe import pending_resource_keys
 from common.workload.names import MANAGED_BY
 from es_operator.api import v1_restore, v1_snapshot
 from es_operator.api.secret_references import referenced_secrets
-from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.objects.names import OPERATOR
 from es_operator.objects.restore import RESTORE_LABEL as RESTORE_BY_HAND
 from es_operator.observation.environment import CSI_DRIVER, zone_of
@@ -28,7 +27,7 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World) -> Itera
         on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), observed.namespace)
         if observed.labels.get(MANAGED_BY) == OPERATOR:  # its own cluster hears of it anyway, and no other names it
             return on_demand
-        return (*on_demand, *_SECRET_INDEX.clusters_referencing(world, observed.namespace, observed.name))
+        return (*on_demand, *_clusters_referencing(world, observed.namespace, observed.name))
     if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(ON_DEMAND_LABEL)):
         return [Key(v1_snapshot.KIND.key, (new or old).metadata.namespace, on_demand)]
     if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(RESTORE_BY_HAND)):
@@ -41,33 +40,18 @@ def affected_keys(resource: Resource, old: Any, new: Any, world: World) -> Itera
     return ()
 
 
-class SecretIndex:
-    """Which Secrets clusters name, worked out once for each state of each: every event of every Secret asks."""
+def _clusters_referencing(world: World, namespace: str, secret: str) -> Iterator[Key]:
+    for kind in CLUSTER_KINDS:
+        for resource in world.custom[kind.key].of(namespace):
+            key = Key(kind.key, namespace, resource.metadata.name)
+            referenced = _REFERENCES.get(key, resource, world)
+            if secret in referenced or _accepted_spec_references(key, resource, world, secret):
+                yield key
 
-    def __init__(self) -> None:
-        self._known: dict[Key, tuple[CustomResource, frozenset[str]]] = {}
 
-    def clusters_referencing(self, world: World, namespace: str, secret: str) -> Iterator[Key]:
-        """Clusters that look again when this Secret comes, changes or goes."""
-        if len(self._known) > 2 * sum(len(store) for store in world.custom.values()):
-            self._known.clear()
-        for kind in CLUSTER_KINDS:
-            for resource in world.custom[kind.key].of(namespace):
-                key = Key(kind.key, namespace, resource.metadata.name)
-                if secret in self._referenced_secrets(key, resource) or _accepted_spec_references(
-                    key, resource, world, secret
-                ):
-                    yield key
-
-    def _referenced_secrets(self, key: Key, resource: CustomResource) -> frozenset[str]:
-        if resource.spec is None:
-            return frozenset()
-        known = self._known.get(key)
-        if known is None or known[0] is not resource:
-            hub: ElasticsearchClusterSpec = resource.hub
-            # a user of 2017 brings his certificates by this name
-            known = self._known[key] = (resource, frozenset({*referenced_secrets(hub), f"es-certs-{key.name}"}))
-        return known[1]
+def _secret_references(key: Key, resource: CustomResource) -> frozenset[str]:
+    legacy_certificates = f"es-certs-{key.name}"  # users of the legacy API provide their certificates under this name
+    return frozenset(() if resource.spec is None else (*referenced_secrets(resource.hub), legacy_certificates))
 
 
 def _accepted_spec_references(key: Key, submitted: CustomResource, world: World, secret: str) -> bool:
@@ -76,4 +60,4 @@ def _accepted_spec_references(key: Key, submitted: CustomResource, world: World,
     return in_effect is not None and in_effect is not submitted and secret in referenced_secrets(in_effect.hub)
 
 
-_SECRET_INDEX = SecretIndex()
+_REFERENCES = PerResourceCache(_secret_references)

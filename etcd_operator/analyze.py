@@ -21,75 +21,66 @@ from etcd_operator.objects.cluster import ClusterObjects
 from etcd_operator.observation.calls import ConfirmNothingLeft, PromoteMember, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
-from etcd_operator.rules.auth import sync_auth, validate_auth, warn_operator_denied
-from etcd_operator.rules.backup import describe_snapshot, drill_steps, snapshot_steps
+from etcd_operator.rules import (
+    auth,
+    backup,
+    health,
+    maintenance,
+    recovery,
+    remediation,
+    restore_progress,
+    rollout,
+    scaling,
+    secrets,
+    state,
+    status,
+    storage,
+    tls,
+    upgrade,
+    validation,
+)
 from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
-from etcd_operator.rules.health import await_members, await_quorum, paused, steady_state
-from etcd_operator.rules.maintenance import defragment, reclaim_space, space_metrics, warn_no_space
-from etcd_operator.rules.recovery import recover_quorum
-from etcd_operator.rules.remediation import (
-    remove_unstarted_unmanaged_member,
-    replace_corrupt_member,
-    replace_lost_member,
-    track_unmanaged_members,
-    warn_unmanaged_members,
-    warn_volume_full,
-)
 from etcd_operator.rules.restore import clean_up_old_data, restore
-from etcd_operator.rules.restore_progress import without_retained_restore
-from etcd_operator.rules.rollout import replace_stuck_pods, rolling_restart
-from etcd_operator.rules.scaling import (
-    add_member,
-    delete_unused_pvcs,
-    promote_learner,
-    scale_down,
-    start_joining_member,
-)
-from etcd_operator.rules.secrets import set_secret_owners
-from etcd_operator.rules.state import (
-    desired_replicas,
-    next_record,
-    replicas_to_confirm,
-    with_pending_promotions,
-    with_pending_removals,
-)
-from etcd_operator.rules.status import build_conditions, build_status
-from etcd_operator.rules.storage import (
-    expand_pvcs,
-    immutable_fields_differ,
-    recreate_stateful_set,
-    recreate_unbound_pvcs,
-    warn_expansion_unsupported,
-)
-from etcd_operator.rules.tls import (
-    TLS_VALIDATIONS,
-    await_ca_rotation,
-    await_certificates,
-    certificate_steps,
-    renew_despite_invalid_spec,
-)
-from etcd_operator.rules.upgrade import cancel_downgrade, change_minor_version, target_release
-from etcd_operator.rules.validation import VALIDATIONS
 
 WARNING_RULES = (
-    warn_operator_denied,
-    warn_no_space,
-    warn_volume_full,
-    warn_expansion_unsupported,
-    warn_unmanaged_members,
+    auth.warn_operator_denied,
+    maintenance.warn_no_space,
+    remediation.warn_volume_full,
+    storage.warn_expansion_unsupported,
+    remediation.warn_unmanaged_members,
 )
 """What is said beside what is done."""
-CONCURRENT_RULES = (track_unmanaged_members, sync_auth, set_secret_owners, expand_pvcs)
+CONCURRENT_RULES = (remediation.track_unmanaged_members, auth.sync_auth, secrets.set_secret_owners, storage.expand_pvcs)
 """Rules that wait for no other, and that no other waits for. Their calls come last: a wish that the API server or etcd
 refuses, again and again, must not keep a member from being replaced. Volumes are the last of them: a quota of storage
 may not let them grow for months, and nobody's password may wait for that."""
 RULES = (
-    delete_stuck_pods, await_certificates, restore, recover_quorum, bootstrap, await_quorum, replace_corrupt_member,
-    reclaim_space, replace_lost_member, remove_unstarted_unmanaged_member, replace_stuck_pods, start_joining_member,
-    promote_learner, add_member, scale_down, delete_unused_pvcs, recreate_stateful_set, cancel_downgrade,
-    rolling_restart, await_ca_rotation, change_minor_version, defragment, await_members, clean_up_old_data,
-    steady_state,
-)  # fmt: skip
+    delete_stuck_pods,
+    tls.await_certificates,
+    restore,
+    recovery.recover_quorum,
+    bootstrap,
+    health.await_quorum,
+    remediation.replace_corrupt_member,
+    maintenance.reclaim_space,
+    remediation.replace_lost_member,
+    remediation.remove_unstarted_unmanaged_member,
+    rollout.replace_stuck_pods,
+    scaling.start_joining_member,
+    scaling.promote_learner,
+    scaling.add_member,
+    scaling.scale_down,
+    scaling.delete_unused_pvcs,
+    storage.recreate_stateful_set,
+    upgrade.cancel_downgrade,
+    rollout.rolling_restart,
+    tls.await_ca_rotation,
+    upgrade.change_minor_version,
+    maintenance.defragment,
+    health.await_members,
+    clean_up_old_data,
+    health.steady_state,
+)
 
 REMEDIATION_REASONS = frozenset({"Replacing", "Joining"})
 """What goes on also while the API server refuses the StatefulSet: pods and their number are then as they were, which is
@@ -98,40 +89,40 @@ all that a member needs who takes the place of a lost one."""
 
 def analyze(observed: Observation) -> Plan:
     """The next safe steps for one cluster. Pure. Raises Refused for a new cluster whose spec is invalid."""
-    if (blocked := paused(observed)) is not None:
+    if (blocked := health.paused(observed)) is not None:
         return _with_status(observed, blocked)
     try:
-        for check in (*VALIDATIONS, *TLS_VALIDATIONS, validate_auth):
+        for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth):
             check(observed)
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
     if (blocked := await_garbage_collection(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
-    if (recreation := recreate_unbound_pvcs(observed)) is not None:
+    if (recreation := storage.recreate_unbound_pvcs(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
-    release = target_release(observed)
+    release = upgrade.target_release(observed)
     concurrent = [plan for rule in CONCURRENT_RULES if (plan := rule(observed)) is not None]
     outcome = next(plan for rule in RULES if (plan := rule(observed)) is not None)
-    record = next_record(observed)
+    record = state.next_record(observed)
     if record.existing:
-        recovery = without_retained_restore(observed, record.recovery, release.version)
-        record = msgspec.structs.replace(record, version=str(release.version), image=release.image, recovery=recovery)
-        record = with_pending_promotions(
+        history = restore_progress.without_retained_restore(observed, record.recovery, release.version)
+        record = msgspec.structs.replace(record, version=str(release.version), image=release.image, recovery=history)
+        record = state.with_pending_promotions(
             record, (s.action.pod for s in outcome.steps if isinstance(s.action, PromoteMember))
         )
-        record = with_pending_removals(
+        record = state.with_pending_removals(
             record, [s.action.pod for s in outcome.steps if isinstance(s.action, RemoveMember)]
         )
     applies = _apply_steps(
         observed,
-        ClusterObjects(observed, record, desired_replicas(observed), release.version, release.image),
+        ClusterObjects(observed, record, state.desired_replicas(observed), release.version, release.image),
         release.why,
     )
-    calls = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
-    noted = [step for entry in concurrent for step in entry.steps if step not in calls]
+    late = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
+    noted = [step for entry in concurrent for step in entry.steps if step not in late]
     heals = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)
     next_steps = remediation_steps(outcome) if heals else outcome.steps
-    steps = (*applies, *noted, *next_steps, *snapshot_steps(observed), *drill_steps(observed), *calls)
+    steps = (*applies, *noted, *next_steps, *backup.snapshot_steps(observed), *backup.drill_steps(observed), *late)
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
     warnings = (release.blocked_by, *(notice(observed) for notice in WARNING_RULES))
     more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
@@ -141,11 +132,16 @@ def analyze(observed: Observation) -> Plan:
 
 def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
     """Renew certificates and report how the members are. Raises Refused for a cluster that does not exist yet."""
-    renewal = renew_despite_invalid_spec(observed)
+    renewal = tls.renew_despite_invalid_spec(observed)
     if observed.stateful_set is None and not observed.pods:
         return refused_with_steps(refused, renewal)
-    health = bootstrap(observed) or await_quorum(observed) or await_members(observed) or steady_state(observed)
-    plan = _with_status(observed, merge_plans([renewal or Plan(), health]))
+    outcome = (
+        bootstrap(observed)
+        or health.await_quorum(observed)
+        or health.await_members(observed)
+        or health.steady_state(observed)
+    )
+    plan = _with_status(observed, merge_plans([renewal or Plan(), outcome]))
     blocked = Condition("Progressing", "False", refused.reason.code, refused.reason.message)
     conditions = tuple(blocked if c.type == blocked.type else c for c in plan.conditions)
     return with_rejection(refused.reason, msgspec.structs.replace(plan, conditions=conditions), refused.requeue_after)
@@ -158,16 +154,16 @@ def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tu
     somebody took the list away; a first look that was cut off half way must not look like that.
     """
     members, *rest = objects
-    if immutable_fields_differ(observed):  # the API server would refuse it: renew_stateful_set comes first
+    if storage.immutable_fields_differ(observed):  # the API server would refuse it: renew_stateful_set comes first
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
     first = observed.stateful_set is None
     why = _CREATED if first else why or "brought in line with the resource"
     starts_over = observed.is_new and observed.was_available  # the caches may not have heard of an import yet
     return (
         *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
-        *certificate_steps(observed),
+        *tls.certificate_steps(observed),
         Step(Apply(members), _CREATED if first else "the member list changed", alone=True, quiet=not first),
-        *(Step(Apply(manifest, replicas_to_confirm(observed, manifest)), why) for manifest in rest),
+        *(Step(Apply(manifest, state.replicas_to_confirm(observed, manifest)), why) for manifest in rest),
     )
 
 
@@ -183,9 +179,9 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
     watched = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
     return msgspec.structs.replace(
         plan,
-        conditions=build_conditions(observed, plan),
-        status=build_status(observed, plan),
-        events=plan.events + snapshot_events(observed.snapshots, describe_snapshot),
-        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **space_metrics(observed)},
+        conditions=status.build_conditions(observed, plan),
+        status=status.build_status(observed, plan),
+        events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
+        metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
         requeue_after=plan.requeue_after if watched or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )

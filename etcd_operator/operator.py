@@ -6,24 +6,12 @@ from functools import partial
 from typing import Any
 
 from common.control.key import owner_key
+from common.control.metrics import CLUSTER_METRICS
 from common.control.operator import Operator, Reconciler, Reconcilers
 from common.kube import informer
+from common.kube import resource as kinds
 from common.kube.informer import Watch
 from common.kube.objects import Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.kube.resource import (
-    CERTIFICATE,
-    CONFIG_MAP,
-    CRD,
-    CRON_JOB,
-    DISRUPTION_BUDGET,
-    JOB,
-    POD,
-    POD_MONITOR,
-    PVC,
-    SECRET,
-    SERVICE,
-    STATEFUL_SET,
-)
 from common.resources.kind import CustomResource
 from common.workload.names import MANAGED_BY
 from etcd_operator.act.cluster import act
@@ -41,9 +29,13 @@ from etcd_operator.controllers import restore as restores
 from etcd_operator.objects.names import OPERATOR as NAME
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, stateful_objects
+from etcd_operator.rules.maintenance import SPACE_METRIC_HELP
 from etcd_operator.watches import affected
 
+CLUSTER_METRICS.add_gauges(SPACE_METRIC_HELP)
+
 MANAGED_SELECTOR = f"{MANAGED_BY}={NAME}"
+_OPTIONAL_KINDS = (kinds.POD_MONITOR, kinds.CERTIFICATE)
 _STATUS_CONVERTERS = {
     coreos_v1beta1.KIND.key: coreos_v1beta1.shape_status,
     coreos_v1beta2.KIND.key: coreos_v1beta2.shape_status,
@@ -69,16 +61,16 @@ OPERATOR = Operator(
     name=NAME,
     kinds=ROLES.kinds,
     watches=(
-        Watch(STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
-        Watch(POD, Pod, MANAGED_SELECTOR, owner_key),
-        Watch(PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
-        Watch(CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(JOB, Job, MANAGED_SELECTOR, owner_key),
-        Watch(CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
-        Watch(SECRET, Object, key_of=owner_key, only_metadata=True),
-        Watch(CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, (POD_MONITOR, CERTIFICATE))),
+        Watch(kinds.STATEFUL_SET, StatefulSet, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.POD, Pod, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.PVC, PersistentVolumeClaim, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CONFIG_MAP, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.SERVICE, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.SECRET, Object, key_of=owner_key, only_metadata=True),
+        Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,

@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.control.key import Key
-from common.control.operator import World
+from common.control.operator import PerResourceCache, World
 from common.kube.resource import CRD, JOB, POD, SECRET, SERVICE, Resource
 from common.resources.kind import CustomResource
 from common.snapshot.observation import ON_DEMAND_LABEL
@@ -20,33 +20,27 @@ from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
 from etcd_operator.observation.auth import desired_auth
 from etcd_operator.observation.tls import desired_tls_config
 from etcd_operator.observe.cluster import POD_MONITOR_CRD
-from etcd_operator.observe.resources import CLUSTER_KINDS, cluster_keys
+from etcd_operator.observe.resources import cluster_keys
 from etcd_operator.observe.restore import RESTORE_KINDS
 from etcd_operator.observe.tls import CERTIFICATE_CRD
 
 
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
     """Their keys."""
-    name = (new or old).metadata.name
+    meta = (new or old).metadata
+    namespace, name, changed = meta.namespace, meta.name, old is not None and new is not None
     if resource == CRD:
-        return (
-            cluster_keys(world) if name in (POD_MONITOR_CRD, CERTIFICATE_CRD) and (old is None or new is None) else ()
-        )
+        return cluster_keys(world) if name in (POD_MONITOR_CRD, CERTIFICATE_CRD) and not changed else ()
     if resource == SECRET:
-        namespace, changed = (new or old).metadata.namespace, old is not None and new is not None
-        resource_name = pending_resource_keys(world, (v1_snapshot.KIND, *RESTORE_KINDS), namespace)
-        return (
-            *resource_name,
-            *_rejected_backups(world, namespace),
-            *_SECRET_INDEX.clusters_referencing(world, namespace, name, changed=changed),
-        )
+        pending = pending_resource_keys(world, (v1_snapshot.KIND, *RESTORE_KINDS), namespace)
+        clusters = _clusters_referencing(world, namespace, name, changed=changed)
+        return (*pending, *_rejected_backups(world, namespace), *clusters)
     if resource == SERVICE and new is None:
-        namespace = old.metadata.namespace
         return [k for k in cluster_keys(world) if k.namespace == namespace and name in (k.name, f"{k.name}-client")]
-    if resource in (JOB, POD) and (resource_name := (new or old).metadata.labels.get(ON_DEMAND_LABEL)):
-        return [Key(v1_snapshot.KIND.key, (new or old).metadata.namespace, resource_name)]
-    if resource in (JOB, POD) and (resource_name := (new or old).metadata.labels.get(RESTORE_NAME_LABEL)):
-        return [Key(kind.key, (new or old).metadata.namespace, resource_name) for kind in RESTORE_KINDS]
+    if resource in (JOB, POD) and (snapshot := meta.labels.get(ON_DEMAND_LABEL)):
+        return [Key(v1_snapshot.KIND.key, namespace, snapshot)]
+    if resource in (JOB, POD) and (restore := meta.labels.get(RESTORE_NAME_LABEL)):
+        return [Key(kind.key, namespace, restore) for kind in RESTORE_KINDS]
     return ()
 
 
@@ -66,40 +60,20 @@ class SecretReferences(Struct, frozen=True):
     """Without which its pods do not start; those too."""
 
 
-class SecretIndex:
-    """Which Secrets clusters name, worked out once for each state of each: every event of every Secret asks."""
-
-    def __init__(self) -> None:
-        self._known: dict[Key, tuple[CustomResource, SecretReferences]] = {}
-
-    def clusters_referencing(self, world: World, namespace: str, secret: str, *, changed: bool) -> Iterator[Key]:
-        """Clusters that look again when this Secret comes or goes, or when it has `changed`."""
-        if len(self._known) > 2 * sum(len(world.custom[kind.key]) for kind in CLUSTER_KINDS):
-            self._known.clear()
-        for key in cluster_keys(world):
-            if key.namespace == namespace:
-                references = self._of(world, key)
-                if secret in (references.read if changed else references.all_names):
-                    yield key
-
-    def _of(self, world: World, key: Key) -> SecretReferences:
-        resource = world.resource(key)
-        if resource is None:
-            return _NO_REFERENCES
-        known = self._known.get(key)
-        if known is None or known[0] is not resource:
-            known = self._known[key] = (resource, secret_references(key, resource))
-        return known[1]
-
-
-_NO_REFERENCES = SecretReferences()
+def _clusters_referencing(world: World, namespace: str, secret: str, *, changed: bool) -> Iterator[Key]:
+    """Return the clusters to reconcile when this Secret is created or deleted, or when it has `changed`."""
+    for key in cluster_keys(world):
+        if key.namespace == namespace and (resource := world.resource(key)) is not None:
+            references = _REFERENCES.get(key, resource, world)
+            if secret in (references.read if changed else references.all_names):
+                yield key
 
 
 def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
     """What one cluster names."""
     spec = spec_of(resource)
     if spec is None:
-        return _NO_REFERENCES
+        return SecretReferences()
     passwords = desired_auth(key.name, spec.auth).users.values() if spec.auth is not None else ()
     read = {
         *desired_tls_config(key.name, spec.tls).secrets,
@@ -110,4 +84,4 @@ def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
     )
 
 
-_SECRET_INDEX = SecretIndex()
+_REFERENCES = PerResourceCache(secret_references)

@@ -9,22 +9,10 @@ from typing import Any
 from common.control.key import Key, owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, World
 from common.kube import informer
+from common.kube import resource as kinds
 from common.kube.informer import Watch
 from common.kube.objects import Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
-from common.kube.resource import (
-    CONFIG_MAP,
-    CRON_JOB,
-    JOB,
-    NAMESPACE,
-    POD,
-    POD_MONITOR,
-    PVC,
-    SECRET,
-    SERVICE,
-    SERVICE_MONITOR,
-    STATEFUL_SET,
-    Resource,
-)
+from common.kube.resource import Resource
 from common.workload.names import MANAGED_BY
 from prom_operator.api import alertmanager, thanos_ruler, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
@@ -45,18 +33,8 @@ from prom_operator.controllers.thanos_ruler.observe import observe as observe_ru
 from prom_operator.server import names
 from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
+from prom_operator.server.observe import views
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.views import (
-    REFERENCED_CONFIG_MAP,
-    REFERENCED_SECRET,
-    AlertmanagerConfigView,
-    PodMonitorView,
-    ProbeView,
-    PrometheusRuleView,
-    ReferencedView,
-    ScrapeConfigView,
-    ServiceMonitorView,
-)
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -72,23 +50,23 @@ def _owned(resource: Resource, view: type[Any]) -> Watch[Any]:
 
 
 WATCHES: tuple[Watch[Any], ...] = (
-    Watch(STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
-    Watch(POD, Pod, label_selector=_MANAGED, key_of=workload_owner),
-    _owned(JOB, Job),
-    _owned(CRON_JOB, RawObject),
-    Watch(PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
-    _owned(SECRET, RawObject),
-    _owned(CONFIG_MAP, RawObject),
-    _owned(SERVICE, RawObject),
-    Watch(SERVICE_MONITOR, ServiceMonitorView, key_of=_namespace),
-    Watch(POD_MONITOR, PodMonitorView, key_of=_namespace),
-    Watch(PROBE, ProbeView, key_of=_namespace),
-    Watch(SCRAPE_CONFIG, ScrapeConfigView, key_of=_namespace),
-    Watch(PROMETHEUS_RULE, PrometheusRuleView, key_of=_namespace),
-    Watch(V1ALPHA1.resource, AlertmanagerConfigView, key_of=_namespace),
-    Watch(NAMESPACE, Object, only_metadata=True, fallback=informer.fallback_namespaces),
-    Watch(REFERENCED_SECRET, ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
-    Watch(REFERENCED_CONFIG_MAP, ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
+    Watch(kinds.STATEFUL_SET, StatefulSet, label_selector=_MANAGED, key_of=workload_owner),
+    Watch(kinds.POD, Pod, label_selector=_MANAGED, key_of=workload_owner),
+    _owned(kinds.JOB, Job),
+    _owned(kinds.CRON_JOB, RawObject),
+    Watch(kinds.PVC, PersistentVolumeClaim, label_selector=_MANAGED, key_of=workload_owner),
+    _owned(kinds.SECRET, RawObject),
+    _owned(kinds.CONFIG_MAP, RawObject),
+    _owned(kinds.SERVICE, RawObject),
+    Watch(kinds.SERVICE_MONITOR, views.ServiceMonitorView, key_of=_namespace),
+    Watch(kinds.POD_MONITOR, views.PodMonitorView, key_of=_namespace),
+    Watch(PROBE, views.ProbeView, key_of=_namespace),
+    Watch(SCRAPE_CONFIG, views.ScrapeConfigView, key_of=_namespace),
+    Watch(PROMETHEUS_RULE, views.PrometheusRuleView, key_of=_namespace),
+    Watch(V1ALPHA1.resource, views.AlertmanagerConfigView, key_of=_namespace),
+    Watch(kinds.NAMESPACE, Object, only_metadata=True, fallback=informer.fallback_namespaces),
+    Watch(views.REFERENCED_SECRET, views.ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
+    Watch(views.REFERENCED_CONFIG_MAP, views.ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
 )
 
 
@@ -101,17 +79,11 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         yield from affected_alertmanagers(resource, old, new, world)
         yield from affected_rulers(resource, old, new, world)
 
+    server_act = partial(act, cache=cache)
     roles = Reconcilers(
-        Reconciler(
-            (names.SERVER.kind, names.AGENT.kind), partial(observe, cache=cache), analyze, partial(act, cache=cache)
-        ),
-        Reconciler(
-            (alertmanager.KIND,),
-            partial(observe_alertmanager, cache=cache),
-            analyze_alertmanager,
-            partial(act, cache=cache),
-        ),
-        Reconciler((thanos_ruler.KIND,), partial(observe_ruler, cache=cache), analyze_ruler, partial(act, cache=cache)),
+        Reconciler((names.SERVER.kind, names.AGENT.kind), partial(observe, cache=cache), analyze, server_act),
+        Reconciler((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager, server_act),
+        Reconciler((thanos_ruler.KIND,), partial(observe_ruler, cache=cache), analyze_ruler, server_act),
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
+from typing import Any, TypeVar
 
 from common.control.key import Key, owner_key
 from common.control.operator import World
@@ -17,35 +17,30 @@ from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.shared import LabelSelector
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import CommonSpec
-from prom_operator.controllers.alertmanager import names as alertmanager_names
-from prom_operator.controllers.thanos_ruler import names as ruler_names
-from prom_operator.server.names import BY_KIND
-from prom_operator.server.observation.selectors import SELECTABLE_KINDS, is_selectable, matches, selectors_for
+from prom_operator.server.names import ALERTMANAGER, BY_KIND, RULER
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS, is_selectable, matches, selectors_for, selects
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView, effective_resources
 
+Spec = TypeVar("Spec")
 Selectors = tuple[Key, LabelSelector | None, LabelSelector | None]
 """A resource that selects others: by their labels, and by those of their namespaces."""
-_KIND_BY_APPLICATION = {
-    **{names.application: key for key, names in BY_KIND.items()},
-    alertmanager_names.APPLICATION: alertmanager.KIND.key,
-    ruler_names.APPLICATION: thanos_ruler.KIND.key,
-}
+_KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*BY_KIND.values(), ALERTMANAGER, RULER)}
 
 
 def affected_prometheuses(resource: Resource, old: Any, new: Any, world: World, cache: ReferenceCache) -> Iterable[Key]:
     """Their keys. A change of no consequence affects none (prometheus-operator #7873: any ConfigMap woke it up)."""
     if is_selectable(resource):
-        selectors = [(key, *selectors_for(resource, spec)) for key, spec in _prometheuses(world)]
+        selectors = [(key, *selectors_for(resource, spec)) for key, spec in _specs(world, CommonSpec, *BY_KIND)]
         return keys_selecting(old, new, world, selectors)
     if resource == NAMESPACE:
         within = [
             (key, [selectors_for(item.resource, spec)[1] for item in SELECTABLE_KINDS])
-            for key, spec in _prometheuses(world)
+            for key, spec in _specs(world, CommonSpec, *BY_KIND)
         ]
         return keys_selecting_namespaces(old, new, within)
     if resource == SERVICE:
-        keys = [key for key, _ in _prometheuses(world)]
+        keys = [key for key, _ in _specs(world, CommonSpec, *BY_KIND)]
         return [
             key
             for kind, names in BY_KIND.items()
@@ -59,11 +54,9 @@ def affected_prometheuses(resource: Resource, old: Any, new: Any, world: World, 
     return ()
 
 
-def _prometheuses(world: World) -> Iterator[tuple[Key, CommonSpec]]:
-    for kind in BY_KIND:
-        for key, item in effective_resources(kind, world):
-            if isinstance(item.spec, CommonSpec):
-                yield key, item.spec
+def _specs(world: World, spec_type: type[Spec], *kinds: str) -> list[tuple[Key, Spec]]:
+    found = (entry for kind in kinds for entry in effective_resources(kind, world))
+    return [(key, item.spec) for key, item in found if isinstance(item.spec, spec_type)]
 
 
 def keys_selecting(
@@ -78,10 +71,8 @@ def keys_selecting(
     namespace_labels = namespace_object.metadata.labels if namespace_object is not None else {}
     keys = []
     for key, selector, namespaces in selectors:
-        if selector is None:
-            continue
         inside = key.namespace == namespace if namespaces is None else matches(namespaces, namespace_labels)
-        if inside and any(matches(selector, state.metadata.labels) for state in states):
+        if inside and any(selects(selector, state.metadata.labels) for state in states):
             keys.append(key)
     return keys
 
@@ -106,21 +97,15 @@ def keys_sharing_service(old: Object | None, new: Object | None, service: str, k
 
 def affected_alertmanagers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
     """Their keys. What they refer to is tracked by the ReferenceCache."""
-    found = list(_alertmanagers(world))
+    found = _specs(world, AlertmanagerSpec, alertmanager.KIND.key)
     if resource == V1ALPHA1.resource:
         selectors = [(k, s.alertmanager_config_selector, s.alertmanager_config_namespace_selector) for k, s in found]
         return {*keys_selecting(old, new, world, selectors), *_keys_with_base_config((new or old).metadata, found)}
     if resource == NAMESPACE:
         return keys_selecting_namespaces(old, new, [(k, [s.alertmanager_config_namespace_selector]) for k, s in found])
     if resource == SERVICE:
-        return keys_sharing_service(old, new, alertmanager_names.GOVERNING_SERVICE, [key for key, _ in found])
+        return keys_sharing_service(old, new, ALERTMANAGER.governing_service, [key for key, _ in found])
     return ()
-
-
-def _alertmanagers(world: World) -> Iterator[tuple[Key, AlertmanagerSpec]]:
-    for key, item in effective_resources(alertmanager.KIND.key, world):
-        if isinstance(item.spec, AlertmanagerSpec):
-            yield key, item.spec
 
 
 def _keys_with_base_config(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpec]]) -> Iterator[Key]:
@@ -140,15 +125,11 @@ def workload_owner(observed: Object) -> Key | None:
 
 def affected_rulers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
     """Their keys. What they refer to is tracked by the ReferenceCache."""
-    found = [
-        (key, item.spec)
-        for key, item in effective_resources(thanos_ruler.KIND.key, world)
-        if isinstance(item.spec, ThanosRulerSpec)
-    ]
+    found = _specs(world, ThanosRulerSpec, thanos_ruler.KIND.key)
     if resource == PROMETHEUS_RULE:
         return keys_selecting(old, new, world, [(k, s.rule_selector, s.rule_namespace_selector) for k, s in found])
     if resource == NAMESPACE:
         return keys_selecting_namespaces(old, new, [(k, [s.rule_namespace_selector]) for k, s in found])
     if resource == SERVICE:
-        return keys_sharing_service(old, new, ruler_names.GOVERNING_SERVICE, [key for key, _ in found])
+        return keys_sharing_service(old, new, RULER.governing_service, [key for key, _ in found])
     return ()

@@ -112,16 +112,18 @@ class Executor:
                     self._on_skipped(key, refused)
                     return False
             case Delete() as delete:
-                if delete.successor is not None:
-                    await dry_run_create(self._client, delete.successor, self._operator.name)
-                return await self._client.delete(
-                    resource_of({"apiVersion": delete.api_version, "kind": delete.kind}),
-                    delete.namespace,
-                    delete.name,
-                    uid=delete.uid,
-                    resource_version=delete.resource_version,
-                    propagation=delete.propagation,
-                )
+                return await execute_delete(self._client, delete, self._operator.name)
             case Call() as call:
                 await self._operator.act(call, key, self._world, self._client)
                 return True
+
+
+async def execute_delete(client: Client, delete: Delete, field_manager: str) -> bool:
+    """Delete an object, after a dry run has shown that the API server accepts its successor."""
+    if delete.successor is not None:
+        await dry_run_create(client, delete.successor, field_manager)
+    resource = resource_of({"apiVersion": delete.api_version, "kind": delete.kind})
+    namespace, name, version = delete.namespace, delete.name, delete.resource_version
+    return await client.delete(
+        resource, namespace, name, uid=delete.uid, resource_version=version, propagation=delete.propagation
+    )

@@ -38,10 +38,6 @@ _CLUSTER_METRIC_HELP = {
     "snapshot_last_success_timestamp_seconds": "When the last good snapshot was taken.",
     "snapshot_age_seconds": "Age of the last good snapshot.",
     "snapshot_size_bytes": "Size of the last good snapshot.",
-    "etcd_alarms_nospace": "Members that raised the alarm NOSPACE.",
-    "etcd_alarms_corrupt": "Members that raised the alarm CORRUPT.",
-    "etcd_database_bytes": "Size of the largest member's database.",
-    "etcd_database_in_use_bytes": "Part of it that holds something.",
 }
 _AGE_OF = {"snapshot_age_seconds": "snapshot_last_success_timestamp_seconds"}
 """Ages grow while nothing happens, so they are counted when somebody asks."""
@@ -52,6 +48,11 @@ class ClusterMetrics(Collector):
 
     def __init__(self) -> None:
         self._known: dict[tuple[str, str, str], Mapping[str, float]] = {}
+        self._help = dict(_CLUSTER_METRIC_HELP)
+
+    def add_gauges(self, help_by_name: Mapping[str, str]) -> None:
+        """Also export these entries of `Plan.metrics`, with the prefix `triad_`."""
+        self._help.update(help_by_name)
 
     def update(self, key: tuple[str, str, str], metrics: Mapping[str, float]) -> None:
         """The figures of a cluster from now on; none takes it out."""
@@ -63,7 +64,7 @@ class ClusterMetrics(Collector):
     def collect(self) -> Iterator[GaugeMetricFamily]:
         """One family for each figure that some cluster has."""
         now = time.time()
-        for name, help_ in _CLUSTER_METRIC_HELP.items():
+        for name, help_ in self._help.items():
             family = GaugeMetricFamily(f"triad_{name}", help_, labels=["kind", "namespace", "name"])
             for key, metrics in list(self._known.items()):
                 value = metrics.get(_AGE_OF.get(name, name))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Generic, TypeVar
 
 from common.control import accepted_spec
 from common.control.key import Key
@@ -12,12 +12,14 @@ from common.control.plan import Call, Plan
 from common.kube.client import Client
 from common.kube.informer import Watch
 from common.kube.lookup import Lookup
-from common.kube.objects import Object
-from common.kube.resource import Resource
+from common.kube.objects import Object, Secret
+from common.kube.resource import SECRET, Resource
 from common.kube.secrets import SecretCache
 from common.kube.store import Store
 from common.resources.kind import CustomResource, Kind
 from common.workload.registry import Registry
+
+T = TypeVar("T")
 
 
 class World:
@@ -60,6 +62,17 @@ class World:
     def owned(self, key: Key, resource: Resource) -> list[Any]:
         """The objects of one cluster, sorted by name."""
         return self.stores[resource].of(key)
+
+    def remember(self, resource: Resource, response: bytes) -> None:
+        """Cache the response to a write, so that the next reconcile sees it before the watch reports it."""
+        store = self.store(resource)
+        if store.decode is not None:
+            store.put(store.decode(response))
+
+    async def secret(self, namespace: str, name: str) -> Secret | None:
+        """Return a watched Secret with its values; None if it does not exist or there is no cluster."""
+        found = self.store(SECRET).get(namespace, name)
+        return None if found is None or self.secrets is None else await self.secrets.read(found.metadata)
 
     def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:
         """Who looks again at news of a resource: itself, and those of its name, which may wait for it to go."""
@@ -191,3 +204,20 @@ def oldest_resource(
         return None
     _, key, resource = min(found, key=lambda f: f[:2])
     return key, resource
+
+
+class PerResourceCache(Generic[T]):
+    """Computes a value once for each state of a resource, for watch handlers that need it on every event."""
+
+    def __init__(self, compute: Callable[[Key, CustomResource], T]) -> None:
+        self._compute = compute
+        self._known: dict[Key, tuple[CustomResource, T]] = {}
+
+    def get(self, key: Key, resource: CustomResource, world: World) -> T:
+        """Return the value for this state of the resource."""
+        known = self._known.get(key)
+        if known is None or known[0] is not resource:
+            if len(self._known) > 2 * sum(map(len, world.custom.values())):  # forget deleted resources
+                self._known.clear()
+            known = self._known[key] = (resource, self._compute(key, resource))
+        return known[1]

@@ -100,7 +100,7 @@ class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
     """Seconds until the next look, if nothing happens before; None where every change arrives by a watch."""
     events: tuple[Event, ...] = ()
     metrics: Mapping[str, float] = msgspec.field(default_factory=dict)
-    """What metrics show of this cluster, by their names without `triad_`; metrics.FIGURES has them all."""
+    """The cluster's gauges, named without `triad_`. Only those that metrics.CLUSTER_METRICS knows are exported."""
     refused: bool = False
     """True where only a person can go on; the first reason says what to do."""
     provisional: bool = False

@@ -43,7 +43,7 @@ class ClientConfig(msgspec.Struct, kw_only=True):
     _token_read: float = -TOKEN_REFRESH_SECONDS
 
     def __repr__(self) -> str:
-        return f"Access({self.server!r})"  # keeps credentials out of logs and tracebacks
+        return f"ClientConfig({self.server!r})"  # keeps credentials out of logs and tracebacks
 
     def headers(self) -> dict[str, str]:
         """Return the authentication headers. A token file is reread periodically, because the kubelet rotates it."""

@@ -1,14 +1,18 @@
-"""Shared parts of manifests: owner references, PodDisruptionBudgets and security contexts."""
+"""Shared parts of manifests: owner references, PodDisruptionBudgets, security contexts and JSON annotations."""
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Mapping
-from typing import Any
+from typing import Any, TypeVar
 
 import msgspec
 
 from common.kube.objects import ObjectMeta
 from common.kube.resource import Resource
+
+T = TypeVar("T")
+DIGEST_LENGTH = 16  # hexadecimal digits
 
 
 def owner_reference(resource: Resource, meta: ObjectMeta) -> dict[str, Any]:
@@ -79,3 +83,16 @@ def to_unstructured(value: Any) -> Any:
     By way of the text, since msgspec.to_builtins leaves tuples as they are, and a tuple equals no list.
     """
     return value if type(value) is str else msgspec.json.decode(msgspec.json.encode(value))
+
+
+def json_digest(value: Any) -> str:
+    """Return a short hash of a value, whatever the order of its keys. It is stored, so it must never change."""
+    return hashlib.sha256(msgspec.json.encode(value, order="sorted")).hexdigest()[:DIGEST_LENGTH]
+
+
+def decode_or(text: str | bytes, default: T) -> T:
+    """Decode stored JSON as the type of `default`, or return `default` if the text is empty or invalid."""
+    try:
+        return msgspec.json.decode(text, type=type(default))
+    except msgspec.MsgspecError:
+        return default

@@ -5,6 +5,8 @@ When to ask, and for which first, each operator decides. Source: Kubernetes, "Ex
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 import msgspec
 
 from common.kube.client import Client
@@ -12,6 +14,7 @@ from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim
 from common.kube.resource import PVC, STORAGE_CLASS
 from common.kube.store import Store
+from common.workload.pvc import ObservedPVC
 
 
 class StorageClass(Object, rename="camel", kw_only=True):
@@ -31,6 +34,12 @@ async def allows_expansion(storage_class: str, lookup: Lookup | None) -> bool | 
     except LookupForbidden:
         return None
     return found is not None and found.allow_volume_expansion
+
+
+async def can_expand_to(desired: int | None, pvcs: Iterable[ObservedPVC], lookup: Lookup | None) -> bool | None:
+    """Whether the StorageClass of the first PVC below `desired` bytes allows expansion; None if there is none."""
+    small = next((pvc for pvc in pvcs if desired is not None and pvc.requested < desired), None)
+    return None if small is None else await allows_expansion(small.storage_class, lookup)
 
 
 async def expand_pvc(

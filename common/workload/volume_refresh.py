@@ -8,6 +8,8 @@ a little later.
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from msgspec import Struct
 
 REFRESH_DELAYS_SECONDS = (0.0, 5.0)  # seconds after the files were written
@@ -42,3 +44,23 @@ def next_refresh(last: VolumeRefresh, digest: str, now: float) -> tuple[VolumeRe
         return None, 0.0
     due = last.at + REFRESH_DELAYS_SECONDS[following] - REFRESH_DELAYS_SECONDS[last.round]
     return VolumeRefresh(digest, following, now), max(0.0, due - now)
+
+
+def schedule_refreshes(
+    pods: Iterable[tuple[str, str, VolumeRefresh]], digest: str, now: float
+) -> tuple[dict[VolumeRefresh, list[tuple[str, str]]], list[float]]:
+    """Group the pods that are due by their next annotation, and return each unfinished pod's seconds until its next.
+
+    A pod is given as its name, its UID and its current annotation. The delay is 0 after its last annotation.
+    """
+    due: dict[VolumeRefresh, list[tuple[str, str]]] = {}
+    delays: list[float] = []
+    for name, uid, last in pods:
+        refresh, seconds = next_refresh(last, digest, now)
+        if refresh is None:
+            continue
+        if seconds <= 0:
+            due.setdefault(refresh, []).append((name, uid))
+            _, seconds = next_refresh(refresh, digest, now)
+        delays.append(seconds)
+    return due, delays

@@ -56,7 +56,7 @@ spec:
             severity: critical
           annotations:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.etcd_cluster }} uses {{ $value | humanizePercentage }} of its storage quota"
-            description: etcd rejects writes when the quota is reached. Delete keys or raise spec.quotaBackend.
+            description: etcd rejects writes when the quota is reached. Delete keys or raise spec.etcd.quotaBackend.
         - alert: etcdNoSpace
           expr: triad_etcd_alarms_nospace > 0
           for: 5m
@@ -64,7 +64,7 @@ spec:
             severity: critical
           annotations:
             summary: "etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a NOSPACE alarm and rejects writes"
-            description: If compaction and defragmentation free too little space, delete keys or raise spec.quotaBackend.
+            description: If compaction and defragmentation free too little space, delete keys or raise spec.etcd.quotaBackend.
         - alert: etcdCorrupt
           expr: triad_etcd_alarms_corrupt > 0
           labels:

@@ -61,7 +61,7 @@ class FileRealmWriter:
         states = {user: secret_version(secret.metadata) for user, secret in by_user.items()}
         data = {file: base64.b64encode(text).decode() for file, text in realm_files(self._realm, hashes).items()}
         manifest = self._secret(call.secret, {USERS_ANNOTATION: realm_digest(self._realm, states)}, data)
-        self._update_cache(await self._client.apply(manifest, OPERATOR))
+        self._world.remember(SECRET, await self._client.apply(manifest, OPERATOR))
 
     async def _generate_password(self, user: str) -> None:
         source = self._realm.users[user].password
@@ -71,7 +71,7 @@ class FileRealmWriter:
             response = await self._client.create(self._secret(source.name, {}, data))
         except Conflict:  # there is one, of which the caches do not know yet
             return
-        self._update_cache(response)
+        self._world.remember(SECRET, response)
         if self._world.secrets is not None:
             self._world.secrets.keep(response)
 
@@ -91,11 +91,6 @@ class FileRealmWriter:
 
     def _secret(self, name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> dict[str, object]:
         return secret_manifest(self._key, self._resource, self._layout, OPAQUE_SECRET_TYPE, name, annotations, data)
-
-    def _update_cache(self, response: bytes) -> None:
-        store = self._world.store(SECRET)
-        if store.decode is not None:
-            store.put(store.decode(response))
 
 
 def _hash_passwords(passwords: Mapping[str, bytes]) -> dict[str, str]:

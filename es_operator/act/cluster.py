@@ -7,10 +7,11 @@ import json
 from contextlib import suppress
 
 from common.certificates.calls import DropAuthority, TlsCall
+from common.control.executor import execute_delete
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Call
-from common.kube.apply import dry_run_create
+from common.control.storage import GrowClaim, orphan_stateful_set
 from common.kube.client import Client as Kubernetes
 from common.kube.client import annotate_pod
 from common.kube.errors import Conflict
@@ -28,14 +29,7 @@ from es_operator.act.tls import certificate_issuer, copy_certificate
 from es_operator.api.v1_restore import KIND as RESTORE
 from es_operator.client.cluster import Client, connect
 from es_operator.objects.names import FILES_ANNOTATION, OPERATOR
-from es_operator.observation import calls
-from es_operator.observation.settings import (
-    ALLOCATION_SETTING,
-    AWARENESS_SETTING,
-    EXCLUDE_SETTING,
-    MINIMUM_MASTERS_SETTING,
-    parse_exclusions,
-)
+from es_operator.observation import calls, settings
 from es_operator.observe.cluster import current_credentials, observe, observe_security
 from es_operator.rules.tls import can_remove_previous_ca
 
@@ -48,9 +42,15 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
         case calls.AskForRestore(manifest=manifest):
             with suppress(Conflict):
                 await kubernetes.create(json.loads(manifest), RESTORE.resource)
-        case calls.RenewStatefulSet() | calls.GiveUpMasters() | calls.KeepVolumes():
-            await _act_on_stateful_set(kubernetes, key, world, call)
-        case calls.GrowClaim(claim=name, uid=uid, size=size):
+        case calls.GiveUpMasters():
+            await abandon_initial_masters(kubernetes, key, world, call)
+        case calls.KeepVolumes():
+            await reset_retention_policy(kubernetes, key, world, call)
+        case calls.RenewStatefulSet(name=name, uid=uid, resource_version=version, successor=successor):
+            delete = orphan_stateful_set(key.namespace, name, uid, version, json.loads(successor or "null"))
+            await execute_delete(kubernetes, delete, OPERATOR)
+            await refresh_cache(STATEFUL_SET, StatefulSet, kubernetes, key, world, name)
+        case GrowClaim(claim=name, uid=uid, size=size):
             await expand_pvc(kubernetes, world.store(PVC), key.namespace, name, uid, size)
         case calls.KeepClaim(claim=name, uid=uid):
             await mark_drained(kubernetes, key, world, name, uid, drained=False)
@@ -87,18 +87,18 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
     """The calls that change nothing but Elasticsearch's own mind."""
     match call:
         case calls.ExcludeFromAllocation(nodes=nodes):
-            current = parse_exclusions((await client.settings()).get(EXCLUDE_SETTING, ""))
-            await client.put_setting(EXCLUDE_SETTING, current.with_drained(nodes))
+            current = settings.parse_exclusions((await client.settings()).get(settings.EXCLUDE_SETTING, ""))
+            await client.put_setting(settings.EXCLUDE_SETTING, current.with_drained(nodes))
         case calls.ExcludeFromVoting(node=node):
             await client.exclude_from_voting(node, min(await node_versions(client)))
         case calls.ClearVotingExclusions():
             await client.clear_voting_exclusions()
         case calls.EnableAllocation(shards=shards):
-            await client.put_setting(ALLOCATION_SETTING, shards)
+            await client.put_setting(settings.ALLOCATION_SETTING, shards)
         case calls.SetAwareness(attribute=attribute):
-            await client.put_setting(AWARENESS_SETTING, attribute)
+            await client.put_setting(settings.AWARENESS_SETTING, attribute)
         case calls.SetMinimumMasters(count=count):
-            await client.put_setting(MINIMUM_MASTERS_SETTING, count)
+            await client.put_setting(settings.MINIMUM_MASTERS_SETTING, count)
         case calls.Flush():
             await client.flush(max(await node_versions(client)))
         case calls.MigrateFeatures():
@@ -109,27 +109,6 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
             await client.retry_allocation()
         case _:
             raise TypeError(f"no such call: {call!r}")
-
-
-async def _act_on_stateful_set(
-    kubernetes: Kubernetes,
-    key: Key,
-    world: World,
-    call: calls.RenewStatefulSet | calls.GiveUpMasters | calls.KeepVolumes,
-) -> None:
-    """Where no node has to be asked."""
-    match call:
-        case calls.GiveUpMasters():
-            await abandon_initial_masters(kubernetes, key, world, call)
-        case calls.KeepVolumes():
-            await reset_retention_policy(kubernetes, key, world, call)
-        case calls.RenewStatefulSet(name=name, uid=uid, resource_version=version, successor=successor):
-            if successor:
-                await dry_run_create(kubernetes, json.loads(successor), OPERATOR)
-            await kubernetes.delete(
-                STATEFUL_SET, key.namespace, name, uid=uid, resource_version=version, propagation="Orphan"
-            )
-            await refresh_cache(STATEFUL_SET, StatefulSet, kubernetes, key, world, name)
 
 
 SecurityCall = TlsCall | calls.CopyCertificate | calls.WriteUsers | calls.TellPods

@@ -12,33 +12,21 @@ import msgspec
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.client import Client
-from common.kube.errors import Conflict, NotFound
+from common.kube.client import Client, annotate_pod
+from common.kube.errors import Conflict
 from common.kube.objects import Secret
-from common.kube.resource import POD, SECRET
+from common.kube.resource import SECRET
 from common.kube.secrets import read_secret
 from common.resources.kind import CustomResource
-from common.workload import names
 from common.workload.manifests import owner_reference
 from es_operator.act.keystore_file import SEED_ENTRY, encode_keystore, new_seed
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.enterprises_v1_types import ClusterSpec
-from es_operator.objects.keystore import (
-    KEYS_GENERATION_ANNOTATION,
-    keystore_file_name,
-    s3_client_entries,
-    s3_client_name,
-    secure_settings_entries,
-)
-from es_operator.objects.names import APPLICATION, OPERATOR, cluster_labels, layout_of
+from es_operator.objects import keystore
+from es_operator.objects.names import OPERATOR, cluster_labels, layout_of
+from es_operator.observation import state
 from es_operator.observation.calls import KeepKeys, MoveKeys
-from es_operator.observation.state import (
-    KEYSTORE_ANNOTATION,
-    KeystoreState,
-    S3KeySource,
-    decode_keystore_state,
-    encode_keystore_state,
-)
+from es_operator.observe.cache import node_pods
 
 ENTRIES_KEY = "entries.json"
 """In the Secret beside the keystores: what they hold, to be able to write them anew."""
@@ -59,19 +47,19 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
     before = await read_secret(client, key.namespace, layout.keystore)
     if before is not None and (owner := before.metadata.controller) is not None and owner.uid != resource.metadata.uid:
         raise Conflict(409, "Changed", f"the Secret {layout.keystore} is of an earlier cluster, which is about to go")
-    known = decode_keystore_state(before.metadata.annotations) if before is not None else KeystoreState()
+    known = state.decode_keystore_state(before.metadata.annotations) if before is not None else state.KeystoreState()
     stored = _stored_entries(before)
     needed = () if call.remove_s3_keys else {*known.origins, *call.secrets}
     sources = {name: await read_secret(client, key.namespace, name) for name in needed}
     origins, desired = _desired_entries(stored, known, sources)
     given = [await _require_secret(client, key.namespace, name) for name in resource.hub.secure_settings]
-    own, settings = secure_settings_entries(given, stored[SEED_ENTRY])
-    requested = KeystoreState(formats=known.formats | set(call.formats), origins=origins, settings=settings)
+    own, settings = keystore.secure_settings_entries(given, stored[SEED_ENTRY])
+    requested = state.KeystoreState(formats=known.formats | set(call.formats), origins=origins, settings=settings)
     same = desired == stored and settings.digest == known.settings.digest
     data: dict[str, bytes] = dict(before.data) if before is not None and same else {}
     program = DISTRIBUTIONS[resource.hub.distribution].program
     for format_version in requested.formats:
-        file = keystore_file_name(format_version)
+        file = keystore.keystore_file_name(format_version)
         data[file] = data.get(file, b"") or await asyncio.to_thread(
             encode_keystore, {**own, **desired}, format_version, program
         )
@@ -83,7 +71,7 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
             "name": layout.keystore,
             "namespace": key.namespace,
             "labels": cluster_labels(key, layout),
-            "annotations": encode_keystore_state(requested),
+            "annotations": state.encode_keystore_state(requested),
             "ownerReferences": [owner_reference(resource.kind.resource, resource.metadata)],
         },
         "data": {name: base64.b64encode(value).decode() for name, value in sorted(data.items())},
@@ -109,10 +97,10 @@ def _stored_entries(before: Secret | None) -> dict[str, str]:
 
 
 def _desired_entries(
-    stored: Mapping[str, str], known: KeystoreState, sources: Mapping[str, Secret | None]
-) -> tuple[dict[str, S3KeySource], dict[str, str]]:
+    stored: Mapping[str, str], known: state.KeystoreState, sources: Mapping[str, Secret | None]
+) -> tuple[dict[str, state.S3KeySource], dict[str, str]]:
     """Where the entries come from, and all entries: those of each Secret, and of its keys from before."""
-    origins: dict[str, S3KeySource] = {}
+    origins: dict[str, state.S3KeySource] = {}
     desired = {SEED_ENTRY: stored[SEED_ENTRY]}
     for name, secret in sorted(sources.items()):
         if secret is None:
@@ -122,12 +110,12 @@ def _desired_entries(
         if not found:
             needed = " and ".join(list(S3_KEY_FIELDS)[:2])
             complaint = f"the Secret {name} holds neither {needed} nor an AWS file credentials with a default profile"
-            origins[name] = S3KeySource(version=version, complaint=complaint)
+            origins[name] = state.S3KeySource(version=version, complaint=complaint)
             continue
-        client = s3_client_name(name, found, stored[SEED_ENTRY])
+        client = keystore.s3_client_name(name, found, stored[SEED_ENTRY])
         former = "" if before is None else before.former if before.client == client else before.client
-        origins[name] = S3KeySource(version=version, client=client, former=former)
-        desired |= s3_client_entries(client, found)
+        origins[name] = state.S3KeySource(version=version, client=client, former=former)
+        desired |= keystore.s3_client_entries(client, found)
         if former:
             desired |= {entry: value for entry, value in stored.items() if entry.startswith(f"s3.client.{former}.")}
     return origins, desired
@@ -139,23 +127,14 @@ async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: 
     else:
         manifest["metadata"]["resourceVersion"] = before.metadata.resource_version
         response = await client.apply(manifest, OPERATOR)
-    store = world.store(SECRET)
-    if store.decode is not None:
-        store.put(store.decode(response))
+    world.remember(SECRET, response)
 
 
 async def _trigger_volume_sync(key: Key, world: World, client: Client, told: str) -> None:
     """A kubelet looks at mounted Secrets once a minute, and at once when the pod changed."""
-    pods = [p.metadata for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
-
-    async def annotate(name: str, uid: str) -> None:
-        patch = {"metadata": {"uid": uid, "annotations": {KEYSTORE_ANNOTATION: told}}}
-        try:
-            await client.merge_patch(POD, key.namespace, name, patch)
-        except (NotFound, Conflict):
-            return
-
-    await asyncio.gather(*(annotate(p.name, p.uid) for p in pods))
+    pods = [p.metadata for p in node_pods(key, world)]
+    annotations = {state.KEYSTORE_ANNOTATION: told}
+    await asyncio.gather(*(annotate_pod(client, key.namespace, p.name, p.uid, annotations) for p in pods))
 
 
 async def write_legacy_s3_secret(
@@ -173,15 +152,13 @@ async def write_legacy_s3_secret(
             "name": call.secret,
             "namespace": key.namespace,
             "labels": cluster_labels(key, layout_of(key, resource, resource.hub)),
-            "annotations": {KEYS_GENERATION_ANNOTATION: str(meta.generation)},
+            "annotations": {keystore.KEYS_GENERATION_ANNOTATION: str(meta.generation)},
             "ownerReferences": [owner_reference(resource.kind.resource, meta)],
         },
         "data": {name: base64.b64encode(value.encode()).decode() for name, value in values.items()},
     }
     response = await client.apply(manifest, OPERATOR)
-    store = world.store(SECRET)
-    if store.decode is not None:
-        store.put(store.decode(response))
+    world.remember(SECRET, response)
 
 
 async def act_on_keystore(

@@ -11,14 +11,13 @@ from common.kube.errors import Conflict
 from common.kube.objects import Object, PersistentVolumeClaim, Pod
 from common.kube.resource import POD, PVC, Resource
 from common.resources.kind import CustomResource
-from common.workload import names
 from common.workload.names import selector
 from es_operator.api.versions import Version, parse_versions
 from es_operator.client.cluster import Client
 from es_operator.objects.names import APPLICATION
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
-from es_operator.observe.cache import observe_cached, parse_pvc
+from es_operator.observe.cache import node_pods, observe_cached, parse_pvc
 from es_operator.observe.workloads import parse_pod
 
 
@@ -66,8 +65,7 @@ async def refresh_cache(
 
 def ready_addresses(key: Key, world: World) -> list[str]:
     """The IP addresses of the ready pods. Raises PreconditionFailed if there are none."""
-    pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
-    addresses = [p.status.pod_ip for p in pods if p.ready]
+    addresses = [p.status.pod_ip for p in node_pods(key, world) if p.ready]
     if not addresses:
         raise PreconditionFailed("no node of the cluster is ready")
     return addresses

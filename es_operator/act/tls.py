@@ -46,9 +46,7 @@ async def copy_certificate(
     response = await client.apply(
         secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data), OPERATOR
     )
-    store = world.store(SECRET)
-    if store.decode is not None:
-        store.put(store.decode(response))
+    world.remember(SECRET, response)
 
 
 def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:

@@ -4,21 +4,17 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterable
-from typing import NamedTuple
+
+from common.workload import version as base
 
 # The tag of an image may carry more: docker-elasticsearch-kubernetes:6.1.3_0, elasticsearch:8.19.0-amd64.
 _VERSION = re.compile(r"^v?(\d{1,2})\.(\d{1,3})\.(\d{1,3})(?![\d.])")
 
 
-class Version(NamedTuple):
-    """A version; compares as numbers."""
+class Version(base.Version):
+    """A version of Elasticsearch or OpenSearch, and the features that it has."""
 
-    major: int
-    minor: int
-    patch: int
-
-    def __str__(self) -> str:
-        return f"{self.major}.{self.minor}.{self.patch}"
+    __slots__ = ()
 
     @property
     def is_opensearch(self) -> bool:

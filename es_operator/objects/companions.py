@@ -6,10 +6,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from common.control.plan import Delete, Step
-from common.workload.manifests import container_security, owner_reference, pod_security
+from common.workload.manifests import container_security, pod_security
 from common.workload.names import INSTANCE, MANAGED_BY, selector
 from es_operator.api.versions import Version, image_tag, parse_version
-from es_operator.objects.metadata import TEMPLATES
+from es_operator.objects.metadata import TEMPLATES, metadata
 from es_operator.objects.names import APPLICATION, AUXILIARY_LABEL, OPERATOR, cluster_labels
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import Companion
@@ -99,12 +99,8 @@ def _application_values(observed: Observation, companion: Companion) -> Mapping[
 
 
 def _auxiliary_metadata(observed: Observation, name: str, beside: str) -> dict[str, Any]:
-    return {
-        "name": name,
-        "namespace": observed.key.namespace,
-        "labels": {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: beside},
-        "ownerReferences": [owner_reference(observed.resource, observed.meta)],
-    }
+    labels = {**cluster_labels(observed.key, observed.layout), AUXILIARY_LABEL: beside}
+    return {**metadata(observed, name), "labels": labels}
 
 
 def _pod_labels(observed: Observation, companion: Companion) -> dict[str, str]:

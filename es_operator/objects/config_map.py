@@ -9,16 +9,8 @@ from es_operator.objects.metadata import metadata
 from es_operator.objects.names import settings_file
 from es_operator.objects.settings import bootstrap_settings, node_settings, render_settings, settings_hash
 from es_operator.objects.workloads import group_release, image_for_version, old_template_hash
+from es_operator.observation import state
 from es_operator.observation.cluster import Observation
-from es_operator.observation.state import (
-    ABANDONED_MASTERS_KEY,
-    IMAGE_KEY,
-    INITIAL_MASTERS_KEY,
-    TLS_KEY,
-    UUID_KEY,
-    VERSION_KEY,
-    encode_tls_config,
-)
 from es_operator.observation.upgrade import Release
 
 
@@ -35,14 +27,14 @@ def config_map(
         bootstrap = bootstrap_settings(observed, group, effective.version, initial_masters)
         data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **bootstrap})
     if initial_masters:
-        data[INITIAL_MASTERS_KEY] = ",".join(initial_masters)
+        data[state.INITIAL_MASTERS_KEY] = ",".join(initial_masters)
     if abandoned_masters:
-        data[ABANDONED_MASTERS_KEY] = ",".join(abandoned_masters)
-    data[UUID_KEY] = observed.cluster_uuid
-    data |= encode_tls_config(observed.tls.config, TLS_KEY)
+        data[state.ABANDONED_MASTERS_KEY] = ",".join(abandoned_masters)
+    data[state.UUID_KEY] = observed.cluster_uuid
+    data |= state.encode_tls_config(observed.tls.config, state.TLS_KEY)
     newest = observed.newest_started_version
     if newest is not None:
-        data |= {VERSION_KEY: str(newest), IMAGE_KEY: image_for_version(observed, newest)}
+        data |= {state.VERSION_KEY: str(newest), state.IMAGE_KEY: image_for_version(observed, newest)}
     return {
         "apiVersion": "v1",
         "kind": "ConfigMap",

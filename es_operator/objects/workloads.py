@@ -2,14 +2,11 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Mapping
 from typing import Any
 
-import msgspec
-
 from common.control.pvc_protection import PRUNE_PROTECTION
-from common.workload.manifests import container_security, pod_security
+from common.workload.manifests import container_security, json_digest, pod_security
 from common.workload.pod_template import merge_pod_template
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.versions import Version, parse_version
@@ -78,7 +75,7 @@ def old_template_hash(observed: Observation, group: NodeGroup, release: Release)
     if not (existing.old_defaults if existing is not None else pods and all(pods)):
         return ""
     template = pod_template(observed, group, release, _pod_labels(observed, group), old_defaults=True)
-    digest = hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:16]
+    digest = json_digest(template)
     return digest if existing is None or existing.template_hash in ("", digest) else ""
 
 

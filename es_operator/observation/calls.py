@@ -75,15 +75,6 @@ class AskForRestore(Call, frozen=True):
     """As JSON."""
 
 
-class GrowClaim(Call, frozen=True):
-    """Ask for a larger volume. Nothing makes one smaller again."""
-
-    claim: str
-    uid: str
-    size: str
-    """As a quantity."""
-
-
 class RenewStatefulSet(Call, frozen=True):
     """Delete a StatefulSet and leave its pods running, for the next one to take them over."""
 

@@ -9,14 +9,7 @@ from typing import Literal, TypeVar
 
 from msgspec import Struct, field
 
-from es_operator.observation.settings import (
-    ALLOCATION_SETTING,
-    EXCLUDE_SETTING,
-    Disk,
-    Exclusions,
-    Watermark,
-    parse_exclusions,
-)
+from es_operator.observation import settings as setting
 from es_operator.observation.upgrade import UpgradeObservation
 
 DATA_ROLE_LETTERS = frozenset("dcfhsw")
@@ -150,8 +143,8 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     votes: VotingConfiguration = VotingConfiguration()
     copies: tuple[ShardCopy, ...] | None = None
     """Asked for only when a node is to go."""
-    disks: tuple[Disk, ...] = ()
-    watermark: Watermark = Watermark()
+    disks: tuple[setting.Disk, ...] = ()
+    watermark: setting.Watermark = setting.Watermark()
     """Asked for with the disks."""
     least_copies: dict[str, int] = field(default_factory=dict)
     """Of indices that have as many as there are nodes for them. Asked for with the disks."""
@@ -196,9 +189,9 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
         return self.health is not None and self.health.status != "red" and self.node(name) is None
 
     @cached_property
-    def exclusions(self) -> Exclusions:
+    def exclusions(self) -> setting.Exclusions:
         """Which nodes get no shard."""
-        return parse_exclusions(self.settings.get(EXCLUDE_SETTING, ""))
+        return setting.parse_exclusions(self.settings.get(setting.EXCLUDE_SETTING, ""))
 
     @property
     def excluded(self) -> frozenset[str]:
@@ -208,7 +201,7 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def allocation(self) -> str:
         """Which shards may be allocated: all, primaries, new_primaries or none."""
-        return self.settings.get(ALLOCATION_SETTING, "all")
+        return self.settings.get(setting.ALLOCATION_SETTING, "all")
 
     @cached_property
     def _by_node(self) -> dict[str, list[ShardCopy]]:

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct, field
 
+from common.workload.manifests import decode_or
 from es_operator.api.versions import Version
 
 TLS_KEY, TLS_ANNOTATION = "tls", "triad.dev/es-tls"
@@ -37,12 +38,7 @@ def encode_tls_config(terms: TlsConfig, name: str) -> dict[str, str]:
 
 def decode_tls_config(annotations: Mapping[str, str], name: str) -> TlsConfig:
     """What such notes say. One that cannot be read was made by a cluster with TLS all the same."""
-    if name not in annotations:
-        return TLS_OFF
-    try:
-        return msgspec.json.decode(annotations[name], type=TlsConfig)
-    except msgspec.DecodeError:
-        return TlsConfig(secured=True)
+    return decode_or(annotations[name], TlsConfig(secured=True)) if name in annotations else TLS_OFF
 
 
 class ClusterRecord(Struct, frozen=True):
@@ -106,7 +102,4 @@ def encode_keystore_state(keystore: KeystoreState) -> dict[str, str]:
 
 def decode_keystore_state(annotations: Mapping[str, str]) -> KeystoreState:
     """One that says nothing that can be read is made anew."""
-    try:
-        return msgspec.json.decode(annotations.get(KEYSTORE_ANNOTATION, "{}"), type=KeystoreState)
-    except msgspec.MsgspecError:
-        return KeystoreState()
+    return decode_or(annotations.get(KEYSTORE_ANNOTATION, "{}"), KeystoreState())

@@ -2,16 +2,14 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Mapping
-
-import msgspec
 
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import Secret
 from common.kube.resource import SECRET
 from common.kube.secrets import secret_version
+from common.workload.manifests import json_digest
 from es_operator.api.security import Auth
 from es_operator.client.credentials import Credentials, parse_credentials
 from es_operator.objects.auth import FileRealm, RealmUser, desired_realm
@@ -52,8 +50,7 @@ async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World
 
 
 async def _password_problems(key: Key, name: str, user: RealmUser, world: World) -> list[str]:
-    found = world.store(SECRET).get(key.namespace, user.password.name)
-    secret = await world.secrets.read(found.metadata) if found is not None and world.secrets is not None else None
+    secret = await world.secret(key.namespace, user.password.name)
     return (
         [] if secret is None or read_password(secret, user) else [f"{name}: {_describe_password_problem(secret, user)}"]
     )
@@ -78,18 +75,13 @@ def _describe_password_problem(secret: Secret, user: RealmUser) -> str:
 
 def realm_digest(realm: FileRealm, states: Mapping[str, str]) -> str:
     """Stands for all that is wanted, without saying any of it."""
-    return hashlib.sha256(msgspec.json.encode((realm, dict(states)), order="sorted")).hexdigest()[:16]
+    return json_digest((realm, dict(states)))
 
 
 async def read_credentials(key: Key, layout: Layout, world: World) -> Credentials | None:
     """None where they are not made yet, or where there is no cluster."""
-    http_secret = await _read_cached_secret(key, layout.secrets.http, world)
-    user_secret = await _read_cached_secret(key, layout.secrets.operator_user, world)
+    http_secret = await world.secret(key.namespace, layout.secrets.http)
+    user_secret = await world.secret(key.namespace, layout.secrets.operator_user)
     if http_secret is None or user_secret is None:
         return None
     return parse_credentials(http_secret.data, user_secret.data, service_name(key, layout))
-
-
-async def _read_cached_secret(key: Key, name: str, world: World) -> Secret | None:
-    found = world.store(SECRET).get(key.namespace, name)
-    return None if found is None or world.secrets is None else await world.secrets.read(found.metadata)

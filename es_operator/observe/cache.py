@@ -10,60 +10,24 @@ from common.control.condition import epoch
 from common.control.key import Key
 from common.control.operator import World, oldest_resource, resource_keys
 from common.kube import objects as kube
-from common.kube.resource import (
-    CONFIG_MAP,
-    DEPLOYMENT,
-    NETWORK_POLICY,
-    NODE,
-    POD,
-    PVC,
-    SECRET,
-    SERVICE,
-    STATEFUL_SET,
-    STORAGE_CLASS,
-)
+from common.kube import resource as kinds
 from common.resources.kind import CustomResource
 from common.snapshot.observe import observe_snapshot_jobs
-from common.workload import names
 from common.workload.manifests import has_previous_owner
+from common.workload.names import APPLICATION as APPLICATION_LABEL
 from common.workload.pvc import observe_pvc
 from es_operator.api import enterprises_v1, v1
-from es_operator.api.enterprises_v1 import (
-    has_s3_keys,
-    ignored_fields,
-    plaintext_credential_fields,
-    s3_secret_name,
-    snapshots_enabled,
-)
 from es_operator.api.enterprises_v1_types import ClusterSpec
 from es_operator.api.secret_references import pod_secrets, s3_secret_names
 from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import parse_version
+from es_operator.objects import names
 from es_operator.objects.keystore import KEYS_GENERATION_ANNOTATION
-from es_operator.objects.names import (
-    APPLICATION,
-    AUXILIARY_LABEL,
-    CLUSTER_RECORD_ANNOTATION,
-    DRAINED_ANNOTATION,
-    GROUP_LABEL,
-    layout_of,
-)
 from es_operator.objects.secrets import has_wrong_owner
+from es_operator.observation import state
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import CSI_DRIVER, AuxiliaryObject, Environment, LegacyOptions, zone_of
 from es_operator.observation.layout import Layout
-from es_operator.observation.state import (
-    ABANDONED_MASTERS_KEY,
-    IMAGE_KEY,
-    INITIAL_MASTERS_KEY,
-    TLS_KEY,
-    UUID_KEY,
-    VERSION_KEY,
-    ClusterRecord,
-    KeystoreState,
-    decode_keystore_state,
-    decode_tls_config,
-)
 from es_operator.observation.workloads import Pvc
 from es_operator.observe.jobs import SNAPSHOT_JOBS, observe_drills
 from es_operator.observe.workloads import parse_deployment, parse_pod, parse_stateful_set
@@ -74,9 +38,10 @@ CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
 def observe_cached(key: Key, resource: CustomResource, world: World) -> Observation:
     """One cluster, but for what its nodes and its Secrets say."""
     hub: ElasticsearchClusterSpec = resource.hub
-    workloads = [parse_stateful_set(s) for s in world.owned(key, STATEFUL_SET)]
-    workloads += [parse_deployment(d) for d in world.owned(key, DEPLOYMENT) if AUXILIARY_LABEL not in d.metadata.labels]
-    layout = layout_of(key, resource, hub)
+    workloads = [parse_stateful_set(s) for s in world.owned(key, kinds.STATEFUL_SET)]
+    deployments = world.owned(key, kinds.DEPLOYMENT)
+    workloads += [parse_deployment(d) for d in deployments if names.AUXILIARY_LABEL not in d.metadata.labels]
+    layout = names.layout_of(key, resource, hub)
     return Observation(
         key=key,
         resource=resource.kind.resource,
@@ -89,23 +54,21 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         reported_degraded=any(
             (c.get("type"), c.get("status")) == ("Degraded", "True") for c in resource.status.get("conditions") or ()
         ),
-        record=_parse_record(world.store(CONFIG_MAP).get(key.namespace, layout.config_map)),
+        record=_parse_record(world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)),
         workloads=tuple(workloads),
-        pods=tuple(
-            parse_pod(p) for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION
-        ),
-        claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, PVC)),
+        pods=tuple(map(parse_pod, node_pods(key, world))),
+        claims=tuple(parse_pvc(c, layout.claim) for c in world.owned(key, kinds.PVC)),
         beside=tuple(
             AuxiliaryObject(kind.api_version, kind.kind, found.metadata.name, found.metadata.uid)
-            for kind in (DEPLOYMENT, SERVICE, CONFIG_MAP, NETWORK_POLICY)
+            for kind in (kinds.DEPLOYMENT, kinds.SERVICE, kinds.CONFIG_MAP, kinds.NETWORK_POLICY)
             for found in world.owned(key, kind)
-            if AUXILIARY_LABEL in found.metadata.labels
+            if names.AUXILIARY_LABEL in found.metadata.labels
         ),
         around=_observe_environment(
             key, resource.metadata, hub, world, _previous_cluster_objects(key, resource, layout.config_map, world)
         ),
         notes=_legacy_options(resource),
-        keystore=_keystore_state(world.store(SECRET).get(key.namespace, layout.keystore)),
+        keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
         s3_secrets=dict(_secret_versions(key, s3_secret_names(hub), world)),
         keys_to_move=_outdated_s3_secret(resource, world),
         wrongly_owned=secrets_with_wrong_owner(key, resource, layout, world),
@@ -115,28 +78,33 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
     )
 
 
-def _parse_record(found: kube.RawObject | None) -> ClusterRecord | None:
+def node_pods(key: Key, world: World) -> list[kube.Pod]:
+    """Return the cluster's Elasticsearch pods, without those of Jobs and companions."""
+    return [p for p in world.owned(key, kinds.POD) if p.metadata.labels.get(APPLICATION_LABEL) == names.APPLICATION]
+
+
+def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
     if found is None or not isinstance(found.data, msgspec.Raw):
         return None
     data = msgspec.json.decode(found.data, type=dict[str, str])
-    return ClusterRecord(
-        initial_masters=tuple(filter(None, data.get(INITIAL_MASTERS_KEY, "").split(","))),
-        given_up=tuple(filter(None, data.get(ABANDONED_MASTERS_KEY, "").split(","))),
-        cluster_uuid=data.get(UUID_KEY, ""),
-        version=parse_version(data.get(VERSION_KEY, "")),
-        image=data.get(IMAGE_KEY, ""),
+    return state.ClusterRecord(
+        initial_masters=tuple(filter(None, data.get(state.INITIAL_MASTERS_KEY, "").split(","))),
+        given_up=tuple(filter(None, data.get(state.ABANDONED_MASTERS_KEY, "").split(","))),
+        cluster_uuid=data.get(state.UUID_KEY, ""),
+        version=parse_version(data.get(state.VERSION_KEY, "")),
+        image=data.get(state.IMAGE_KEY, ""),
         files={key: text for key, text in data.items() if key.endswith(".yml")},
-        terms=decode_tls_config(data, TLS_KEY),
+        terms=state.decode_tls_config(data, state.TLS_KEY),
     )
 
 
 def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     """What matters of a claim; `template`: the name of the StatefulSet's claim template."""
     node = found.metadata.name.removeprefix(f"{template}-")
-    group = found.metadata.labels.get(GROUP_LABEL, "")
+    group = found.metadata.labels.get(names.GROUP_LABEL, "")
     created = epoch(found.metadata.creation_timestamp)
-    of_pod = any(owner.kind == POD.kind for owner in found.metadata.owner_references)
-    drained = found.metadata.annotations.get(DRAINED_ANNOTATION) == found.metadata.uid
+    of_pod = any(owner.kind == kinds.POD.kind for owner in found.metadata.owner_references)
+    drained = found.metadata.annotations.get(names.DRAINED_ANNOTATION) == found.metadata.uid
     volume = msgspec.structs.asdict(observe_pvc(found))
     return Pvc(
         **volume,
@@ -145,16 +113,16 @@ def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
         created=created,
         of_pod=of_pod,
         drained=drained,
-        record=found.metadata.annotations.get(CLUSTER_RECORD_ANNOTATION, ""),
+        record=found.metadata.annotations.get(names.CLUSTER_RECORD_ANNOTATION, ""),
     )
 
 
-def _keystore_state(found: kube.Object | None) -> KeystoreState | None:
-    return decode_keystore_state(found.metadata.annotations) if found is not None else None
+def _keystore_state(found: kube.Object | None) -> state.KeystoreState | None:
+    return state.decode_keystore_state(found.metadata.annotations) if found is not None else None
 
 
 def _secret_versions(key: Key, secrets: Iterable[str], world: World) -> tuple[tuple[str, str], ...]:
-    found = ((name, world.store(SECRET).get(key.namespace, name)) for name in secrets)
+    found = ((name, world.store(kinds.SECRET).get(key.namespace, name)) for name in secrets)
     return tuple((name, secret.metadata.resource_version) for name, secret in found if secret is not None)
 
 
@@ -162,23 +130,23 @@ def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:
     meta = resource.metadata
     if (
         resource.kind.key != enterprises_v1.KIND.key
-        or not has_s3_keys(resource.spec)
-        or not snapshots_enabled(resource.spec)
+        or not enterprises_v1.has_s3_keys(resource.spec)
+        or not enterprises_v1.snapshots_enabled(resource.spec)
     ):
         return None
-    name = s3_secret_name(meta.name)
-    found = world.store(SECRET).get(meta.namespace, name)
+    name = enterprises_v1.s3_secret_name(meta.name)
+    found = world.store(kinds.SECRET).get(meta.namespace, name)
     present = found is not None and found.metadata.annotations.get(KEYS_GENERATION_ANNOTATION) == str(meta.generation)
     return None if present else name
 
 
 def _previous_cluster_objects(key: Key, resource: CustomResource, config_map: str, world: World) -> tuple[str, ...]:
     """By their owners. Volumes that are to go with their StatefulSet belong to it; those that stay to nobody."""
-    record = world.store(CONFIG_MAP).get(key.namespace, config_map)
-    existing = [found.metadata for found in (*world.owned(key, STATEFUL_SET), record) if found is not None]
+    record = world.store(kinds.CONFIG_MAP).get(key.namespace, config_map)
+    existing = [found.metadata for found in (*world.owned(key, kinds.STATEFUL_SET), record) if found is not None]
     going = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
     if not existing:
-        claims = [claim.metadata for claim in world.owned(key, PVC)]
+        claims = [claim.metadata for claim in world.owned(key, kinds.PVC)]
         going = [claim.name for claim in claims if claim.deletion_timestamp or claim.owner_references]
     return tuple(going)
 
@@ -188,7 +156,7 @@ def _observe_environment(
 ) -> Environment:
     if world.offline:
         return Environment(offline=True, registry=world.registry)
-    secrets, nodes, drivers, classes = map(world.store, (SECRET, NODE, CSI_DRIVER, STORAGE_CLASS))
+    secrets, nodes, drivers, classes = map(world.store, (kinds.SECRET, kinds.NODE, CSI_DRIVER, kinds.STORAGE_CLASS))
     return Environment(
         registry=world.registry,
         zones=None if nodes.unknown else frozenset(filter(None, map(zone_of, nodes))),
@@ -198,7 +166,7 @@ def _observe_environment(
         missing_secrets=tuple(s for s in pod_secrets(hub) if secrets.get(key.namespace, s) is None),
         previous_objects=previous_objects,
         has_retained_volumes=any(
-            c.metadata.creation_timestamp < meta.creation_timestamp for c in world.owned(key, PVC)
+            c.metadata.creation_timestamp < meta.creation_timestamp for c in world.owned(key, kinds.PVC)
         ),
     )
 
@@ -209,8 +177,8 @@ def _legacy_options(resource: CustomResource) -> LegacyOptions:
     legacy: ClusterSpec = resource.spec
     parameters = {"type": legacy.storage.type, "encrypted": legacy.storage.encrypted}
     return LegacyOptions(
-        ignored=ignored_fields(legacy),
-        plaintext_credentials=plaintext_credential_fields(legacy),
+        ignored=enterprises_v1.ignored_fields(legacy),
+        plaintext_credentials=enterprises_v1.plaintext_credential_fields(legacy),
         provisioner=legacy.storage.storage_class_provisioner,
         class_parameters={name: value for name, value in parameters.items() if value},
         reclaim_policy=legacy.storage.volume_reclaim_policy,
@@ -229,5 +197,5 @@ def find_cluster(world: World, namespace: str, name: str) -> tuple[Key, CustomRe
 
 def secrets_with_wrong_owner(key: Key, resource: CustomResource, layout: Layout, world: World) -> tuple[str, ...]:
     """Credentials that would not outlive the resource though they should, and Secrets that an import left unowned."""
-    secrets = (secret.metadata for secret in world.owned(key, SECRET))
+    secrets = (secret.metadata for secret in world.owned(key, kinds.SECRET))
     return tuple(sorted(meta.name for meta in secrets if has_wrong_owner(meta, resource, layout)))

@@ -68,7 +68,7 @@ async def _user_secret_state(key: Key, name: str, copied: str, world: World) -> 
     observed = world.store(SECRET).get(key.namespace, name)
     if observed is not None and secret_version(observed.metadata) == copied:
         return copied
-    secret = await world.secrets.read(observed.metadata) if observed is not None and world.secrets is not None else None
+    secret = await world.secret(key.namespace, name)
     if secret is None:
         raise InvalidCertificate("is not there: create it")
     validate_certificate(secret, world.now)
@@ -95,8 +95,7 @@ async def observe_ca_rotation(
     authority = observed.authority
     if authority is None or not observed.rotating:
         return observed
-    secret = world.store(SECRET).get(namespace, layout.secrets.ca)
-    ca_secret = await world.secrets.read(secret.metadata) if secret is not None and world.secrets is not None else None
+    ca_secret = await world.secret(namespace, layout.secrets.ca)
     pod_names = tuple(sorted(addresses))
     own_parts = [
         part for part, source in ((HTTP, observed.config.http), (TRANSPORT, observed.config.transport)) if not source

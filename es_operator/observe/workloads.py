@@ -12,14 +12,8 @@ from common.control.pvc_protection import template_annotations
 from common.kube import objects as kube
 from common.workload import volume_refresh
 from es_operator.api.versions import image_tag, parse_version
+from es_operator.objects import workloads
 from es_operator.objects.names import FILES_ANNOTATION, GROUP_LABEL
-from es_operator.objects.workloads import (
-    DEFAULTS_ANNOTATION,
-    IMAGE_ANNOTATION,
-    TEMPLATE_HASH_ANNOTATION,
-    VERSION_ANNOTATION,
-    WHEN_SCALED_DOWN_ANNOTATION,
-)
 from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
 from es_operator.observation.workloads import Pod, Workload
 
@@ -89,7 +83,7 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
         storage_size=claim.resources.requests.get("storage", ""),
         storage_class=claim.storage_class_name,
         leaving=found.metadata.deletion_timestamp is not None,
-        volumes_go=found.metadata.annotations.get(WHEN_SCALED_DOWN_ANNOTATION, policy) == "Delete",
+        volumes_go=found.metadata.annotations.get(workloads.WHEN_SCALED_DOWN_ANNOTATION, policy) == "Delete",
         claim_annotations=template_annotations(found),
         parting=policy == "Delete",
         **_template_fields(found.metadata, spec.template),
@@ -106,14 +100,15 @@ def parse_deployment(found: kube.Deployment) -> Workload:
 
 def _template_fields(meta: kube.ObjectMeta, template: _PodTemplate) -> dict[str, Any]:
     """What a template says: version, image, settings and terms. Older operators left the version to the image's tag."""
-    image = meta.annotations.get(IMAGE_ANNOTATION) or _image(template.spec)
+    image = meta.annotations.get(workloads.IMAGE_ANNOTATION) or _image(template.spec)
     return {
-        "version": parse_version(meta.annotations.get(VERSION_ANNOTATION, "")) or parse_version(image_tag(image)),
+        "version": parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
+        or parse_version(image_tag(image)),
         "image": image,
         "config": template.metadata.annotations.get(CONFIG_ANNOTATION, ""),
         "terms": decode_tls_config(meta.annotations, TLS_ANNOTATION),
-        "old_defaults": DEFAULTS_ANNOTATION not in template.metadata.annotations,
-        "template_hash": meta.annotations.get(TEMPLATE_HASH_ANNOTATION, ""),
+        "old_defaults": workloads.DEFAULTS_ANNOTATION not in template.metadata.annotations,
+        "template_hash": meta.annotations.get(workloads.TEMPLATE_HASH_ANNOTATION, ""),
     }
 
 
@@ -142,7 +137,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         created=epoch(meta.creation_timestamp),
         ready_since=epoch(next((c.last_transition_time for c in found.status.conditions if c.type == "Ready"), "")),
         told=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
-        old_defaults=DEFAULTS_ANNOTATION not in meta.annotations,
+        old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations,
     )
 
 

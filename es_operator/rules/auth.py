@@ -4,11 +4,11 @@ from __future__ import annotations
 
 import hashlib
 
+from common.control.outcome import format_names, wait
 from common.control.plan import Plan, Step
-from common.workload.volume_refresh import VolumeRefresh, next_refresh
+from common.workload.volume_refresh import schedule_refreshes
 from es_operator.observation.calls import TellPods, WriteUsers
 from es_operator.observation.cluster import Observation
-from es_operator.rules.outcome import format_names, wait
 
 PASSWORD_POLL_SECONDS = 2.0  # a node that has read its files changes no object
 PROPAGATION_TIMEOUT_SECONDS = 180.0  # the slowest kubelet brings a changed Secret within half of that
@@ -35,16 +35,8 @@ def sync_mounted_secrets(observed: Observation) -> Plan | None:
     if not observed.tls.config.secured or observed.auth.desired_digest != observed.auth.current_digest:
         return None
     digest = _mounted_files_digest(observed)
-    due: dict[VolumeRefresh, list[tuple[str, str]]] = {}
-    later: list[float] = []
-    for pod in observed.pods:
-        told, seconds = next_refresh(pod.told, digest, observed.now)
-        if pod.leaving or not pod.ready or told is None:
-            continue
-        if seconds <= 0:
-            due.setdefault(told, []).append((pod.name, pod.uid))
-            _, seconds = next_refresh(told, digest, observed.now)
-        later.append(seconds)
+    running = ((pod.name, pod.uid, pod.told) for pod in observed.pods if pod.ready and not pod.leaving)
+    due, later = schedule_refreshes(running, digest, observed.now)
     why = "certificates, users or passwords changed"
     steps = tuple(Step(TellPods(tuple(pods), told), why, quiet=True) for told, pods in due.items())
     return Plan(steps=steps, requeue_after=min((s for s in later if s > 0), default=None)) if later else None

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from typing import Any
 
+from common.control.outcome import format_names, wait
 from common.control.plan import Condition, Plan, Reason, Step
 from es_operator.objects.config_map import config_map
 from es_operator.observation.calls import GiveUpMasters
@@ -11,7 +12,6 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.state import ClusterRecord
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Pvc, Workload
-from es_operator.rules.outcome import format_names, wait
 from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade import target_release
 

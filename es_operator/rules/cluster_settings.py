@@ -4,23 +4,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 
+from common.control.outcome import format_names, step
 from common.control.plan import Plan
 from es_operator.objects.settings import NODE_ATTRIBUTE, quorum
-from es_operator.observation.calls import (
-    ClearVotingExclusions,
-    EnableAllocation,
-    ExcludeFromAllocation,
-    LetWriteAgain,
-    RetryAllocation,
-    SetAwareness,
-    SetMinimumMasters,
-)
+from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, ShardCopy
 from es_operator.observation.settings import AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
 from es_operator.observation.workloads import Pod
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
-from es_operator.rules.outcome import format_names, step
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
 
@@ -42,7 +34,7 @@ def enable_allocation(observed: Observation) -> Plan | None:
     """
     if not _primaries_only(observed) or _any_node_restarting(observed) or _next_restart_ready(observed):
         return None
-    return step(EnableAllocation(None), why=ENABLE_ALLOCATION_MESSAGE)
+    return step(calls.EnableAllocation(None), why=ENABLE_ALLOCATION_MESSAGE)
 
 
 def enable_allocation_despite_invalid_spec(observed: Observation) -> Plan | None:
@@ -56,7 +48,7 @@ def enable_allocation_despite_invalid_spec(observed: Observation) -> Plan | None
         return None
     if not _primaries_only(observed) or _any_node_restarting(observed):
         return Plan(requeue_after=ALLOCATION_POLL_SECONDS)
-    return step(EnableAllocation(None), why=ENABLE_ALLOCATION_MESSAGE)
+    return step(calls.EnableAllocation(None), why=ENABLE_ALLOCATION_MESSAGE)
 
 
 def _primaries_only(observed: Observation) -> bool:
@@ -97,7 +89,7 @@ def reconcile_allocation_exclusions(observed: Observation) -> Plan | None:
         if desired
         else "no node shall go: shards may be anywhere"
     )
-    return step(ExcludeFromAllocation(desired), why=why)
+    return step(calls.ExcludeFromAllocation(desired), why=why)
 
 
 def clear_voting_exclusions(observed: Observation) -> Plan | None:
@@ -111,7 +103,7 @@ def clear_voting_exclusions(observed: Observation) -> Plan | None:
         if name in leaving or (still_there and name not in desired):
             return None
     why = f"{format_names(observed.cluster.votes.names)} is gone or wanted again: its exclusion from voting ends"
-    return step(ClearVotingExclusions(), why=why)
+    return step(calls.ClearVotingExclusions(), why=why)
 
 
 def clear_read_only_blocks(observed: Observation) -> Plan | None:
@@ -122,7 +114,7 @@ def clear_read_only_blocks(observed: Observation) -> Plan | None:
     if observed.cluster is None or not (observed.cluster.full and observed.cluster.has_room_again):
         return None
     return step(
-        LetWriteAgain(), why=f"the disks have room again: {format_names(observed.cluster.full)} may be written to"
+        calls.LetWriteAgain(), why=f"the disks have room again: {format_names(observed.cluster.full)} may be written to"
     )
 
 
@@ -138,7 +130,7 @@ def retry_failed_allocations(observed: Observation) -> Plan | None:
         return None
     shards = sorted({f"{c.index}[{c.shard}]" for c in given_up})
     return step(
-        RetryAllocation(), why=f"Elasticsearch has given up a copy of {format_names(shards)}: it is to try again"
+        calls.RetryAllocation(), why=f"Elasticsearch has given up a copy of {format_names(shards)}: it is to try again"
     )
 
 
@@ -161,7 +153,7 @@ def reconcile_minimum_masters(observed: Observation) -> Plan | None:
     if observed.has_voting_configuration:
         if MINIMUM_MASTERS_SETTING not in observed.cluster.settings:
             return None
-        return step(SetMinimumMasters(None), why="the masters keep count themselves from 7.0 on")
+        return step(calls.SetMinimumMasters(None), why="the masters keep count themselves from 7.0 on")
     others = set(observed.masters_joined).difference(observed.layout.masters)
     needed = min(quorum(len(observed.layout.masters) + len(others)), len(observed.masters_joined))
     all_there = set(observed.layout.masters).isdisjoint(
@@ -172,7 +164,7 @@ def reconcile_minimum_masters(observed: Observation) -> Plan | None:
         needed = 1
     if observed.cluster.settings.get(MINIMUM_MASTERS_SETTING) == str(needed):
         return None
-    return step(SetMinimumMasters(needed), why=f"{needed} masters must agree, a majority of those there may be")
+    return step(calls.SetMinimumMasters(needed), why=f"{needed} masters must agree, a majority of those there may be")
 
 
 def reconcile_awareness(observed: Observation) -> Plan | None:
@@ -189,11 +181,13 @@ def reconcile_awareness(observed: Observation) -> Plan | None:
     setting = cluster.settings.get(AWARENESS_SETTING)
     obstacle = _awareness_blocker(observed, cluster)
     if setting == NODE_ATTRIBUTE and obstacle:
-        return step(SetAwareness(None), why=f"Disabling shard allocation awareness by Kubernetes node: {obstacle}")
+        return step(
+            calls.SetAwareness(None), why=f"Disabling shard allocation awareness by Kubernetes node: {obstacle}"
+        )
     idle = cluster.health.status == "green" and not (observed.missing or observed.draining or observed.outdated)
     if setting is None and not obstacle and idle and _pods_share_a_host(observed, cluster):
         why = "Enabling shard allocation awareness by Kubernetes node: some data pods share a node"
-        return step(SetAwareness(NODE_ATTRIBUTE), why=why)
+        return step(calls.SetAwareness(NODE_ATTRIBUTE), why=why)
     return None
 
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.condition import timestamp
+from common.control.outcome import format_names
 from common.control.plan import Condition
 from es_operator.api import v1
 from es_operator.api.enterprises_v1 import DEFAULT_IMAGE
@@ -13,7 +14,6 @@ from es_operator.api.versions import oldest_tested, product_name
 from es_operator.objects.storage import missing_csi_driver, storage_classes_unreadable
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import EXCLUDE_SETTING
-from es_operator.rules.outcome import format_names
 from es_operator.rules.storage import pvcs_at_max_size, unexpandable_pvc
 from es_operator.rules.tls_mode import tls_change_error, tls_unsupported_reason
 from es_operator.rules.upgrade import target_release

@@ -6,13 +6,13 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Literal
 
+from common.control.outcome import format_names, step, wait
 from common.control.plan import Plan, Reason
 from es_operator.api.versions import Version, parse_version
 from es_operator.observation.calls import ExcludeFromVoting, LowerReplicas
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import CLOSED, ClusterState
 from es_operator.observation.workloads import Workload
-from es_operator.rules.outcome import format_names, step, wait
 from es_operator.rules.remediation import (
     STARTUP_TIMEOUT_SECONDS,
     describe_unassigned_primaries,

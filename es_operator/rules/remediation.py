@@ -5,13 +5,13 @@ from __future__ import annotations
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 
+from common.control.outcome import format_names, step, wait
 from common.control.plan import Plan, Reason
 from es_operator.objects.names import settings_file
 from es_operator.observation.calls import ReplaceBrokenPod, ReplaceShutOutNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
 from es_operator.observation.workloads import Pod
-from es_operator.rules.outcome import format_names, step, wait
 
 UNREACHABLE_POLL_SECONDS = 5.0  # a node that begins to answer changes no object
 STARTUP_POLL_SECONDS = 2.0  # a node joins a while before or after its pod is ready

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from common.control.outcome import format_names, step, wait
 from common.control.plan import Call, Plan, Reason
 from es_operator.observation.calls import EnableAllocation, ExcludeFromVoting, Flush, RestartNode
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
-from es_operator.rules.outcome import format_names, step, wait
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 
 ROLLOUT_POLL_SECONDS = 2.0  # a node that has rejoined changes no object

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping
 
+from common.control.outcome import format_names
 from common.control.plan import Reason
 from es_operator.api.versions import parse_version
 from es_operator.observation.cluster import Observation
@@ -12,7 +13,6 @@ from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import EXCLUDE_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules.drain import drain_blocker, role_pending
-from es_operator.rules.outcome import format_names
 from es_operator.rules.remediation import describe_unassigned_primaries, missing_nodes_reason, stuck_terminating_reason
 from es_operator.rules.storage import terminating_pvc_blocker
 from es_operator.rules.upgrade import DOWNGRADE_REFUSED, target_release

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import Any
 
+from common.control.outcome import step
 from common.control.plan import Delete, Manifest, Plan
 from es_operator.objects.settings import quorum
 from es_operator.objects.workloads import workload_manifest
@@ -13,7 +14,6 @@ from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import MINIMUM_MASTERS_SETTING
 from es_operator.observation.upgrade import Release
 from es_operator.rules.bootstrap import initial_masters
-from es_operator.rules.outcome import step
 
 
 def desired_workloads(observed: Observation, release: Release) -> Iterator[dict[str, Any]]:

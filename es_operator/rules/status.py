@@ -8,6 +8,7 @@ from typing import Any
 import msgspec
 
 from common.control.condition import timestamp
+from common.control.outcome import format_names
 from common.control.plan import Call, Condition, Plan, Reason
 from common.control.pvc_protection import terminating_pvcs_condition
 from common.snapshot.rules import drill_condition, drill_status, snapshot_status
@@ -15,16 +16,10 @@ from es_operator.api import enterprises_v1
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
+from es_operator.rules import remediation
 from es_operator.rules.backup import schedules_condition
 from es_operator.rules.conditions import advisory_conditions
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
-from es_operator.rules.outcome import format_names
-from es_operator.rules.remediation import (
-    await_missing_nodes,
-    describe_unassigned_primaries,
-    missing_nodes_reason,
-    red_health_advice,
-)
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 
 UNKNOWN = "unknown"
@@ -191,7 +186,7 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
 
 def _nodes_down(observed: Observation) -> Reason | None:
     """Nodes that are missing, unless they are being added or the operator is restarting them."""
-    missing = missing_nodes_reason(observed)
+    missing = remediation.missing_nodes_reason(observed)
     if missing is None or observed.cluster is None or not observed.cluster.formed:
         return None
     if missing.code not in _EXPECTED_REASONS:
@@ -216,14 +211,14 @@ def _common_status(observed: Observation) -> dict[str, Any]:
 
 def monitor_health(observed: Observation) -> Plan:
     """Look at the health from time to time; sooner while it can get better."""
-    absent = await_missing_nodes(observed)
+    absent = remediation.await_missing_nodes(observed)
     if absent is not None:
         return absent
     health = observed.cluster.health if observed.cluster else None
     if health is None:
         return Plan(requeue_after=RECOVERY_POLL_SECONDS)
     if health.status == "red":
-        message = f"{describe_unassigned_primaries(observed)}: {red_health_advice(observed)}"
+        message = f"{remediation.describe_unassigned_primaries(observed)}: {remediation.red_health_advice(observed)}"
         return Plan(reasons=(Reason("Red", message),), requeue_after=RECOVERY_POLL_SECONDS * 3)
     if going := terminating_drained_nodes(observed):
         return await_termination(observed, going)

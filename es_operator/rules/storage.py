@@ -6,21 +6,14 @@ from collections.abc import Iterable, Iterator
 
 import msgspec
 
+from common.control.outcome import format_names, step
 from common.control.plan import Plan, Reason, Step
+from common.control.storage import GrowClaim, await_expansion
 from common.kube.quantity import to_bytes
 from es_operator.objects.storage import group_pvcs, volume_bytes
-from es_operator.observation.calls import (
-    DeleteDrainedClaim,
-    GrowClaim,
-    KeepClaim,
-    KeepVolumes,
-    LowerReplicas,
-    RecordOnClaims,
-    RenewStatefulSet,
-)
+from es_operator.observation import calls
 from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod, Pvc, Workload
-from es_operator.rules.outcome import format_names, step, wait
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
@@ -34,20 +27,16 @@ PVC_TERMINATING = "PVCTerminating"
 
 
 def expand_volumes(observed: Observation) -> Plan | None:
-    """Ask for more for one claim, and for all others when it has what it asked for.
+    """Expand one PVC of each group, and the others once that has succeeded.
 
-    So a class that promises to grow volumes and does not is found out with one of them. It waits for nothing else: a
-    full disk may be what keeps the cluster red. Nor is one waited for that hangs, once its size was set back.
-    Source: Kubernetes, "Expanding Persistent Volumes Claims".
+    This waits for no other rule, because a full disk may be what keeps the cluster red. A stuck expansion is no longer
+    waited for once the previous size is restored.
     """
     claims = ((c, volume_bytes(group)) for group in observed.layout.groups for c in group_pvcs(observed, group))
     growing = [c for c, desired in claims if c.growing and c.capacity < desired]
     if growing:
-        errors = "; ".join(f"{c.name}: {c.complaint}" for c in growing if c.complaint)
-        message = f"{format_names([c.name for c in growing])} grows{'; ' * bool(errors)}{errors}"
-        return wait(
-            "VolumesDoNotGrow" if _RESIZE_ERROR in errors else "GrowingVolumes", message, EXPANSION_POLL_SECONDS
-        )
+        failed = any(_RESIZE_ERROR in c.complaint for c in growing)
+        return await_expansion(growing, EXPANSION_POLL_SECONDS, "VolumesDoNotGrow" if failed else "GrowingVolumes")
     steps: list[Step] = []
     for group in observed.layout.groups:
         desired = volume_bytes(group)
@@ -57,7 +46,8 @@ def expand_volumes(observed: Observation) -> Plan | None:
         proven = any(c.capacity >= desired for c in group_pvcs(observed, group))
         size = str(group.node_set.storage.size)
         for claim in small if proven else small[:1]:
-            steps.append(Step(GrowClaim(claim.name, claim.uid, size), f"{claim.name} is to have {size}", alone=True))
+            why = f"Expanding PVC {claim.name} to {size}"
+            steps.append(Step(GrowClaim(claim.name, claim.uid, size), why, alone=True))
     return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
 
 
@@ -68,10 +58,10 @@ def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ..
     and Kubernetes leaves its volume where the policy changes under it. `after`: a plan that removes the next node
     resets the policy itself.
     """
-    goes_on = {s.action.workload for s in after.steps if isinstance(s.action, LowerReplicas)}
+    goes_on = {s.action.workload for s in after.steps if isinstance(s.action, calls.LowerReplicas)}
     return tuple(
         Step(
-            KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), "the drained nodes have gone",
+            calls.KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), "the drained nodes have gone",
             quiet=True, healing=True,
         )
         for w in observed.workloads
@@ -109,10 +99,10 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
         ):
             continue
         if existing.replicas == group.count and all(c.requested >= desired for c in group_pvcs(observed, group)):
-            renew = RenewStatefulSet(
+            renew = calls.RenewStatefulSet(
                 existing.name, existing.uid, existing.resource_version, _replacement_manifest(observed, existing)
             )
-            return step(renew, why=f"{existing.name} is made anew, without its pods, for the new size of volumes")
+            return step(renew, why=f"Recreating StatefulSet {existing.name} for the new size; its pods keep running")
     return None
 
 
@@ -215,7 +205,7 @@ def record_cluster_on_pvcs(observed: Observation) -> Plan | None:
         (c.name, c.uid) for c in observed.claims if c.record != record and not (c.terminating or c.drained)
     )
     why = "Recording the cluster UUID and version on the PVCs"
-    return Plan((Step(RecordOnClaims(outdated, record), why, quiet=True),)) if outdated else None
+    return Plan((Step(calls.RecordOnClaims(outdated, record), why, quiet=True),)) if outdated else None
 
 
 def delete_drained_pvcs(observed: Observation) -> Plan | None:
@@ -227,14 +217,16 @@ def delete_drained_pvcs(observed: Observation) -> Plan | None:
     steps: list[Step] = []
     for claim in (claim for claim in observed.claims if claim.drained and not claim.terminating):
         if claim.node in observed.layout.nodes:
-            steps.append(Step(KeepClaim(claim.name, claim.uid), f"Keeping PVC {claim.name}: its node is wanted again"))
+            steps.append(
+                Step(calls.KeepClaim(claim.name, claim.uid), f"Keeping PVC {claim.name}: its node is wanted again")
+            )
         elif (
             claim.node not in observed.leaving
             and observed.pod(claim.node) is None
             and _is_redundant(observed, claim.node)
         ):
             why = f"Deleting PVC {claim.name}: its node was drained and removed"
-            steps.append(Step(DeleteDrainedClaim(claim.name, claim.uid, claim.node), why))
+            steps.append(Step(calls.DeleteDrainedClaim(claim.name, claim.uid, claim.node), why))
     return Plan(tuple(steps)) if steps else None
 
 

@@ -10,12 +10,12 @@ from __future__ import annotations
 from common.certificates import rules, secret_annotations
 from common.certificates.observation import RotationContext
 from common.certificates.spec import BACKDATE_SECONDS
+from common.control.outcome import format_names, wait
 from common.control.plan import Plan, Refused, Step
 from es_operator.objects.tls import desired_certificates
 from es_operator.observation.calls import CopyCertificate
 from es_operator.observation.cluster import Observation
 from es_operator.observation.tls import HTTP, TRANSPORT
-from es_operator.rules.outcome import format_names, wait
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from common.control.outcome import step
 from common.control.plan import Plan, Reason
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.api.v1 import ElasticsearchClusterSpec
@@ -11,7 +12,6 @@ from es_operator.api.versions import Version, upgrade_error
 from es_operator.objects.workloads import image_for_version
 from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import Release, UpgradePrerequisite
-from es_operator.rules.outcome import step
 from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UpgradeBlocker
 

@@ -6,13 +6,13 @@ from collections.abc import Callable
 
 from msgspec import Struct
 
+from common.control.outcome import format_names
 from common.control.plan import Apply
 from es_operator.api.versions import Version
 from es_operator.observation.calls import MigrateFeatures
 from es_operator.observation.cluster import Observation
 from es_operator.observation.upgrade import UpgradePrerequisite
 from es_operator.rules.backup import pre_upgrade_snapshot
-from es_operator.rules.outcome import format_names
 
 UPGRADE_WAITS = "UpgradeWaits"
 

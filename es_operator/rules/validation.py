@@ -6,6 +6,7 @@ import re
 from collections import Counter
 from collections.abc import Callable
 
+from common.control.outcome import format_names
 from common.control.plan import Refused
 from common.kube.quantity import QuantityError, to_bytes
 from common.resources.fields import IMAGE_PATTERN, SUBDOMAIN_PATTERN
@@ -17,7 +18,6 @@ from es_operator.objects.names import duplicate_group_name, settings_file
 from es_operator.objects.settings import is_reserved_setting, security_settings
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
-from es_operator.rules.outcome import format_names
 from es_operator.rules.validation_security import SECURITY_CHECKS
 
 _OBJECT_NAME, _IMAGE = re.compile(SUBDOMAIN_PATTERN), re.compile(IMAGE_PATTERN)

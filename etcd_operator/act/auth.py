@@ -27,27 +27,8 @@ from etcd_operator.client.cluster import session
 from etcd_operator.objects.cluster import auth_config_map
 from etcd_operator.objects.names import OPERATOR
 from etcd_operator.objects.secrets import password_secret, secret_owner
-from etcd_operator.observation.auth import (
-    DesiredAuth,
-    LiveAuth,
-    ManagedAuth,
-    auth_config_map_name,
-    desired_auth,
-    encode_managed_auth,
-)
-from etcd_operator.observation.calls import (
-    AddRole,
-    AddUser,
-    AuthCall,
-    AuthChange,
-    ChangeAuth,
-    DeleteRole,
-    DeleteUser,
-    Disable,
-    Enable,
-    MakeRootPassword,
-    SetPassword,
-)
+from etcd_operator.observation import auth as auth_state
+from etcd_operator.observation import calls
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.auth import auth_digest, read_auth_config_map
 from etcd_operator.rules.auth import diff_auth
@@ -66,12 +47,12 @@ class AuthExecutor:
         self._client = client
         self._owner = owner_reference(resource.kind.resource, resource.metadata)
 
-    async def execute(self, call: AuthCall, leader: str, credentials: Credentials | None) -> None:
+    async def execute(self, call: calls.AuthCall, leader: str, credentials: Credentials | None) -> None:
         """Carry it out. Raises Conflict or client.Unanswered where it cannot be done now."""
         match call:
-            case MakeRootPassword(secret=name):
+            case calls.MakeRootPassword(secret=name):
                 await self._make_root_password(name)
-            case ChangeAuth():
+            case calls.ChangeAuth():
                 await self._change(leader, credentials)
             case _:
                 raise TypeError(f"there is no call {type(call).__name__} about users")
@@ -82,24 +63,22 @@ class AuthExecutor:
         value = base64.b64encode(secrets.token_urlsafe(PASSWORD_BYTES).encode()).decode()
         owner = secret_owner(self._resource, name)
         answer = await self._client.create(password_secret(self._key, owner, name, {PASSWORD_KEY: value}))
-        store = self._world.store(SECRET)
-        if store.decode is not None:
-            store.put(store.decode(answer))
+        self._world.remember(SECRET, answer)
 
     async def _change(self, leader: str, credentials: Credentials | None) -> None:
         auth = hub_of(self._resource).spec.auth
         found = await self._client.get_as(
-            CONFIG_MAP, self._key.namespace, auth_config_map_name(self._key.name), RawObject
+            CONFIG_MAP, self._key.namespace, auth_state.auth_config_map_name(self._key.name), RawObject
         )
         managed, _ = read_auth_config_map(found)
         async with session(leader, credentials=credentials) as member:
             live = await read_auth_state(member)
             managed = refresh_managed_users(managed, live)
             if auth is None:
-                changes: tuple[AuthChange, ...] = (Disable(),) if managed.enabled and live.enabled else ()
-                desired, passwords, states, enabled = DesiredAuth(users={}, roles={}), {}, {}, False
+                changes: tuple[calls.AuthChange, ...] = (calls.Disable(),) if managed.enabled and live.enabled else ()
+                desired, passwords, states, enabled = auth_state.DesiredAuth(users={}, roles={}), {}, {}, False
             else:
-                desired, enabled = desired_auth(self._key.name, auth), auth.enabled
+                desired, enabled = auth_state.desired_auth(self._key.name, auth), auth.enabled
                 passwords = await self._passwords(desired)
                 states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
                 changes = diff_auth(desired, live, managed, states, enabled=enabled)
@@ -111,7 +90,7 @@ class AuthExecutor:
             revision = (await read_auth_status(member)).revision
             await self._write(managed, f"{auth_digest(desired, states, enabled)} {revision}")
 
-    async def _passwords(self, desired: DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
+    async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
         found = {}
         for name, user in desired.users.items():
             if user.password is None:
@@ -123,21 +102,22 @@ class AuthExecutor:
             found[name] = (secret, value)
         return found
 
-    async def _write(self, managed: ManagedAuth, settled: str) -> None:
+    async def _write(self, managed: auth_state.ManagedAuth, settled: str) -> None:
         manifest = auth_config_map(
-            self._key, self._owner, auth_config_map_name(self._key.name), encode_managed_auth(managed, settled)
+            self._key,
+            self._owner,
+            auth_state.auth_config_map_name(self._key.name),
+            auth_state.encode_managed_auth(managed, settled),
         )
         answer = await self._client.apply(manifest, OPERATOR)
-        store = self._world.store(CONFIG_MAP)
-        if store.decode is not None:
-            store.put(store.decode(answer))
+        self._world.remember(CONFIG_MAP, answer)
 
 
 def _password_text(password: tuple[Secret, bytes] | None) -> str | None:
     return None if password is None else password[1].decode(errors="replace")
 
 
-def refresh_managed_users(managed: ManagedAuth, live: LiveAuth) -> ManagedAuth:
+def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:
     """Who has the name of a former user now was made by somebody else."""
     existing = live.users.keys()
     return msgspec.structs.replace(
@@ -145,25 +125,27 @@ def refresh_managed_users(managed: ManagedAuth, live: LiveAuth) -> ManagedAuth:
     )
 
 
-def _managed_before_changes(managed: ManagedAuth, changes: Sequence[AuthChange]) -> ManagedAuth:
-    users = {change.user for change in changes if isinstance(change, AddUser)}
-    roles = {change.role for change in changes if isinstance(change, AddRole)}
-    enabled = managed.enabled or any(isinstance(change, Enable) for change in changes)
+def _managed_before_changes(
+    managed: auth_state.ManagedAuth, changes: Sequence[calls.AuthChange]
+) -> auth_state.ManagedAuth:
+    users = {change.user for change in changes if isinstance(change, calls.AddUser)}
+    roles = {change.role for change in changes if isinstance(change, calls.AddRole)}
+    enabled = managed.enabled or any(isinstance(change, calls.Enable) for change in changes)
     return msgspec.structs.replace(managed, users=managed.users | users, roles=managed.roles | roles, enabled=enabled)
 
 
 def managed_after_changes(
-    managed: ManagedAuth, changes: Sequence[AuthChange], states: Mapping[str, str]
-) -> ManagedAuth:
+    managed: auth_state.ManagedAuth, changes: Sequence[calls.AuthChange], states: Mapping[str, str]
+) -> auth_state.ManagedAuth:
     """What is written down once all of it was done."""
-    gone = {change.user for change in changes if isinstance(change, DeleteUser)}
-    back = {change.user for change in changes if isinstance(change, AddUser)}
-    set_ = {change.user for change in changes if isinstance(change, AddUser | SetPassword)}
-    roles = {change.role for change in changes if isinstance(change, DeleteRole)}
+    gone = {change.user for change in changes if isinstance(change, calls.DeleteUser)}
+    back = {change.user for change in changes if isinstance(change, calls.AddUser)}
+    set_ = {change.user for change in changes if isinstance(change, calls.AddUser | calls.SetPassword)}
+    roles = {change.role for change in changes if isinstance(change, calls.DeleteRole)}
     passwords = {user: state for user, state in managed.passwords.items() if user not in gone}
     passwords |= {user: states[user] for user in set_ if user in states}
-    disabled = any(isinstance(change, Disable) for change in changes)
-    return ManagedAuth(
+    disabled = any(isinstance(change, calls.Disable) for change in changes)
+    return auth_state.ManagedAuth(
         users=managed.users - (gone - back),
         roles=managed.roles - roles,
         passwords=passwords,

@@ -10,6 +10,7 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.ownership import set_secret_owner
 from common.control.plan import Call
+from common.control.storage import GrowClaim
 from common.kube.client import Client
 from common.kube.resource import POD, PVC
 from etcd_operator.act.auth import AuthExecutor
@@ -17,21 +18,7 @@ from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls
 from etcd_operator.client.cluster import UnhealthyClusterError, session
-from etcd_operator.observation.calls import (
-    AddLearner,
-    AuthCall,
-    CancelDowngrade,
-    CareCall,
-    EnableDowngrade,
-    MakeRootPassword,
-    MoveLeader,
-    PromoteMember,
-    RemoveMember,
-    RestartMember,
-    RestoreCall,
-    SetSecretOwner,
-    TurnLog,
-)
+from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observe.cluster import observe_live
 
@@ -47,26 +34,26 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
     if isinstance(call, TlsCall):
         await act_tls(call, key, resource, world, client)
         return
-    if isinstance(call, SetSecretOwner):
+    if isinstance(call, calls.SetSecretOwner):
         await set_secret_owner(call.secret, call.resource_version, resource, world, client, owned=call.owned)
         return
     observed = await observe_live(key, resource, world, client)
-    if isinstance(call, RestoreCall):
+    if isinstance(call, calls.RestoreCall):
         if blocker := unmet_restore_precondition(call, observed):
             raise PreconditionError(blocker)
         return
-    if isinstance(call, AuthCall):
-        leader = "" if isinstance(call, MakeRootPassword) else _leader_address(observed)
+    if isinstance(call, calls.AuthCall):
+        leader = "" if isinstance(call, calls.MakeRootPassword) else _leader_address(observed)
         await AuthExecutor(key, resource, world, client).execute(call, leader, observed.credentials)
         return
     if is_done(call, observed):
         return
     if blocker := unmet_precondition(call, observed):
         raise PreconditionError(blocker)
-    if isinstance(call, RestartMember):
+    if isinstance(call, calls.RestartMember):
         await client.delete(POD, key.namespace, call.pod, uid=call.uid)
         return
-    if isinstance(call, CareCall):
+    if isinstance(call, calls.CareCall | GrowClaim):
         await act_maintenance(call, observed, client, world.store(PVC))
         return
     try:
@@ -78,20 +65,20 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
 async def _call_leader(call: Call, observed: Observation) -> None:
     async with session(_leader_address(observed), credentials=observed.credentials) as leader:
         match call:
-            case AddLearner(url=url):
+            case calls.AddLearner(url=url):
                 await leader.add_learner(url)
-            case PromoteMember(id=id_):
+            case calls.PromoteMember(id=id_):
                 await leader.promote(id_)
-            case RemoveMember(id=id_):
+            case calls.RemoveMember(id=id_):
                 await leader.remove(id_)
-            case MoveLeader(to_id=to):
+            case calls.MoveLeader(to_id=to):
                 await leader.move_leader(to)
-            case TurnLog(until=until):
+            case calls.TurnLog(until=until):
                 current = observed.leader.raft_index if observed.leader is not None else until
                 await leader.advance_log(min(until - current, MAX_LOG_ENTRIES_PER_CALL))
-            case EnableDowngrade(major=major, minor=minor):
+            case calls.EnableDowngrade(major=major, minor=minor):
                 await leader.enable_downgrade(f"{major}.{minor}.0")
-            case CancelDowngrade():
+            case calls.CancelDowngrade():
                 await leader.cancel_downgrade()
 
 

@@ -5,43 +5,35 @@ from __future__ import annotations
 import logging
 import time
 
+from common.control.storage import GrowClaim
 from common.kube.client import Client
 from common.kube.objects import PersistentVolumeClaim
 from common.kube.store import Store
 from common.workload.pvc_expansion import expand_pvc
 from etcd_operator.client.cluster import EtcdError, session
-from etcd_operator.observation.calls import (
-    CareCall,
-    Compact,
-    ConfirmClaimsStay,
-    ConfirmNothingLeft,
-    ConfirmNoVolume,
-    Defragment,
-    Disarm,
-    GrowClaim,
-)
+from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 
 log = logging.getLogger(__name__)
 
 
 async def act_maintenance(
-    call: CareCall, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
+    call: calls.CareCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
 ) -> None:
     """Make one call, at the member that it concerns. Raises Unanswered where it has no pod to ask."""
     credentials = observed.credentials
     match call:
-        case Compact(revision=revision):
+        case calls.Compact(revision=revision):
             async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
                 await leader.compact(revision)
-        case Disarm(alarm=alarm):
+        case calls.Disarm(alarm=alarm):
             async with session(_pod_address(observed, _leader_pod(observed)), credentials=credentials) as leader:
                 await leader.disarm(alarm)
-        case ConfirmNoVolume() | ConfirmClaimsStay() | ConfirmNothingLeft():
+        case calls.ConfirmNoVolume() | calls.ConfirmClaimsStay() | calls.ConfirmNothingLeft():
             return
         case GrowClaim(claim=name, uid=uid, size=size):
             await expand_pvc(client, pvcs, observed.key.namespace, name, uid, size)
-        case Defragment(pod=pod):
+        case calls.Defragment(pod=pod):
             began = time.monotonic()
             async with session(_pod_address(observed, pod), credentials=credentials) as member:
                 await member.defragment()

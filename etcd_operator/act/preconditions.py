@@ -3,31 +3,10 @@
 from __future__ import annotations
 
 from common.control.plan import Call
+from common.control.storage import GrowClaim
 from common.kube.errors import Conflict
 from common.kube.quantity import to_bytes
-from etcd_operator.observation.calls import (
-    AddLearner,
-    CancelDowngrade,
-    CareCall,
-    Compact,
-    ConfirmClaimsStay,
-    ConfirmLoss,
-    ConfirmNothingLeft,
-    ConfirmNoVolume,
-    ConfirmRestore,
-    ConfirmStopped,
-    ConfirmVolume,
-    Defragment,
-    Disarm,
-    EnableDowngrade,
-    GrowClaim,
-    MoveLeader,
-    PromoteMember,
-    RemoveMember,
-    RestartMember,
-    RestoreCall,
-    TurnLog,
-)
+from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk
 from etcd_operator.observation.members import NOSPACE, Member, ObservedPvc
@@ -40,53 +19,53 @@ from etcd_operator.rules.upgrade_checks import health_blocker
 def is_done(call: Call, observed: Observation) -> bool:
     """What the call is to bring about is so already; it may have been made before and cut off."""
     match call:
-        case AddLearner(pod=pod):
+        case calls.AddLearner(pod=pod):
             return observed.member_of(pod) is not None
-        case PromoteMember(id=id_):
+        case calls.PromoteMember(id=id_):
             return any(m.id == id_ and not m.learner for m in observed.members)
-        case RemoveMember(id=id_):
+        case calls.RemoveMember(id=id_):
             return observed.has_quorum and _member_by_id(observed, id_) is None
-        case MoveLeader(to_id=to):
+        case calls.MoveLeader(to_id=to):
             return observed.leader is not None and observed.leader.id == to
-        case RestartMember(pod=pod, uid=uid):
+        case calls.RestartMember(pod=pod, uid=uid):
             found = observed.pod(pod)
             return found is None or found.uid != uid
-        case TurnLog(until=until):
+        case calls.TurnLog(until=until):
             return observed.has_quorum and all(m.raft_index >= until for m in observed.members)
-        case EnableDowngrade(major=major, minor=minor):
+        case calls.EnableDowngrade(major=major, minor=minor):
             return observed.protocol.downgrade_to == (major, minor) or observed.protocol.line == (major, minor)
-        case CancelDowngrade():
+        case calls.CancelDowngrade():
             return observed.leader is not None and observed.protocol.downgrade_to is None
-        case CareCall():
+        case calls.CareCall() | GrowClaim():
             return _is_maintenance_done(call, observed)
     raise TypeError(f"etcd has no call {type(call).__name__}")
 
 
 def unmet_precondition(call: Call, observed: Observation) -> str:
     """Why the call cannot be made now; empty where it can."""
-    if isinstance(call, CareCall):
+    if isinstance(call, calls.CareCall | GrowClaim):
         return _maintenance_blocker(call, observed)
     if observed.leader is None:
         return "no quorum answers"
     match call:
-        case AddLearner(pod=pod):
+        case calls.AddLearner(pod=pod):
             return _add_learner_blocker(pod, observed)
-        case PromoteMember(id=id_, pod=pod):
+        case calls.PromoteMember(id=id_, pod=pod):
             member = _member_by_id(observed, id_)
             ready = member is not None and member.alive and is_caught_up(observed, member)
             return "" if ready else f"{pod} has not caught up"
-        case RemoveMember(id=id_):
+        case calls.RemoveMember(id=id_):
             member = _member_by_id(observed, id_)
             return f"there is no member {id_:x}" if member is None else _remove_member_blocker(call, member, observed)
-        case MoveLeader(to_id=to, to_pod=pod):
+        case calls.MoveLeader(to_id=to, to_pod=pod):
             member = _member_by_id(observed, to)
             return "" if member is not None and member.alive and not member.learner else f"{pod} cannot lead"
-        case RestartMember(id=id_):
+        case calls.RestartMember(id=id_):
             member = _member_by_id(observed, id_)
             return f"there is no member {id_:x}" if member is None else _restart_blocker(member, observed)
-        case EnableDowngrade() | TurnLog():
+        case calls.EnableDowngrade() | calls.TurnLog():
             return health_blocker(observed)
-        case CancelDowngrade(major=major, minor=minor):
+        case calls.CancelDowngrade(major=major, minor=minor):
             return "" if observed.protocol.downgrade_to == (major, minor) else "another downgrade is under way"
     raise TypeError(f"etcd has no call {type(call).__name__}")
 
@@ -100,7 +79,7 @@ def _add_learner_blocker(pod: str, observed: Observation) -> str:
     return f"the volume of {pod} holds data" if may_hold_stale_data(observed, pod) else ""
 
 
-def _remove_member_blocker(call: RemoveMember, member: Member, observed: Observation) -> str:
+def _remove_member_blocker(call: calls.RemoveMember, member: Member, observed: Observation) -> str:
     if call.unstarted and member.started:
         return f"{member.url} has started"
     if call.lost and member.alive:
@@ -143,10 +122,10 @@ def _member_by_id(observed: Observation, member_id: int) -> Member | None:
     return next((m for m in observed.members if m.id == member_id), None)
 
 
-def _is_maintenance_done(call: CareCall, observed: Observation) -> bool:
+def _is_maintenance_done(call: calls.CareCall | GrowClaim, observed: Observation) -> bool:
     """What the call is to bring about is so already."""
     match call:
-        case Disarm(alarm=alarm):
+        case calls.Disarm(alarm=alarm):
             return observed.has_quorum and alarm not in observed.alarms
         case GrowClaim(size=size):
             pvc = _target_pvc(call, observed)
@@ -154,31 +133,31 @@ def _is_maintenance_done(call: CareCall, observed: Observation) -> bool:
     return False
 
 
-def _maintenance_blocker(call: CareCall, observed: Observation) -> str:
+def _maintenance_blocker(call: calls.CareCall | GrowClaim, observed: Observation) -> str:
     """Why the call cannot be made now; empty where it can."""
     if isinstance(call, GrowClaim):
         return _pvc_expansion_blocker(call, observed)
-    if isinstance(call, ConfirmNoVolume):
+    if isinstance(call, calls.ConfirmNoVolume):
         live_uid = observed.stateful_set.uid if observed.stateful_set is not None else ""
         same = live_uid == call.stateful_set
         return (
             "" if same and observed.never_had_volumes else "a volume came after all, or the StatefulSet is another one"
         )
-    if isinstance(call, ConfirmNothingLeft):
+    if isinstance(call, calls.ConfirmNothingLeft):
         return "" if observed.is_new else "objects of an earlier cluster exist"
-    if isinstance(call, ConfirmClaimsStay):
+    if isinstance(call, calls.ConfirmClaimsStay):
         return next(
             (f"the PVC of {pod} is being deleted" for pod in call.pods if deletion_releases_data(observed, pod)), ""
         )
     if observed.leader is None:
         return "no quorum answers"
     match call:
-        case Compact():
+        case calls.Compact():
             return "" if any(a.name == NOSPACE for a in observed.alarms) else "there is room again"
-        case Defragment(pod=pod, id=id_):
+        case calls.Defragment(pod=pod, id=id_):
             member = next((m for m in observed.members if m.id == id_), None)
             return f"there is no member {id_:x}" if member is None else _defragment_blocker(pod, member, observed)
-        case Disarm():
+        case calls.Disarm():
             return ""
     raise TypeError(f"care has no call {type(call).__name__}")
 
@@ -205,16 +184,16 @@ def _defragment_blocker(pod: str, member: Member, observed: Observation) -> str:
     return ""
 
 
-def unmet_restore_precondition(call: RestoreCall, observed: Observation) -> str:
+def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -> str:
     """Why the step behind it may not be taken now; empty where it may."""
     match call:
-        case ConfirmRestore(id=id_):
+        case calls.ConfirmRestore(id=id_):
             return _restore_blocker(observed, id_)
-        case ConfirmStopped():
+        case calls.ConfirmStopped():
             return "" if members_stopped(observed) and _is_scaled_to_zero(observed) else "pods are still there"
-        case ConfirmLoss(lost=lost):
+        case calls.ConfirmLoss(lost=lost):
             return _loss_blocker(observed, lost)
-        case ConfirmVolume(pod=pod, uid=uid):
+        case calls.ConfirmVolume(pod=pod, uid=uid):
             return "" if observed.volume_uid(pod) == uid else f"{pod} has another volume than the one that was chosen"
     raise TypeError(f"there is no look {type(call).__name__}")
 

@@ -6,21 +6,8 @@ from collections.abc import Callable
 from typing import Any
 
 from etcd_operator.client.cluster import Session
+from etcd_operator.observation import calls
 from etcd_operator.observation.auth import Access, Grant, LiveAuth
-from etcd_operator.observation.calls import (
-    AddRole,
-    AddUser,
-    Allow,
-    AuthChange,
-    DeleteRole,
-    DeleteUser,
-    Disable,
-    Enable,
-    Forbid,
-    GiveRole,
-    SetPassword,
-    TakeRole,
-)
 
 _ACCESS: tuple[Access, ...] = ("READ", "WRITE", "READWRITE")
 """In the order of etcd's enum."""
@@ -44,32 +31,34 @@ async def read_auth_state(member: Session) -> LiveAuth:
     return LiveAuth(enabled=current.enabled, revision=current.revision, users=users, roles=roles)
 
 
-async def apply_auth_change(member: Session, change: AuthChange, password_of: Callable[[str], str | None]) -> None:
+async def apply_auth_change(
+    member: Session, change: calls.AuthChange, password_of: Callable[[str], str | None]
+) -> None:
     """Make one call. A user without a password is one who comes by certificate only."""
     match change:
-        case AddRole(role=role):
+        case calls.AddRole(role=role):
             await member.auth("RoleAdd", name=role)
-        case Allow(role=role, grant=grant):
+        case calls.Allow(role=role, grant=grant):
             await member.auth("RoleGrantPermission", name=role, perm=_permission(grant))
-        case Forbid(role=role, grant=grant):
+        case calls.Forbid(role=role, grant=grant):
             await member.auth("RoleRevokePermission", role=role, key=grant.key, range_end=grant.end)
-        case AddUser(user=user):
+        case calls.AddUser(user=user):
             password = password_of(user)
             options = {"no_password": True} if password is None else {}
             await member.auth("UserAdd", name=user, password=password or "", options=options)
-        case SetPassword(user=user):
+        case calls.SetPassword(user=user):
             await member.auth("UserChangePassword", name=user, password=password_of(user) or "")
-        case GiveRole(user=user, role=role):
+        case calls.GiveRole(user=user, role=role):
             await member.auth("UserGrantRole", user=user, role=role)
-        case TakeRole(user=user, role=role):
+        case calls.TakeRole(user=user, role=role):
             await member.auth("UserRevokeRole", name=user, role=role)
-        case DeleteUser(user=user):
+        case calls.DeleteUser(user=user):
             await member.auth("UserDelete", name=user)
-        case DeleteRole(role=role):
+        case calls.DeleteRole(role=role):
             await member.auth("RoleDelete", role=role)
-        case Enable():
+        case calls.Enable():
             await member.auth("AuthEnable")
-        case Disable():
+        case calls.Disable():
             await member.auth("AuthDisable")
         case _:
             raise TypeError(f"there is no change {type(change).__name__}")

@@ -16,35 +16,9 @@ from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import Storage
 from etcd_operator.api.versions import Version
-from etcd_operator.objects import flags
+from etcd_operator.objects import flags, names, restore_containers
+from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import etcd_env
-from etcd_operator.objects.names import (
-    DATA_VOLUME,
-    IMAGE_ANNOTATION,
-    PVC_SPEC_ANNOTATION,
-    RUN_AS_USER,
-    TEMPLATES,
-    VERSION_ANNOTATION,
-    Manifest,
-    member_domain,
-    object_labels,
-    peer_url,
-    pod_labels,
-    pod_selector,
-)
-from etcd_operator.objects.restore_containers import (
-    cleans_up_at_start,
-    restore_in_template,
-    with_cleanup_container,
-    with_restore_containers,
-)
-from etcd_operator.objects.tls import (
-    cert_manager_certificates,
-    member_annotations,
-    member_mounts,
-    member_volumes,
-    tls_flags,
-)
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
@@ -55,7 +29,7 @@ from etcd_operator.observation.v2_log import with_frequent_snapshots
 DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
 """Set aside for a member where the resource says nothing. Pods without any request share what others leave: on a busy
 machine members then miss their heartbeats, and are restarted by their own probes."""
-_EMPTY_DIR = {"name": DATA_VOLUME, "emptyDir": {}}
+_EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
 
 
 def pvc_spec(storage: Storage) -> dict[str, Any]:
@@ -68,20 +42,20 @@ def pvc_spec(storage: Storage) -> dict[str, Any]:
     return spec
 
 
-def members_config_map(observed: Observation, record: ClusterRecord) -> Manifest:
+def members_config_map(observed: Observation, record: ClusterRecord) -> names.Manifest:
     """The ConfigMap that pods start by, and the record of their volumes and of restores."""
-    return TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
+    return names.TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
 
 
-def maintenance_config_map(observed: Observation, state: MaintenanceState) -> Manifest:
+def maintenance_config_map(observed: Observation, state: MaintenanceState) -> names.Manifest:
     """The ConfigMap of what healing and maintenance note for later looks."""
-    return TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
+    return names.TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
 
 
-def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> Manifest:
+def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
     """What is written down of users and roles."""
-    return TEMPLATES.render(
-        "auth", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
+    return names.TEMPLATES.render(
+        "auth", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
     )
 
 
@@ -89,8 +63,8 @@ def _template_values(observed: Observation) -> dict[str, Any]:
     return {
         "name": observed.key.name,
         "namespace": observed.key.namespace,
-        "labels": pod_labels(observed),
-        "selector": pod_selector(observed),
+        "labels": names.pod_labels(observed),
+        "selector": names.pod_selector(observed),
         "owner": owner_reference(observed.resource, observed.meta),
     }
 
@@ -114,7 +88,7 @@ class ClusterObjects:
         self._image = image
         self._values = _template_values(observed)
 
-    def __iter__(self) -> Iterator[Manifest]:
+    def __iter__(self) -> Iterator[names.Manifest]:
         yield self.members()
         yield self.headless_service()
         yield self.client_service()
@@ -125,27 +99,27 @@ class ClusterObjects:
         if self._observed.monitored:
             yield self.pod_monitor()
 
-    def members(self) -> Manifest:
+    def members(self) -> names.Manifest:
         """The ConfigMap that pods start by, and the record of their volumes."""
         return members_config_map(self._observed, self._record)
 
-    def certificates(self) -> Iterator[Manifest]:
+    def certificates(self) -> Iterator[names.Manifest]:
         """What cert-manager is asked for."""
         observed = self._observed
         if observed.tls.config.mode == "CertManager" and observed.tls.cert_manager_installed:
             metadata = {k: self._values[k] for k in ("namespace", "labels")}
             metadata["ownerReferences"] = [self._values["owner"]]
-            yield from cert_manager_certificates(observed.key, observed.spec, observed.tls.config, metadata)
+            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, observed.tls.config, metadata)
 
-    def headless_service(self) -> Manifest:
+    def headless_service(self) -> names.Manifest:
         """Gives each member its name."""
-        return TEMPLATES.render("headless_service", **self._values)
+        return names.TEMPLATES.render("headless_service", **self._values)
 
-    def client_service(self) -> Manifest:
+    def client_service(self) -> names.Manifest:
         """Where clients connect."""
-        return TEMPLATES.render("client_service", **self._values)
+        return names.TEMPLATES.render("client_service", **self._values)
 
-    def budget(self) -> Manifest:
+    def budget(self) -> names.Manifest:
         """As many evictions as leave a quorum. A single member may move, unless its PVC is being deleted."""
         spare = max(0, self._replicas - 1) // 2
         if self._replicas == 1 and not self._observed.ephemeral:
@@ -163,20 +137,20 @@ class ClusterObjects:
             del budget["spec"]["unhealthyPodEvictionPolicy"]
         return budget
 
-    def pod_monitor(self) -> Manifest:
+    def pod_monitor(self) -> names.Manifest:
         """Lets a Prometheus find the members."""
         port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
-        return TEMPLATES.render("pod_monitor", **self._values, port=port)
+        return names.TEMPLATES.render("pod_monitor", **self._values, port=port)
 
-    def stateful_set(self) -> Manifest:
+    def stateful_set(self) -> names.Manifest:
         """The members."""
         storage = self._observed.spec.storage
-        return TEMPLATES.render(
+        return names.TEMPLATES.render(
             "stateful_set",
             **self._values,
             annotations={
-                VERSION_ANNOTATION: str(self._version),
-                IMAGE_ANNOTATION: self._image,
+                names.VERSION_ANNOTATION: str(self._version),
+                names.IMAGE_ANNOTATION: self._image,
                 **self._pvc_spec_annotation(),
                 **self._tls_annotation(),
             },
@@ -207,7 +181,7 @@ class ClusterObjects:
         requested = stateful_set.asked if stateful_set is not None else pvc_spec(self._observed.spec.storage)
         if self._observed.ephemeral or requested is None:
             return {}
-        return {PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
+        return {names.PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
 
     def _pvc_template(self) -> dict[str, Any]:
         """A StatefulSet's claim templates can never be changed: one that asks for something else stays as it is."""
@@ -221,37 +195,37 @@ class ClusterObjects:
         observed = self._observed
         user = observed.spec.pod_template
         options = with_frequent_snapshots(self._version, observed.spec.etcd, self._record)
-        generated = TEMPLATES.render(
+        generated = names.TEMPLATES.render(
             "pod",
             **self._values,
             image=self._image,
-            domain=member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain),
+            domain=names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain),
             token=self._token(),
             flags=[
                 *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
-                *tls_flags(observed.tls.config, self._version, observed.key, observed.spec),
+                *tls_objects.tls_flags(observed.tls.config, self._version, observed.key, observed.spec),
             ],
             peer_scheme=observed.tls.config.peer_scheme,
             client_scheme=observed.tls.config.client_scheme,
-            notes=member_annotations(observed.tls),
-            mounts=member_mounts(observed.tls),
-            volumes=[*member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
+            notes=tls_objects.member_annotations(observed.tls),
+            mounts=tls_objects.member_mounts(observed.tls),
+            volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
             health=flags.health_endpoints(self._version, secured=bool(observed.tls.config.server)),
             resources=observed.spec.resources if observed.spec.resources != Resources() else DEFAULT_RESOURCES,
-            pod_security=pod_security(RUN_AS_USER),
+            pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),
         )
-        if (active := restore_in_template(self._record.recovery)) is not None:
+        if (active := restore_containers.restore_in_template(self._record.recovery)) is not None:
             generated = self._with_restore(generated, active)
-        elif cleans_up_at_start(observed, self._record.recovery):
-            generated = with_cleanup_container(generated, self._restore_image())
+        elif restore_containers.cleans_up_at_start(observed, self._record.recovery):
+            generated = restore_containers.with_cleanup_container(generated, self._restore_image())
         return merge_pod_template(generated, user)
 
-    def _with_restore(self, pod: Manifest, active: ActiveRestore) -> Manifest:
+    def _with_restore(self, pod: names.Manifest, active: ActiveRestore) -> names.Manifest:
         """A member's pod that is restored first."""
         observed = self._observed
-        urls = [peer_url(observed, i) for i in range(len(active.members))]
-        return with_restore_containers(
+        urls = [names.peer_url(observed, i) for i in range(len(active.members))]
+        return restore_containers.with_restore_containers(
             pod, active, name=observed.key.name, image=self._image, operators_image=self._restore_image(),
             version=self._version, urls=urls, own_url=urls[0].replace(observed.pod_name(0), "$(POD_NAME)", 1),
         )  # fmt: skip

@@ -5,8 +5,6 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from msgspec import Struct
-
 from common.certificates import secret_keys
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS, SecretKeys
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
@@ -132,38 +130,6 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
         return {}
     prefix = "" if version >= _STABLE_FLAG_NAMES_SINCE else "experimental-"
     return {"peer-cert-allowed-hostname": name, f"{prefix}peer-skip-client-san-verification": "true"}
-
-
-class ClientTlsMounts(Struct, frozen=True, kw_only=True):
-    """What a pod needs to connect to a cluster as its operator does."""
-
-    scheme: str = "http"
-    """Of the URLs to connect to; the name of the clients' Service is certified."""
-    volumes: tuple[dict[str, Any], ...] = ()
-    mounts: tuple[dict[str, Any], ...] = ()
-    folder: str = ""
-    """Where tls.crt, tls.key and ca.crt stand; empty for plain text."""
-    own: bool = False
-    """The folder holds a certificate of its own to show. Without it, clients are not asked for one."""
-
-
-def client_tls_mounts(observed: TlsObservation) -> ClientTlsMounts:
-    """For a Job's pod: the volume, its mount and where the files are; nothing for a cluster without TLS."""
-    tls_config = observed.config
-    if not tls_config.server:
-        return ClientTlsMounts()
-    role: CertRole = "client" if tls_config.client else "server"
-    keys = observed.keys_of(role)
-    given = tls_volume("client", tls_config.client or tls_config.server, keys)
-    if not tls_config.client:  # only whom to trust; a member's key is no client's
-        given["secret"]["items"] = [i for i in given["secret"]["items"] if i["key"] == keys.authorities]
-    return ClientTlsMounts(
-        scheme="https",
-        volumes=(given,),
-        mounts=(tls_mount("client"),),
-        folder=f"{TLS_MOUNT_DIR}/client",
-        own=bool(tls_config.client),
-    )
 
 
 def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:

@@ -98,15 +98,6 @@ class Defragment(CareCall, frozen=True):
     id: int
 
 
-class GrowClaim(CareCall, frozen=True):
-    """Ask for a larger volume. Nothing makes one smaller again."""
-
-    claim: str
-    uid: str
-    size: str
-    """As a quantity."""
-
-
 class ConfirmNoVolume(CareCall, frozen=True):
     """A live look that changes nothing: no member ever had a volume."""
 

@@ -8,6 +8,7 @@ import msgspec
 from msgspec import Struct
 
 from common.snapshot.api import S3Location
+from common.workload.manifests import decode_or
 from etcd_operator.observation.restore_result import SelectedSnapshot
 
 MAX_HISTORY = 10
@@ -134,10 +135,7 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
 
 def decode_recovery_state(text: str) -> RecoveryState:
     """What cannot be read is taken as not written."""
-    try:
-        return msgspec.json.decode(text, type=RecoveryState) if text else RecoveryState()
-    except msgspec.MsgspecError:
-        return RecoveryState()
+    return decode_or(text, RecoveryState()) if text else RecoveryState()
 
 
 def encode_recovery_state(progress: RecoveryState) -> str:

@@ -29,6 +29,7 @@ from collections.abc import Mapping
 import msgspec
 from msgspec import Struct
 
+from common.workload.manifests import decode_or
 from etcd_operator.api.versions import MinorVersion, parse_version
 from etcd_operator.observation.recovery import RecoveryState, decode_recovery_state, encode_recovery_state
 
@@ -207,10 +208,7 @@ def maintenance_config_map_name(cluster: str) -> str:
 
 def decode_maintenance_state(data: Mapping[str, str]) -> MaintenanceState:
     """Read the ConfigMap's data. What cannot be read is taken as not written."""
-    try:
-        return msgspec.json.decode(data.get(_MAINTENANCE_KEY, "{}"), type=MaintenanceState)
-    except msgspec.MsgspecError:
-        return MaintenanceState()
+    return decode_or(data.get(_MAINTENANCE_KEY, "{}"), MaintenanceState())
 
 
 def encode_maintenance_state(state: MaintenanceState) -> dict[str, str]:

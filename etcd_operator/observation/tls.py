@@ -16,6 +16,7 @@ from msgspec import Struct, field
 from common.certificates.observation import ObservedCertificates
 from common.certificates.rules import FIRST_TRUST_REVISION
 from common.certificates.secret_keys import STANDARD_KEYS, SecretKeys
+from common.workload.manifests import decode_or
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.observation.tls_keys import CertRole
 
@@ -117,12 +118,7 @@ def encode_tls_config(tls_config: TlsConfig) -> str:
 
 def decode_tls_config(annotation: str) -> TlsConfig:
     """What the annotation says; a StatefulSet without one is from before there was TLS."""
-    if not annotation:
-        return TLS_OFF
-    try:
-        return msgspec.json.decode(annotation, type=TlsConfig)
-    except msgspec.DecodeError:
-        return TLS_OFF
+    return decode_or(annotation, TLS_OFF) if annotation else TLS_OFF
 
 
 class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Mapping
 
 import msgspec
@@ -13,41 +12,32 @@ from common.control.operator import World
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import secret_version
+from common.workload.manifests import json_digest
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status
 from etcd_operator.client.cluster import EtcdError, session
-from etcd_operator.observation.auth import (
-    NO_AUTH,
-    SYNCED_KEY,
-    AuthObservation,
-    DesiredAuth,
-    LiveAuth,
-    ManagedAuth,
-    auth_config_map_name,
-    decode_managed_auth,
-    desired_auth,
-)
+from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation.tls import Credentials
 
 
 async def observe_auth(
     key: Key, spec: EtcdClusterSpec, leader: str, credentials: Credentials | None, world: World
-) -> AuthObservation:
+) -> auth_state.AuthObservation:
     """See them, where they are asked for or were. `leader` is the leader's address, empty where there is none."""
-    config_map = world.store(CONFIG_MAP).get(key.namespace, auth_config_map_name(key.name))
+    config_map = world.store(CONFIG_MAP).get(key.namespace, auth_state.auth_config_map_name(key.name))
     if spec.auth is None and config_map is None:
-        return NO_AUTH
+        return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
         live = await _read_live_auth(leader, credentials, None)
-        return AuthObservation(live=live, managed=managed)
-    desired = desired_auth(key.name, spec.auth)
+        return auth_state.AuthObservation(live=live, managed=managed)
+    desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled)
     live = await _read_live_auth(
         leader, credentials, settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
     )
-    return AuthObservation(
+    return auth_state.AuthObservation(
         live=live,
         managed=managed,
         secrets=secrets,
@@ -57,21 +47,22 @@ async def observe_auth(
     )
 
 
-def read_auth_config_map(config_map: RawObject | None) -> tuple[ManagedAuth, str]:
+def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
     """What was written down, and what was settled then."""
     if config_map is None or isinstance(config_map.data, UnsetType):
-        return ManagedAuth(), ""
+        return auth_state.ManagedAuth(), ""
     data = msgspec.json.decode(config_map.data, type=dict[str, str])
-    return decode_managed_auth(data), data.get(SYNCED_KEY, "")
+    return auth_state.decode_managed_auth(data), data.get(auth_state.SYNCED_KEY, "")
 
 
-def auth_digest(desired: DesiredAuth, secrets: Mapping[str, str], enabled: bool) -> str:
+def auth_digest(desired: auth_state.DesiredAuth, secrets: Mapping[str, str], enabled: bool) -> str:
     """Stands for all that is wanted, without saying any of it."""
-    whole = msgspec.json.encode((desired, dict(secrets), enabled), order="sorted")
-    return hashlib.sha256(whole).hexdigest()[:16]
+    return json_digest((desired, dict(secrets), enabled))
 
 
-async def _read_live_auth(leader: str, credentials: Credentials | None, settled: str | None) -> LiveAuth | None:
+async def _read_live_auth(
+    leader: str, credentials: Credentials | None, settled: str | None
+) -> auth_state.LiveAuth | None:
     """Everything; where all was `settled` at a revision that still is, only that."""
     if not leader:
         return None
@@ -87,7 +78,7 @@ async def _read_live_auth(leader: str, credentials: Credentials | None, settled:
 
 
 async def _password_versions(
-    key: Key, desired: DesiredAuth, managed: ManagedAuth, world: World
+    key: Key, desired: auth_state.DesiredAuth, managed: auth_state.ManagedAuth, world: World
 ) -> tuple[dict[str, str], tuple[str, ...], tuple[str, ...]]:
     """The state of each password's Secret. Only of one that changed is the value looked at: is there one?"""
     states: dict[str, str] = {}

@@ -28,17 +28,11 @@ from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN, parse_version
 from etcd_operator.client.members import ClusterReport, query_cluster
 from etcd_operator.objects.names import APPLICATION, DATA_VOLUME
 from etcd_operator.objects.secrets import pod_template_secrets, snapshot_secrets
+from etcd_operator.observation import state
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import ActiveRestore
-from etcd_operator.observation.state import (
-    ClusterRecord,
-    MaintenanceState,
-    decode_maintenance_state,
-    decode_record,
-    maintenance_config_map_name,
-)
 from etcd_operator.observation.tls import TlsConfig, desired_tls_config, effective_tls_config
 from etcd_operator.observe.auth import observe_auth
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
@@ -69,7 +63,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
     objects = OwnedObjects(
         world.store(STATEFUL_SET).get(namespace, name),
         world.store(CONFIG_MAP).get(namespace, f"{name}-members"),
-        world.store(CONFIG_MAP).get(namespace, maintenance_config_map_name(name)),
+        world.store(CONFIG_MAP).get(namespace, state.maintenance_config_map_name(name)),
         world.owned(key, POD),
         [c for c in pvcs if c is not None],
     )
@@ -86,7 +80,7 @@ async def observe_live(key: Key, resource: CustomResource, world: World, client:
     objects = OwnedObjects(
         await client.get_as(STATEFUL_SET, namespace, name, StatefulSet),
         await client.get_as(CONFIG_MAP, namespace, f"{name}-members", RawObject),
-        await client.get_as(CONFIG_MAP, namespace, maintenance_config_map_name(name), RawObject),
+        await client.get_as(CONFIG_MAP, namespace, state.maintenance_config_map_name(name), RawObject),
         pods,
         [c for c in pvcs if c.metadata.name in names],
     )
@@ -101,7 +95,7 @@ async def _build_observation(
     former = _previous_owner_objects(key.name, resource.metadata, objects)
     objects = OwnedObjects() if former else objects
     stateful_set = observe_stateful_set(objects.stateful_set)
-    record = decode_record(_config_map_data(objects.members)) if objects.members is not None else None
+    record = state.decode_record(_config_map_data(objects.members)) if objects.members is not None else None
     members = [p for p in objects.pods if pod_ordinal(key.name, p.metadata.name) >= 0]
     pods = tuple(observe_pod(p, objects.stateful_set, world.now) for p in members)
     pvcs = tuple(observe_pvc(key.name, c) for c in objects.claims)
@@ -143,9 +137,9 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        notes=decode_maintenance_state(_config_map_data(objects.notes))
+        notes=state.decode_maintenance_state(_config_map_data(objects.notes))
         if objects.notes is not None
-        else MaintenanceState(),
+        else state.MaintenanceState(),
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
@@ -216,7 +210,7 @@ def _effective_tls(
     key: Key,
     spec: EtcdClusterSpec,
     stateful_set: ObservedStatefulSet | None,
-    record: ClusterRecord | None,
+    record: state.ClusterRecord | None,
     pvcs: Sequence[ObservedPvc],
 ) -> TlsConfig:
     """What the cluster was made with; before it is made, what is asked for.

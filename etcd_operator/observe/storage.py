@@ -16,7 +16,7 @@ from common.kube.lookup import Lookup, LookupForbidden
 from common.kube.objects import Object, PersistentVolumeClaim, Pod
 from common.kube.quantity import QuantityError
 from common.kube.resource import NODE, PERSISTENT_VOLUME
-from common.workload.pvc_expansion import allows_expansion as may_grow
+from common.workload.pvc_expansion import can_expand_to
 from etcd_operator.api.v1 import Storage
 from etcd_operator.objects.cluster import pvc_size, pvc_spec
 from etcd_operator.observation.members import ObservedPvc
@@ -106,13 +106,9 @@ async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:
 
 
 async def allows_expansion(pvcs: Sequence[ObservedPvc], storage: Storage, lookup: Lookup | None) -> bool | None:
-    """Whether the class of the first volume that is too small lets it grow.
-
-    None where none is too small, or nobody may say: then it is tried, and the API server has the last word.
-    """
+    """Whether the PVCs can be expanded to the size in the spec; None if that is unknown or not needed."""
     try:
         desired = pvc_size(pvc_spec(storage))
     except QuantityError:
-        return None  # refused by a rule
-    small = next((c for c in pvcs if desired is not None and c.requested < desired), None)
-    return None if small is None else await may_grow(small.storage_class, lookup)
+        return None  # a rule rejects the size
+    return await can_expand_to(desired, pvcs, lookup)

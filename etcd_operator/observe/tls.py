@@ -15,8 +15,7 @@ from common.certificates.secret_keys import SecretKeys
 from common.certificates.spec import matches_hostname
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import ObjectMeta, Secret
-from common.kube.resource import CRD, SECRET
+from common.kube.resource import CRD
 from common.resources.kind import CustomResource
 from common.workload.names import labels
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
@@ -112,7 +111,7 @@ async def _observe_provided(
     keys: dict[CertRole, SecretKeys] = {}
     problems, pending = [], []
     for role, name in _secrets_by_role(tls_config):
-        secret = await _read_secret(key, name, world)
+        secret = await world.secret(key.namespace, name)
         if secret is None and tls_config.mode == "CertManager":
             pending.append(name)
         elif secret is None:
@@ -174,7 +173,7 @@ async def _credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation
     name = tls_config.client or tls_config.server
     if not tls_config.server or observed.problems or role not in observed.leaves:
         return None
-    secret = await _read_secret(key, name, world)
+    secret = await world.secret(key.namespace, name)
     keys = observed.keys_of(role)
     if secret is None or not all(k in secret.data for k in keys.all):
         return None
@@ -188,13 +187,3 @@ async def _credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation
 def _secrets_by_role(tls_config: TlsConfig) -> Iterable[tuple[CertRole, str]]:
     names: dict[CertRole, str] = {"peer": tls_config.peer, "server": tls_config.server, "client": tls_config.client}
     return [(role, name) for role, name in names.items() if name]
-
-
-def _secret_metadata(key: Key, name: str, world: World) -> ObjectMeta | None:
-    found = world.store(SECRET).get(key.namespace, name)
-    return None if found is None else found.metadata
-
-
-async def _read_secret(key: Key, name: str, world: World) -> Secret | None:
-    meta = _secret_metadata(key, name, world)
-    return None if meta is None or world.secrets is None else await world.secrets.read(meta)

@@ -17,13 +17,7 @@ from etcd_operator.objects.restore_containers import cleanup_succeeded, restore_
 from etcd_operator.objects.tls import TRUST_ANNOTATION
 from etcd_operator.observation.members import ObservedPod, ObservedPvc, ObservedStatefulSet
 from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, decode_tls_config
-from etcd_operator.observe.pods import (
-    data_fault,
-    is_stuck_terminating,
-    last_start_found_no_data,
-    pod_problem,
-    required_minor,
-)
+from etcd_operator.observe import pods
 
 _ORDINAL = re.compile(r"0|[1-9]\d{0,3}")
 
@@ -81,14 +75,14 @@ def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> Obser
         ready=pod.ready,
         outdated=stateful_set is not None and _is_outdated(pod, stateful_set),
         terminating=pod.metadata.deletion_timestamp is not None,
-        complaint=pod_problem(pod, now),
-        overdue=is_stuck_terminating(pod, now),
+        complaint=pods.pod_problem(pod, now),
+        overdue=pods.is_stuck_terminating(pod, now),
         address=pod.status.pod_ip,
         resource_version=pod.metadata.resource_version,
-        sign=data_fault(pod),
-        found_no_data=last_start_found_no_data(pod),
+        sign=pods.data_fault(pod),
+        found_no_data=pods.last_start_found_no_data(pod),
         tidied=cleanup_succeeded(pod),
-        needs=required_minor(pod),
+        needs=pods.required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),
     )
 

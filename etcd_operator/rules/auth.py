@@ -4,9 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 
+from common.control.outcome import join_names, proceed
 from common.control.plan import Plan, Reason, Refused
 from etcd_operator.api.v1_security import Auth
 from etcd_operator.api.versions import Version, parse_version
+from etcd_operator.observation import calls
 from etcd_operator.observation.auth import (
     ALL_KEYS,
     ROOT,
@@ -17,24 +19,7 @@ from etcd_operator.observation.auth import (
     root_secret_name,
     to_grant,
 )
-from etcd_operator.observation.calls import (
-    AddRole,
-    AddUser,
-    Allow,
-    AuthChange,
-    ChangeAuth,
-    DeleteRole,
-    DeleteUser,
-    Disable,
-    Enable,
-    Forbid,
-    GiveRole,
-    MakeRootPassword,
-    SetPassword,
-    TakeRole,
-)
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.outcome import join_names, steps
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that says whether it asks who is there. Before it, users made without a password and the way up to
@@ -101,7 +86,9 @@ def sync_auth(observed: Observation) -> Plan | None:
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None
-        return steps("Authenticating", "root needs a password", MakeRootPassword(root_secret_name(observed.key.name)))
+        return proceed(
+            "Authenticating", "root needs a password", calls.MakeRootPassword(root_secret_name(observed.key.name))
+        )
     if observed.leader is None or current.live is None or auth_blocker(observed):
         return None
     if current.unusable:
@@ -119,7 +106,7 @@ def sync_auth(observed: Observation) -> Plan | None:
         found = diff_auth(desired, current.live, current.managed, current.secrets, enabled=auth.enabled)
         changes = tuple(describe_change(change) for change in found) or ("nothing, but what was written down",)
     return (
-        steps("Authenticating", f"users and roles: {', '.join(changes)}"[:500], ChangeAuth(changes))
+        proceed("Authenticating", f"users and roles: {', '.join(changes)}"[:500], calls.ChangeAuth(changes))
         if changes
         else None
     )
@@ -152,7 +139,7 @@ def _role_with_empty_range(auth: Auth) -> str:
 
 def diff_auth(
     desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str], *, enabled: bool
-) -> tuple[AuthChange, ...]:
+) -> tuple[calls.AuthChange, ...]:
     """What to call, in an order in which it can be cut off anywhere.
 
     Roles come before the users who have them, and who is asking is checked only when all are there; what is taken away
@@ -161,51 +148,51 @@ def diff_auth(
     return (
         *_role_changes(desired, live),
         *_user_changes(desired, live, managed, secrets),
-        *([Enable()] if enabled and not live.enabled else []),
+        *([calls.Enable()] if enabled and not live.enabled else []),
         *_deletions(desired, live, managed),
-        *([Disable()] if not enabled and live.enabled and managed.enabled else []),
+        *([calls.Disable()] if not enabled and live.enabled and managed.enabled else []),
     )
 
 
-def _role_changes(desired: DesiredAuth, live: LiveAuth) -> Iterator[AuthChange]:
+def _role_changes(desired: DesiredAuth, live: LiveAuth) -> Iterator[calls.AuthChange]:
     for role, grants in sorted(desired.roles.items()):
         if role not in live.roles:
-            yield AddRole(role)
+            yield calls.AddRole(role)
         if role == ROOT:
             continue
         has = live.roles.get(role, frozenset())
-        yield from (Allow(role, grant) for grant in sorted(grants - has))
+        yield from (calls.Allow(role, grant) for grant in sorted(grants - has))
         ranges = {(g.key, g.end) for g in grants}  # another access to the same range takes the place of the old
-        yield from (Forbid(role, grant) for grant in sorted(has - grants) if (grant.key, grant.end) not in ranges)
+        yield from (calls.Forbid(role, grant) for grant in sorted(has - grants) if (grant.key, grant.end) not in ranges)
 
 
 def _user_changes(
     desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str]
-) -> Iterator[AuthChange]:
+) -> Iterator[calls.AuthChange]:
     for name, user in sorted(desired.users.items()):
         if name not in live.users:
-            yield AddUser(name)
+            yield calls.AddUser(name)
         elif (user.password is None) != (name not in managed.passwords) and name in managed.users and name != ROOT:
             # etcd gives no password to a user who was made without one, and takes none away.
-            yield DeleteUser(name)
-            yield AddUser(name)
-            yield from (GiveRole(name, role) for role in sorted(user.roles))
+            yield calls.DeleteUser(name)
+            yield calls.AddUser(name)
+            yield from (calls.GiveRole(name, role) for role in sorted(user.roles))
             continue
         elif user.password is not None and secrets.get(name, "") not in ("", managed.passwords.get(name)):
-            yield SetPassword(name)
+            yield calls.SetPassword(name)
         has = live.users.get(name, frozenset())
-        yield from (GiveRole(name, role) for role in sorted(user.roles - has))
-        yield from (TakeRole(name, role) for role in sorted(has - user.roles))
+        yield from (calls.GiveRole(name, role) for role in sorted(user.roles - has))
+        yield from (calls.TakeRole(name, role) for role in sorted(has - user.roles))
 
 
-def _deletions(desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth) -> Iterator[AuthChange]:
+def _deletions(desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth) -> Iterator[calls.AuthChange]:
     for name in sorted((managed.users & live.users.keys()) - desired.users.keys()):
-        yield DeleteUser(name)
+        yield calls.DeleteUser(name)
     for name in sorted((managed.roles & live.roles.keys()) - desired.roles.keys()):
-        yield DeleteRole(name)
+        yield calls.DeleteRole(name)
 
 
-def describe_change(change: AuthChange) -> str:
+def describe_change(change: calls.AuthChange) -> str:
     """For people."""
     named = [getattr(change, field_) for field_ in ("user", "role") if hasattr(change, field_)]
     return " ".join((type(change).__name__, *named))

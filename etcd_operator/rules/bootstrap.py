@@ -4,12 +4,12 @@ from __future__ import annotations
 
 import msgspec
 
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Delete, Plan, Step
 from etcd_operator.observation.calls import ConfirmClaimsStay
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import ObservedPod
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, join_names, steps, wait
 
 
 def await_garbage_collection(observed: Observation) -> Plan | None:
@@ -42,7 +42,7 @@ def delete_stuck_pods(observed: Observation) -> Plan | None:
     if not stuck:
         return None
     message = f"{join_names([p.name for p in stuck])} cannot start from an outdated template"
-    plan = steps("Starting", message, *(_delete_pod(observed, p) for p in stuck))
+    plan = proceed("Starting", message, *(delete_pod(observed, p) for p in stuck))
     if observed.ephemeral or observed.never_had_volumes:
         return plan
     confirm = Step(ConfirmClaimsStay(tuple(p.name for p in stuck)), message, quiet=True)
@@ -56,5 +56,6 @@ def bootstrap(observed: Observation) -> Plan | None:
     return wait("Creating", f"the members start for the first time{observed.pod_problems}")
 
 
-def _delete_pod(observed: Observation, pod: ObservedPod) -> Delete:
+def delete_pod(observed: Observation, pod: ObservedPod) -> Delete:
+    """Delete a pod, unless it has changed since it was observed."""
     return Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, pod.resource_version or None)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
+from common.control.outcome import join_names, wait
 from common.control.plan import Plan
 from etcd_operator.api.versions import AUTH_LOG_CHANGED_IN
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import unverified_voters
 from etcd_operator.rules.auth import warn_operator_denied
-from etcd_operator.rules.outcome import join_names, wait
 from etcd_operator.rules.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
+from common.control.outcome import proceed
 from common.control.plan import Plan, Reason
 from common.kube.quantity import to_bytes
 from common.snapshot.schedule import is_due, schedule_error
@@ -14,8 +15,8 @@ from etcd_operator.observation.calls import Compact, Defragment, Disarm
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NOSPACE, Alarm, Member
 from etcd_operator.observation.state import DISARM_ATTEMPT, RECLAIM_ATTEMPT
-from etcd_operator.rules.outcome import save_state_after, save_state_before, steps
 from etcd_operator.rules.scaling import transfer_leadership
+from etcd_operator.rules.state import save_state_after, save_state_before
 
 DEFAULT_QUOTA_BYTES = 2 << 30
 """Bytes, as etcd has it."""
@@ -45,7 +46,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
         and _is_below_quota(observed, alarms)
     ):
         tries = {what: entry for what, entry in observed.notes.tries.items() if what != RECLAIM_ATTEMPT}
-        plan = steps("MakingRoom", "the databases are smaller than the quota by now", *(Disarm(a) for a in alarms))
+        plan = proceed("MakingRoom", "the databases are smaller than the quota by now", *(Disarm(a) for a in alarms))
         return save_state_after(
             observed,
             plan,
@@ -56,7 +57,9 @@ def reclaim_space(observed: Observation) -> Plan | None:
     if not observed.notes.space_since:
         state = msgspec.structs.replace(observed.notes, space_since=observed.now)
         revision = max(m.revision for m in observed.members)
-        plan = steps("MakingRoom", f"the quota is reached; history before revision {revision} goes", Compact(revision))
+        plan = proceed(
+            "MakingRoom", f"the quota is reached; history before revision {revision} goes", Compact(revision)
+        )
         return save_state_after(observed, plan, state)
     full = [
         m
@@ -66,7 +69,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
     if full:
         return _defragment_next(observed, full, "MakingRoom", "the quota is reached")
     state = msgspec.structs.replace(observed.notes.with_attempt(RECLAIM_ATTEMPT, observed.now), space_since=0.0)
-    plan = steps("MakingRoom", "all members were defragmented", *(Disarm(a) for a in alarms))
+    plan = proceed("MakingRoom", "all members were defragmented", *(Disarm(a) for a in alarms))
     return save_state_after(observed, plan, state)
 
 
@@ -112,6 +115,14 @@ def warn_no_space(observed: Observation) -> Reason | None:
         f"the quota is reached again although room was made; {recorded} MiB hold data: {what}. "
         f"Room is made once more at {timestamp(ends)}",
     )
+
+
+SPACE_METRIC_HELP = {
+    "etcd_alarms_nospace": "Members that raised the alarm NOSPACE.",
+    "etcd_alarms_corrupt": "Members that raised the alarm CORRUPT.",
+    "etcd_database_bytes": "Size of the largest member's database.",
+    "etcd_database_in_use_bytes": "Part of it that holds something.",
+}
 
 
 def space_metrics(observed: Observation) -> dict[str, float]:
@@ -177,5 +188,5 @@ def _defragment_next(observed: Observation, due: list[Member], code: str, why: s
     message = f"{why}; " * bool(why) + f"{member.pod} gives back {free} MiB"
     defragmented = {**observed.notes.defragmented, member.pod: observed.now}
     state = msgspec.structs.replace(observed.notes, defragmented=defragmented)
-    plan = steps(code, message, Defragment(member.pod, member.id))
+    plan = proceed(code, message, Defragment(member.pod, member.id))
     return save_state_before(observed, state, plan)

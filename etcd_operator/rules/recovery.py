@@ -11,6 +11,7 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, proceed, wait
 from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
 from etcd_operator.api.v1 import RestoreFrom
 from etcd_operator.objects.cluster import members_config_map
@@ -20,14 +21,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, lost_voters, unverified_pvcs
 from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery, RecoveryState
 from etcd_operator.observation.restore import Survivor, build_request, make_restore_id, resolve_source
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, steps, wait
-from etcd_operator.rules.quorum import (
-    count_lost_voters,
-    loss_is_certain,
-    quorum_is_lost,
-    remaining_voters,
-    unresponsive_voters,
-)
+from etcd_operator.rules import quorum
 from etcd_operator.rules.restore import describe_recovery, restore_after_loss, with_loss_event
 from etcd_operator.rules.restore_progress import members_stopped, quorum_is_back
 from etcd_operator.rules.state import next_record
@@ -56,9 +50,9 @@ def recover_quorum(observed: Observation) -> Plan | None:
                 return _await_start(observed, rebuild)
     if observed.has_quorum or observed.spec.recovery.quorum_loss != "Rebuild":
         return None
-    if not quorum_is_lost(observed):
+    if not quorum.quorum_is_lost(observed):
         return None
-    lost, voters = count_lost_voters(observed)
+    lost, voters = quorum.count_lost_voters(observed)
     return _start_recovery(observed, lost == voters)
 
 
@@ -71,7 +65,7 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
         return _save_state(
             observed, doubted, Reason("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt")
         )
-    if observed.now - since < (CONFIRM_LOSS_SECONDS if loss_is_certain(observed) else ELECTION_SECONDS):
+    if observed.now - since < (CONFIRM_LOSS_SECONDS if quorum.loss_is_certain(observed) else ELECTION_SECONDS):
         return wait("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt", REQUEUE_SOON_SECONDS)
     if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
         return wait(
@@ -97,9 +91,9 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
 
 
 def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message: str) -> Plan:
-    left = remaining_voters(observed)
+    left = quorum.remaining_voters(observed)
     answering = [s for s in observed.restores.survivors if left.get(s.pod) == s.id]
-    unresponsive = unresponsive_voters(observed)
+    unresponsive = quorum.unresponsive_voters(observed)
     if not answering:
         return wait(
             "QuorumLost",
@@ -185,7 +179,7 @@ def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     if run.terminating:
         return wait("Rebuilding", message, REQUEUE_SOON_SECONDS)
     job = Delete("batch/v1", "Job", observed.key.namespace, run.name, run.uid, propagation="Foreground")
-    return steps("Rebuilding", message, job)
+    return proceed("Rebuilding", message, job)
 
 
 def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:

@@ -7,11 +7,12 @@ from collections.abc import Mapping
 import msgspec
 
 from common.control.condition import timestamp
+from common.control.outcome import join_names, proceed, wait
 from common.control.plan import Plan, Reason
 from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, Member, VolumeState
-from etcd_operator.rules.outcome import join_names, save_state_after, steps, wait
+from etcd_operator.rules.state import save_state_after
 
 MIN_VOLUME_TO_DB_RATIO = 2
 """A full volume is worth clearing where it holds this many times the database: what fills it is not data."""
@@ -40,8 +41,8 @@ def replace_corrupt_member(observed: Observation) -> Plan | None:
     if observed.must_transfer_leadership(member):
         healthy = [m for m in observed.voters if m.alive and m.id not in corrupt]
         successor = max(healthy, key=lambda m: (m.raft_index, -m.ordinal))
-        return steps("Replacing", f"{message}; it hands over", MoveLeader(member.id, successor.id, successor.pod))
-    plan = steps("Replacing", message, RemoveMember(member.pod, member.id, spoiled=True))
+        return proceed("Replacing", f"{message}; it hands over", MoveLeader(member.id, successor.id, successor.pod))
+    plan = proceed("Replacing", message, RemoveMember(member.pod, member.id, spoiled=True))
     return save_state_after(observed, plan, observed.notes.with_attempt(member.pod, observed.now))
 
 
@@ -98,7 +99,7 @@ def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
     listed = {NO_MEMBER_ID, *(m.id for m in observed.members)}
     settled = [a for a in raised if a.member in agreed or a.member not in listed]
     if settled:
-        return steps("Replacing", "the members' data agree again", *(Disarm(a) for a in settled))
+        return proceed("Replacing", "the members' data agree again", *(Disarm(a) for a in settled))
     return wait(
         "CorruptionUnclear",
         "members' data differ and no majority has the same; find the member that is right (etcdctl endpoint hashkv), "
@@ -120,7 +121,7 @@ def replace_lost_member(observed: Observation) -> Plan | None:
     message = f"{lost.pod} lost its volume" + "; its node has gone for good" * (lost.volume is VolumeState.STRANDED)
     if not lost.learner and not observed.has_quorum_without(lost):
         return wait("QuorumAtRisk", f"{message}, and the other members cannot decide without it")
-    plan = steps("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
+    plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
     return (
         save_state_after(observed, plan, observed.notes.with_attempt(lost.pod, observed.now))
         if lost.volume is VolumeState.UNKNOWN
@@ -160,7 +161,7 @@ def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
             continue
         if member.learner or observed.has_quorum_without(member):
             message = f"member {_hex_id(member)} ({member.url}) was added by somebody else and never started"
-            return steps("Replacing", message, RemoveMember(member.url, member.id, unstarted=True))
+            return proceed("Replacing", message, RemoveMember(member.url, member.id, unstarted=True))
     return None
 
 

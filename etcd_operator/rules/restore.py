@@ -10,6 +10,7 @@ from __future__ import annotations
 import msgspec
 
 from common.control.condition import timestamp
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
 from common.control.plan import Action, Apply, Event, Plan, Reason, Step
 from common.snapshot.api import S3Location
 from common.workload.manifests import owner_reference
@@ -33,7 +34,6 @@ from etcd_operator.observation.restore import (
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.rules.backup import safety_snapshot, undo_advice
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
 from etcd_operator.rules.restore_progress import (
     awaits_restore,
     can_restore_without,

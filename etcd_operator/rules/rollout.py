@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from common.control.plan import Action, Delete, Plan
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
+from common.control.plan import Action, Plan
 from etcd_operator.observation.calls import RemoveMember, RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.members import Member, ObservedPod
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, join_names, steps, wait
+from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.scaling import is_caught_up, transfer_leadership, was_added
 
 FAILING_POD_TIMEOUT_SECONDS = 15.0
@@ -31,10 +32,10 @@ def replace_stuck_pods(observed: Observation) -> Plan | None:
             continue
         if member is not None and joined and (observed.template_too_old or not observed.tolerates_restart_of(member)):
             continue
-        action: Action = Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, pod.resource_version or None)
+        action: Action = delete_pod(observed, pod)
         if member is not None and joined:
             action = RestartMember(pod.name, pod.uid, member.id)
-        return steps(_reason_code(observed), f"{pod.name} cannot start from an outdated template", action)
+        return proceed(_reason_code(observed), f"{pod.name} cannot start from an outdated template", action)
     return None
 
 
@@ -108,7 +109,7 @@ def _can_spare(observed: Observation, member: Member) -> bool:
 def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
     code, message = _reason_code(observed), _restart_message(observed, pod, member)
     if not observed.ephemeral:
-        return steps(code, message, RestartMember(pod.name, pod.uid, member.id))
+        return proceed(code, message, RestartMember(pod.name, pod.uid, member.id))
     if not member.learner and not observed.has_quorum_without(member):
         return wait(
             "RestartWouldLoseData",
@@ -117,7 +118,7 @@ def _restart(observed: Observation, pod: ObservedPod, member: Member) -> Plan:
     if observed.has_just_started_voter:
         return wait(code, "the members must have been connected for a while", REQUEUE_SOON_SECONDS)
     # It comes back without its data, so as a new member: no rule may ever see its ID again.
-    return steps(code, message, RemoveMember(member.pod, member.id))
+    return proceed(code, message, RemoveMember(member.pod, member.id))
 
 
 def _changes_version(observed: Observation) -> bool:

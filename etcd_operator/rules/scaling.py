@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from common.control.condition import timestamp
+from common.control.outcome import REQUEUE_SOON_SECONDS, join_names, proceed, wait
 from common.control.plan import Action, Delete, Plan
 from etcd_operator.api.versions import LEARNERS_SINCE, can_add_member_while_degraded
 from etcd_operator.objects.names import peer_url
@@ -10,8 +11,8 @@ from etcd_operator.observation.calls import AddLearner, MoveLeader, PromoteMembe
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, join_names, save_state_after, steps, wait
-from etcd_operator.rules.state import holds_removed_member_data
+from etcd_operator.rules.bootstrap import delete_pod
+from etcd_operator.rules.state import holds_removed_member_data, save_state_after
 
 CATCH_UP_BASE_SECONDS = 900.0
 MIN_SYNC_BYTES_PER_SECOND = 2 << 20
@@ -40,8 +41,7 @@ def start_joining_member(observed: Observation) -> Plan | None:
             or not was_added(observed, member)
         ):
             continue
-        delete = Delete("v1", "Pod", observed.key.namespace, pod.name, pod.uid, pod.resource_version or None)
-        return steps("Joining", f"{pod.name} may join now", delete)
+        return proceed("Joining", f"{pod.name} may join now", delete_pod(observed, pod))
     return None
 
 
@@ -61,7 +61,7 @@ def promote_learner(observed: Observation) -> Plan | None:
     if learner is None or not learner.pod:
         return None
     if learner.ordinal >= observed.spec.size:
-        return steps("Resizing", f"{learner.pod} is no longer wanted", RemoveMember(learner.pod, learner.id))
+        return proceed("Resizing", f"{learner.pod} is no longer wanted", RemoveMember(learner.pod, learner.id))
     if not learner.alive:
         if learner.unresponsive:
             return _remove_learner_for_retry(observed, learner, f"{learner.pod} does not start{observed.pod_problems}")
@@ -72,11 +72,11 @@ def promote_learner(observed: Observation) -> Plan | None:
                 observed, learner, f"{learner.pod} has not caught up in {learner.pod_seconds:.0f} s"
             )
         return wait("Joining", f"{learner.pod} catches up", REQUEUE_SOON_SECONDS)
-    return steps("Joining", f"{learner.pod} has caught up", PromoteMember(learner.pod, learner.id))
+    return proceed("Joining", f"{learner.pod} has caught up", PromoteMember(learner.pod, learner.id))
 
 
 def _remove_learner_for_retry(observed: Observation, learner: Member, message: str) -> Plan:
-    plan = steps("Joining", message, RemoveMember(learner.pod, learner.id))
+    plan = proceed("Joining", message, RemoveMember(learner.pod, learner.id))
     return save_state_after(observed, plan, observed.notes.with_attempt(learner.pod, observed.now))
 
 
@@ -106,14 +106,14 @@ def add_member(observed: Observation) -> Plan | None:
     if pvc is not None and pvc.terminating:
         # A claim stays as long as a pod uses it; the pod may have been left when this was cut off half way.
         if running is not None and not running.terminating:
-            return steps(
+            return proceed(
                 "Replacing", f"{pod} holds on to a volume that is being deleted", *_delete_pvc_and_pod(observed, pod)
             )
         return wait("Joining", f"the old volume of {pod} is being deleted", REQUEUE_SOON_SECONDS)
     if running is not None and running.terminating:
         return wait("Joining", f"the old pod of {pod} ends{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     if may_hold_stale_data(observed, pod):
-        return steps(
+        return proceed(
             "Replacing", f"{pod} must start without the data of its former member", *_delete_pvc_and_pod(observed, pod)
         )
     ends = observed.notes.backoff_until(pod, observed.now, free=1)
@@ -129,7 +129,7 @@ def add_member(observed: Observation) -> Plan | None:
         return wait("Joining", f"{join_names(away)} must answer before etcd lets {pod} join{observed.pod_problems}")
     replaced = ordinal < _replicas(observed)
     why = f"{pod} takes the place of a lost member" if replaced else f"{observed.spec.size} members are wanted"
-    return steps("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
+    return proceed("Replacing" if replaced else "Resizing", why, AddLearner(pod, peer_url(observed, ordinal)))
 
 
 def _first_vacant_ordinal(observed: Observation) -> int | None:
@@ -176,7 +176,7 @@ def scale_down(observed: Observation) -> Plan | None:
     if observed.has_just_started_voter:
         return wait("Resizing", "the members must have been connected for a while", REQUEUE_SOON_SECONDS)
     message = f"{observed.spec.size} members are wanted"
-    return steps("Resizing", message, RemoveMember(member.pod, member.id))
+    return proceed("Resizing", message, RemoveMember(member.pod, member.id))
 
 
 def transfer_leadership(observed: Observation, leader: Member, code: str) -> Plan:
@@ -184,7 +184,7 @@ def transfer_leadership(observed: Observation, leader: Member, code: str) -> Pla
     successor = observed.best_successor(leader)
     if successor is None:
         return wait(code, f"no member can take the leadership over from {leader.pod}")
-    return steps(
+    return proceed(
         code, f"{leader.pod} hands over to {successor.pod}", MoveLeader(leader.id, successor.id, successor.pod)
     )
 
@@ -206,7 +206,7 @@ def delete_unused_pvcs(observed: Observation) -> Plan | None:
     if not left or voters_at_risk(observed):
         return None
     actions = (Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in left)
-    return steps("Resizing", f"{join_names([c.pod for c in left])} was taken out", *actions)
+    return proceed("Resizing", f"{join_names([c.pod for c in left])} was taken out", *actions)
 
 
 def may_hold_stale_data(observed: Observation, pod: str) -> bool:

@@ -6,12 +6,13 @@ from collections.abc import Collection, Iterable
 
 import msgspec
 
-from common.control.plan import Manifest
+from common.control.plan import Apply, Manifest, Plan, Step
 from etcd_operator.api.versions import MinorVersion
+from etcd_operator.objects.cluster import maintenance_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import MAX_MEMBERS, DataFault, Member, VolumeState
-from etcd_operator.observation.state import ClusterRecord, MemberVolume, pod_of_url
+from etcd_operator.observation.state import ClusterRecord, MaintenanceState, MemberVolume, pod_of_url
 from etcd_operator.observation.v2_log import last_v2_entry
 from etcd_operator.rules.quorum import quorum_is_lost
 from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
@@ -219,3 +220,17 @@ def _bound_volume_uid(observed: Observation, pod: str, before: MemberVolume | No
     uid, pvc = observed.volume_uid(pod), observed.pvc_of(pod)
     going = pvc is not None and pvc.terminating and (before is None or before.volume != uid)
     return "" if going else uid
+
+
+def save_state_before(observed: Observation, state: MaintenanceState, plan: Plan) -> Plan:
+    """Note it, then do it: for what must not be tried too often, whatever becomes of it."""
+    return msgspec.structs.replace(plan, steps=(_save_state_step(observed, state), *plan.steps))
+
+
+def save_state_after(observed: Observation, plan: Plan, state: MaintenanceState) -> Plan:
+    """Do it, then note it: for what counts only when it was done."""
+    return msgspec.structs.replace(plan, steps=(*plan.steps, _save_state_step(observed, state)))
+
+
+def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
+    return Step(Apply(maintenance_config_map(observed, state)), "noted for later looks", alone=True, quiet=True)

@@ -4,12 +4,19 @@ from __future__ import annotations
 
 import msgspec
 
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Delete, Plan, Reason
+from common.control.storage import (
+    await_expansion,
+    expansion_unsupported,
+    orphan_stateful_set,
+    start_expansion,
+)
 from etcd_operator.objects.cluster import ClusterObjects, is_superset, pvc_size, pvc_spec
-from etcd_operator.observation.calls import ConfirmNoVolume, GrowClaim
+from etcd_operator.observation.calls import ConfirmNoVolume
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedStatefulSet
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, steps, wait
+from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.state import desired_replicas, next_record
 from etcd_operator.rules.upgrade import UPGRADE_REFUSED, target_release
 from etcd_operator.rules.validation import requested_bytes
@@ -18,42 +25,24 @@ _RECREATE_PVCS_MESSAGE = "no member ever had a volume: they are asked for anew, 
 
 
 def expand_pvcs(observed: Observation) -> Plan | None:
-    """Ask for more for one claim after the other, each when the one before has what it asked for.
-
-    So a class that promises to grow volumes and does not is found out with one of them. It waits for nothing else: a
-    volume that is full may be what keeps the quorum from answering. A file system grows while its pod runs, or, with
-    some drivers, when the pod is started again; which it is, the claim's conditions say.
-    Source: Kubernetes, "Expanding Persistent Volumes Claims".
-    """
+    """Expand the PVCs one at a time, even without a quorum: a full volume may be the reason for losing it."""
     desired = requested_bytes(observed)
     if desired is None or observed.ephemeral:
         return None
-    growing = [c for c in observed.claims if c.is_expanding_within(desired)]
-    if growing:
-        message = "; ".join(f"{c.name}: {c.complaint}" for c in growing if c.complaint)
-        return wait(
-            "GrowingVolumes",
-            f"{join_names(c.name for c in growing)} grows{'; ' * bool(message)}{message}",
-            REQUEUE_WAIT_SECONDS,
-        )
+    if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
+        return await_expansion(growing, REQUEUE_WAIT_SECONDS)
     small = min((c for c in observed.claims if c.may_grow(desired)), key=lambda c: c.ordinal, default=None)
     if small is None or observed.expandable is False:
         return None
     size = pvc_spec(observed.spec.storage)["resources"]["requests"]["storage"]
-    return steps("GrowingVolumes", f"{small.name} is to have {size}", GrowClaim(small.name, small.uid, str(size)))
+    return start_expansion(small, str(size), REQUEUE_SOON_SECONDS)
 
 
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:
     """Their StorageClass does not allow it: only the person who made that can."""
     desired = requested_bytes(observed)
     small = [c for c in observed.claims if desired is not None and c.requested < desired]
-    if not small or observed.expandable is not False:
-        return None
-    return Reason(
-        "VolumesCannotGrow",
-        f"spec.storage.size: the StorageClass {small[0].storage_class} does not let volumes grow; set its "
-        "allowVolumeExpansion if the driver can, or set the size back",
-    )
+    return expansion_unsupported("spec.storage.size", small[0]) if small and observed.expandable is False else None
 
 
 def recreate_stateful_set(observed: Observation) -> Plan | None:
@@ -67,27 +56,22 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
     stateful_set = observed.stateful_set
     if stateful_set is None:
         return None
+    message = f"Recreating StatefulSet {observed.key.name}; its pods keep running"
     if stateful_set.terminating:
-        return wait("RenewingStatefulSet", "the StatefulSet is made anew; its pods run on", REQUEUE_SOON_SECONDS)
+        return wait("RenewingStatefulSet", message, REQUEUE_SOON_SECONDS)
     if observed.leader is None or not (
         immutable_fields_differ(observed) or (_pvc_template_is_smaller(observed) and _is_stable(observed))
     ):
         return None
-    return steps(
-        "RenewingStatefulSet", "the StatefulSet is made anew, without its pods", orphan_delete(observed, stateful_set)
-    )
+    return proceed("RenewingStatefulSet", message, orphan_delete(observed, stateful_set))
 
 
 def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
     """Take the StatefulSet away, if the API server would take the one that comes then."""
     after, release = msgspec.structs.replace(observed, stateful_set=None), target_release(observed)
-    successor = ClusterObjects(
-        after, next_record(after), desired_replicas(after), release.version, release.image
-    ).stateful_set()
-    return Delete(
-        "apps/v1", "StatefulSet", observed.key.namespace, observed.key.name, stateful_set.uid,
-        stateful_set.resource_version, "Orphan", successor,
-    )  # fmt: skip
+    objects = ClusterObjects(after, next_record(after), desired_replicas(after), release.version, release.image)
+    key, successor = observed.key, objects.stateful_set()
+    return orphan_stateful_set(key.namespace, key.name, stateful_set.uid, stateful_set.resource_version, successor)
 
 
 def immutable_fields_differ(observed: Observation) -> bool:
@@ -139,20 +123,20 @@ def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
             return None
         if stateful_set.terminating:
             return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
-        return steps(
+        return proceed(
             "Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(stateful_set.uid), orphan_delete(observed, stateful_set)
         )
     if not observed.claims:
         return None
-    pods = [_delete(observed, "Pod", p.name, p.uid, p.resource_version) for p in observed.pods if not p.terminating]
+    pods = [delete_pod(observed, p) for p in observed.pods if not p.terminating]
     pvcs = [
-        _delete(observed, "PersistentVolumeClaim", c.name, c.uid, c.resource_version)
+        Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid, c.resource_version or None)
         for c in observed.claims
         if not c.terminating
     ]
     if not pods and not pvcs:
         return wait("Creating", _RECREATE_PVCS_MESSAGE, REQUEUE_SOON_SECONDS)
-    return steps("Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(""), *pods, *pvcs)
+    return proceed("Creating", _RECREATE_PVCS_MESSAGE, ConfirmNoVolume(""), *pods, *pvcs)
 
 
 def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) -> bool:
@@ -163,7 +147,3 @@ def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) 
         return True
     desired = pvc_spec(observed.spec.storage)
     return not (is_superset(stateful_set.asked, desired) and is_superset(desired, stateful_set.asked))
-
-
-def _delete(observed: Observation, kind: str, name: str, uid: str, resource_version: str) -> Delete:
-    return Delete("v1", kind, observed.key.namespace, name, uid, resource_version or None)

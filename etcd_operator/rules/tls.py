@@ -13,19 +13,13 @@ import re
 from common.certificates import rules
 from common.certificates.observation import RotationContext
 from common.certificates.spec import is_ip_address, matches_hostname
+from common.control.outcome import join_names, wait
 from common.control.plan import Plan, Refused, Step
 from common.resources.fields import SUBDOMAIN_PATTERN
 from etcd_operator.api.versions import parse_version
+from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
-from etcd_operator.objects.tls import (
-    ALLOWED_HOSTNAME_SINCE,
-    desired_certificates,
-    headless_service_host,
-    peer_names,
-    tls_flags,
-)
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.outcome import join_names, wait
 
 MIN_VALIDITY_SECONDS = 3600.0
 """Seconds; what cert-manager asks for as well. A shorter life leaves no time to notice that renewing fails."""
@@ -36,11 +30,11 @@ def validate_peer_names(observed: Observation) -> None:
     """Members are known for good by the names they were added with; a certificate for others would part them."""
     if observed.tls.config.mode not in MANAGED_MODES or not observed.tls.config.peer or observed.record is None:
         return
-    certified = peer_names(observed.key, observed.spec)
+    certified = tls_objects.peer_names(observed.key, observed.spec)
     for _, url in observed.record.initial_cluster:
         host = url.partition("://")[2].rpartition(":")[0]
-        if f".{headless_service_host(observed.key)}" in host and not matches_hostname(host, certified):
-            domain = host.partition(f".{headless_service_host(observed.key)}")[2].strip(".")
+        if f".{tls_objects.headless_service_host(observed.key)}" in host and not matches_hostname(host, certified):
+            domain = host.partition(f".{tls_objects.headless_service_host(observed.key)}")[2].strip(".")
             message = f"set it back to {domain}" if domain else "take it out"
             raise Refused(
                 "InvalidSpec", f"spec.clusterDomain: members know each other by names such as {host}; {message}"
@@ -65,7 +59,7 @@ def validate_tls_spec(observed: Observation) -> None:
         raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is less than 1h; ask for more")
     validate_peer_names(observed)
     version = parse_version(observed.spec.version)
-    if tls_config.mode in MANAGED_MODES and version is not None and version < ALLOWED_HOSTNAME_SINCE:
+    if tls_config.mode in MANAGED_MODES and version is not None and version < tls_objects.ALLOWED_HOSTNAME_SINCE:
         raise Refused(
             "InvalidSpec",
             f"spec.tls.mode: {tls_config.mode} needs etcd 3.4 or later, since before that a client could pass "
@@ -77,7 +71,7 @@ def validate_tls_variables(observed: Observation) -> None:
     """etcd ends at once where a setting is given both as a flag and as a variable."""
     version = parse_version(observed.spec.version)
     assert version is not None  # noqa: S101 - refuse_version came first
-    flags = tls_flags(observed.tls.config, version, observed.key, observed.spec)
+    flags = tls_objects.tls_flags(observed.tls.config, version, observed.key, observed.spec)
     ours = {env_var_name(flag.removeprefix("--").partition("=")[0]) for flag in flags}
     taken = [name for name in etcd_env(observed.spec.pod_template) if name in ours]
     if taken:
@@ -130,7 +124,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     if observed.tls.config.mode != "Own":
         return ()
     return rules.certificate_steps(
-        desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
+        tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
     )
 
 
@@ -176,7 +170,7 @@ def all_members_trust_ca(observed: Observation) -> bool:
 def can_drop_previous_ca(observed: Observation) -> bool:
     """Nobody needs the former authority any more, as far as the members themselves say."""
     return rules.may_remove_previous_ca(
-        desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
+        tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
     )
 
 

@@ -4,21 +4,13 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Apply, Plan, Reason
 from etcd_operator.api.versions import MinorVersion, Version, known_release, parse_version, version_change_blocker
 from etcd_operator.objects.names import image_for_version
 from etcd_operator.observation.calls import CancelDowngrade, EnableDowngrade, TurnLog
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.rules.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, steps, wait
-from etcd_operator.rules.upgrade_checks import (
-    auth_upgrade_blocker,
-    await_pre_upgrade_snapshot,
-    empty_keyspace_blocker,
-    health_blocker,
-    no_snapshot_warning,
-    required_raft_index,
-    v2_api_blocker,
-)
+from etcd_operator.rules import upgrade_checks
 
 DOWNGRADE_CLOSE_TIMEOUT_SECONDS = 60.0
 """Age in seconds of the youngest pod at which a downgrade that all members have behind them should be closed. The
@@ -117,13 +109,13 @@ def _plan_upgrade(
     desired = target.version
     blocker = (
         version_change_blocker(oldest, newest, desired)
-        or auth_upgrade_blocker(observed, oldest, desired)
-        or v2_api_blocker(observed, oldest, desired)
+        or upgrade_checks.auth_upgrade_blocker(observed, oldest, desired)
+        or upgrade_checks.v2_api_blocker(observed, oldest, desired)
     )
     if blocker:
         return _blocked(current, UPGRADE_REFUSED, f"spec.version: {blocker}")
     return _await_readiness(observed, current, target) or _with_change_message(
-        target, current, no_snapshot_warning(observed)
+        target, current, upgrade_checks.no_snapshot_warning(observed)
     )
 
 
@@ -147,18 +139,20 @@ def _plan_downgrade(
     ready = _await_readiness(observed, current, target)
     if ready is not None:
         return ready
-    begins = f"the downgrade from {current.version} to {desired} begins{no_snapshot_warning(observed)}"
+    begins = f"the downgrade from {current.version} to {desired} begins{upgrade_checks.no_snapshot_warning(observed)}"
     return _blocked(current, "Downgrading", begins, EnableDowngrade(*desired.line))
 
 
 def _await_readiness(observed: Observation, current: TargetRelease, target: TargetRelease) -> TargetRelease | None:
     oldest = min(observed.versions(), default=current.version)
-    if blocker := health_blocker(observed) or empty_keyspace_blocker(observed, oldest, target.version):
+    if blocker := upgrade_checks.health_blocker(observed) or upgrade_checks.empty_keyspace_blocker(
+        observed, oldest, target.version
+    ):
         return _blocked(current, "UpgradeWaits", f"before {target.version} comes, {blocker}")
-    if until := required_raft_index(observed, oldest, target.version):
+    if until := upgrade_checks.required_raft_index(observed, oldest, target.version):
         message = f"before {target.version} comes, the log with requests of the v2 API is left behind"
         return _blocked(current, "UpgradeWaits", message, TurnLog(until))
-    missing = await_pre_upgrade_snapshot(observed, target.version)
+    missing = upgrade_checks.await_pre_upgrade_snapshot(observed, target.version)
     if missing is None:
         return None
     job = None if missing.job is None else Apply(missing.job)
@@ -208,7 +202,7 @@ def cancel_downgrade(observed: Observation) -> Plan | None:
     release = target_release(observed)
     if not isinstance(release.prerequisite, CancelDowngrade) or release.blocked_by is None:
         return None
-    return steps(release.blocked_by.code, release.blocked_by.message, release.prerequisite)
+    return proceed(release.blocked_by.code, release.blocked_by.message, release.prerequisite)
 
 
 def change_minor_version(observed: Observation) -> Plan | None:
@@ -219,7 +213,7 @@ def change_minor_version(observed: Observation) -> Plan | None:
     if release.blocked_by.code == UPGRADE_REFUSED:
         return None
     if release.prerequisite is not None:
-        return steps(release.blocked_by.code, release.blocked_by.message, release.prerequisite)
+        return proceed(release.blocked_by.code, release.blocked_by.message, release.prerequisite)
     return Plan(
         reasons=(release.blocked_by,),
         requeue_after=REQUEUE_WAIT_SECONDS if release.blocked_by.code == "UpgradeWaits" else REQUEUE_SOON_SECONDS,

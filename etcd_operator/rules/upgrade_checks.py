@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from common.control.outcome import join_names
 from common.snapshot.arguments import default_destination
 from common.snapshot.jobs import job_name
 from common.snapshot.rules import PendingSnapshot, require_snapshot
@@ -16,7 +17,6 @@ from etcd_operator.objects.backup import snapshot_job
 from etcd_operator.objects.flags import etcd_env
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.v2_log import v2_free_index
-from etcd_operator.rules.outcome import join_names
 from etcd_operator.rules.scaling import is_caught_up
 
 _V2_API_VARIABLES = ("ETCD_ENABLE_V2", "ETCD_EXPERIMENTAL_ENABLE_V2V3")

@@ -3,20 +3,10 @@
 from __future__ import annotations
 
 import re
-from typing import NamedTuple
+
+from common.workload.version import Version
 
 _SYNTAX = re.compile(r"v?(\d{1,5})\.(\d{1,5})(?:\.(\d{1,5}))?(-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?")
-
-
-class Version(NamedTuple):
-    """A release; pre-releases count as the release."""
-
-    major: int
-    minor: int
-    patch: int
-
-    def __str__(self) -> str:
-        return f"{self.major}.{self.minor}.{self.patch}"
 
 
 def parse(text: str) -> Version | None:

@@ -15,6 +15,7 @@ from common.control.events import event_manifest
 from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Call
+from common.control.storage import GrowClaim
 from common.kube.client import Client, annotate_pod
 from common.kube.errors import ApiError, Conflict, Forbidden, Invalid, NotFound
 from common.kube.objects import Object
@@ -23,19 +24,8 @@ from common.workload.pvc_expansion import expand_pvc
 from prom_operator.config.errors import ResourceRef
 from prom_operator.config.references import Reference
 from prom_operator.server import names
+from prom_operator.server.observation import calls
 from prom_operator.server.observation.bindings import Binding, BindingState, binding_state, with_binding
-from prom_operator.server.observation.calls import (
-    ConfirmClaims,
-    CreateConfiguration,
-    DropKeys,
-    GrowClaim,
-    KeepPods,
-    PauseRollout,
-    ReadReferences,
-    RefreshPods,
-    ResumeRollout,
-    TellVerdicts,
-)
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.observation.workload import ADOPTION_ANNOTATION
 from prom_operator.server.observe.references import ObjectId, ReferenceCache, ReferencedData
@@ -47,36 +37,36 @@ _RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
 async def act(call: Call, key: Key, world: World, client: Client, cache: ReferenceCache) -> None:
     """Carry out one call."""
     match call:
-        case ReadReferences(references=references):
+        case calls.ReadReferences(references=references):
             await _read_references(references, world, client, cache)
-        case RefreshPods(pods=pods, told=reported):
+        case calls.RefreshPods(pods=pods, told=reported):
             note = {names.CONFIG_ANNOTATION: str(reported)}
             await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, note) for name, uid in pods))
         case GrowClaim(claim=pvc, uid=uid, size=size):
             await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
-        case CreateConfiguration(secret=secret):
+        case calls.CreateConfiguration(secret=secret):
             with suppress(Conflict):
                 await client.create(secret)
-        case TellVerdicts(verdicts=states):
+        case calls.TellVerdicts(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
-        case KeepPods(stateful_set=name, uid=uid, resource_version=version, note=note, replicas=replicas):
+        case calls.KeepPods(stateful_set=name, uid=uid, resource_version=version, note=note, replicas=replicas):
             patch: dict[str, Any] = {
                 "metadata": {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
             }
             if replicas is not None:
                 patch["spec"] = {"replicas": replicas}
             await _patch(STATEFUL_SET, name, patch, key, world, client)
-        case DropKeys(kind=kind, name=name, uid=uid, keys=keys):
+        case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
             await _patch(resource, name, dropped, key, world, client)
-        case ConfirmClaims(claims=pvcs):
+        case calls.ConfirmClaims(claims=pvcs):
             await _confirm_pvcs(pvcs, key, client)
-        case PauseRollout(partition=partition, previous=previous):
+        case calls.PauseRollout(partition=partition, previous=previous):
             await _patch(
                 STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, str(previous)), key, world, client
             )
-        case ResumeRollout(partition=partition):
+        case calls.ResumeRollout(partition=partition):
             await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
         case _:
             raise TypeError(f"not a call of this operator: {type(call).__name__}")
@@ -88,7 +78,9 @@ async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None
             raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
 
 
-def _rollout_patch(call: PauseRollout | ResumeRollout, partition: int | None, annotation: str | None) -> dict[str, Any]:
+def _rollout_patch(
+    call: calls.PauseRollout | calls.ResumeRollout, partition: int | None, annotation: str | None
+) -> dict[str, Any]:
     annotations = {names.PAUSED_ROLLOUT: annotation}
     patch: dict[str, Any] = {
         "metadata": {"uid": call.uid, "resourceVersion": call.resource_version, "annotations": annotations}
@@ -100,10 +92,7 @@ def _rollout_patch(call: PauseRollout | ResumeRollout, partition: int | None, an
 
 async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:
     """A merge patch, whose answer is known at once: the next look rests on it."""
-    answer = await client.merge_patch(resource, key.namespace, name, patch)
-    store = world.store(resource)
-    if store.decode is not None:
-        store.put(store.decode(answer))
+    world.remember(resource, await client.merge_patch(resource, key.namespace, name, patch))
 
 
 async def _read_references(

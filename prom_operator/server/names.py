@@ -1,6 +1,4 @@
-"""Names and labels of what belongs to a Prometheus: the same as prometheus-operator's, since dashboards, alerts and
-network policies of its users refer to them.
-"""
+"""Names and labels of a server's objects. They match prometheus-operator's, because users' dashboards refer to them."""
 
 from __future__ import annotations
 
@@ -9,7 +7,7 @@ from msgspec import Struct
 from common.kube.resource import Resource
 from common.resources.kind import Kind
 from common.workload.names import labels
-from prom_operator.api import agent, thanos_ruler, v1
+from prom_operator.api import agent, alertmanager, thanos_ruler, v1
 
 OPERATOR = "prometheus-operator"
 SHARD = "operator.prometheus.io/shard"
@@ -33,33 +31,31 @@ PAUSED_ROLLOUT = "triad.dev/partition-before-pause"
 """Annotation of a StatefulSet whose rollouts are paused for a Terminating PVC: the partition to restore."""
 
 
-class PrometheusNames(Struct, frozen=True, kw_only=True):
-    """Of one kind of Prometheus."""
+class ServerNames(Struct, frozen=True, kw_only=True):
+    """The names for one kind of server. Each method takes the name of the resource."""
 
     kind: Kind
     prefix: str
     application: str
     governing_service: str
-    mode: str
     own_label: tuple[str, ...] = ()
-    """Further labels of the pods whose value is the resource's name."""
+    """Further pod labels whose value is the name of the resource."""
+    rules_label: str = RULES_LABEL
+    config_suffix: str = ""
+    volume_suffix: str = "-db"
 
     @property
     def resource(self) -> Resource:
-        """The type."""
+        """The resource type."""
         return self.kind.resource
 
+    def stateful_set(self, name: str, shard: int = 0) -> str:
+        """The StatefulSet of a shard."""
+        return f"{self.prefix}-{name}" if shard == 0 else f"{self.prefix}-{name}-shard-{shard}"
+
     def config_secret(self, name: str) -> str:
-        """The Secret with the configuration."""
-        return f"{self.prefix}-{name}"
-
-    def config_secrets(self, name: str, job_files: int) -> list[str]:
-        """The Secret with the main file, then those of its files of jobs.
-
-        Each division has Secrets of its own: pods that wait for their restart keep a whole configuration.
-        """
-        full = self.config_secret(name)
-        return [f"{full}-part-{n}-of-{job_files}" for n in range(job_files + 1)] if job_files else [full]
+        """The Secret with the generated configuration."""
+        return f"{self.prefix}-{name}{self.config_suffix}"
 
     def rules_config_map(self, name: str, n: int) -> str:
         """The n-th ConfigMap with rule files."""
@@ -70,33 +66,47 @@ class PrometheusNames(Struct, frozen=True, kw_only=True):
         return f"{self.prefix}-{name}-tls-assets-{n}"
 
     def web_secret(self, name: str) -> str:
-        """The Secret that says how the web server answers."""
+        """The Secret with the web server's configuration."""
         return f"{self.prefix}-{name}-web-config"
 
-    def stateful_set(self, name: str, shard: int) -> str:
-        """The StatefulSet of a shard."""
-        return f"{self.prefix}-{name}" if shard == 0 else f"{self.prefix}-{name}-shard-{shard}"
+    def cluster_tls_secret(self, name: str) -> str:
+        """The Secret with the TLS configuration for Alertmanager's gossip."""
+        return f"{self.prefix}-{name}-cluster-tls-config"
 
     def database_volume(self, name: str) -> str:
-        """The volume with the time series."""
-        return f"{self.prefix}-{name}-db"
+        """The data volume."""
+        return f"{self.prefix}-{name}{self.volume_suffix}"
 
     def owned_labels(self, name: str) -> dict[str, str]:
-        """Labels of every owned object."""
+        """The labels of every owned object."""
         return labels(OPERATOR, self.application, self.kind.key, name)
 
-    def pod_selector(self, name: str, shard: int) -> dict[str, str]:
-        """What a StatefulSet selects its pods by. Exactly prometheus-operator's, for it can not be changed afterwards:
-        so a StatefulSet that prometheus-operator made is taken over as it stands.
-        """
+    def selector(self, name: str) -> dict[str, str]:
+        """The pod selector. It is immutable, so it must equal prometheus-operator's to adopt its StatefulSets."""
         return {
             "app.kubernetes.io/name": self.application,
             "app.kubernetes.io/managed-by": OPERATOR,
             "app.kubernetes.io/instance": name,
             **dict.fromkeys(self.own_label, name),
-            SHARD: str(shard),
-            NAME: name,
         }
+
+
+class PrometheusNames(ServerNames, frozen=True, kw_only=True):
+    """The names for a Prometheus server or agent, which can have shards."""
+
+    mode: str
+
+    def config_secrets(self, name: str, job_files: int) -> list[str]:
+        """The Secret with the main file, then those with the job files.
+
+        Each number of files has its own Secrets, so that pods that have not restarted yet keep a whole configuration.
+        """
+        full = self.config_secret(name)
+        return [f"{full}-part-{n}-of-{job_files}" for n in range(job_files + 1)] if job_files else [full]
+
+    def pod_selector(self, name: str, shard: int) -> dict[str, str]:
+        """The pod selector of one shard."""
+        return {**self.selector(name), SHARD: str(shard), NAME: name}
 
 
 SERVER = PrometheusNames(
@@ -114,10 +124,25 @@ AGENT = PrometheusNames(
     governing_service="prometheus-agent-operated",
     mode="agent",
 )
+ALERTMANAGER = ServerNames(
+    kind=alertmanager.KIND,
+    prefix="alertmanager",
+    application="alertmanager",
+    governing_service="alertmanager-operated",
+    own_label=("alertmanager",),
+    config_suffix="-generated",
+)
+RULER = ServerNames(
+    kind=thanos_ruler.KIND,
+    prefix="thanos-ruler",
+    application="thanos-ruler",
+    governing_service="thanos-ruler-operated",
+    own_label=("thanos-ruler",),
+    rules_label="thanos-ruler-name",
+    config_suffix="-config",
+    volume_suffix="-data",
+)
 BY_KIND = {names.kind.key: names for names in (SERVER, AGENT)}
 """By the kind's key."""
-SELECTING_RESOURCES = {
-    **{key: names.resource for key, names in BY_KIND.items()},
-    thanos_ruler.KIND.key: thanos_ruler.THANOS_RULER,
-}
+SELECTING_RESOURCES = {names.kind.key: names.resource for names in (SERVER, AGENT, RULER)}
 """The types that take monitors or rules, by the kind's key."""

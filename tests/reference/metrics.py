@@ -31,8 +31,6 @@ def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
         if update := getattr(collector, "update", None) or getattr(collector, "show", None):
             update(("kind", "namespace", "name"), _EveryValue(any=0.0))  # it omits families without samples
         for family in () if isinstance(collector, ProcessCollector) else collector.collect():
-            if family.name.startswith("triad_etcd_") and package != "etcd_operator":
-                continue
             labels = getattr(family, "_labelnames", None) or getattr(collector, "_labelnames", ())
             name = family.name + ("_total" if family.type == "counter" else "")
             yield codes([name]), family.type, codes(labels), escape(family.documentation)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
-from prom_operator.config.version import Version
+from common.workload.version import Version
 
 UTF8_NAMES_SINCE = (0, 27)
 """From here on any text can be a label's name. Source: Alertmanager's CHANGELOG, "UTF-8 support"."""

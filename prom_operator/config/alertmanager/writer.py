@@ -13,13 +13,13 @@ from typing import Any
 from msgspec import Struct
 from msgspec.structs import fields
 
+from common.workload.version import Version
 from prom_operator.api import alertmanager, notifiers
 from prom_operator.api.notifiers import HttpConfig, KeyValue, SecretUrl
 from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Resolver, is_reference
 from prom_operator.config.syntax import duration_ms
-from prom_operator.config.version import Version
 
 Section = dict[str, Any]
 

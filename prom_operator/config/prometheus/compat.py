@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from prom_operator.config.version import Version
+from common.workload.version import Version
 
 MinVersions = Mapping[str, tuple[int, ...]]
 

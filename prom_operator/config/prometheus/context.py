@@ -8,13 +8,13 @@ from typing import NamedTuple
 
 import msgspec
 
+from common.workload.version import Version
 from prom_operator.api.scraping import ScrapeClass
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.api.v1 import ScrapingSpec
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import relabeling
 from prom_operator.config.references import Resolver
-from prom_operator.config.version import Version
 
 ENDPOINT_SLICES_SINCE = (2, 21)
 _NON_JOB_FIELDS = frozenset(

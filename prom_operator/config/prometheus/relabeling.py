@@ -12,10 +12,10 @@ from typing import Any
 
 import re2
 
+from common.workload.version import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import regex_error
-from prom_operator.config.version import Version
 
 Step = dict[str, Any]
 

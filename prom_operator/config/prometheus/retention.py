@@ -11,8 +11,8 @@ from collections.abc import Collection
 from typing import Any
 
 from common.kube.quantity import parse
+from common.workload.version import Version
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.config.version import Version
 
 RETENTION_IN_FILE_SINCE = Version(3, 11, 0)
 DEFAULT_RETENTION = "24h"

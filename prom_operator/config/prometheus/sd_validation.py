@@ -10,11 +10,11 @@ import re
 from typing import Any
 from urllib.parse import urlsplit
 
+from common.workload.version import Version
 from prom_operator.api import discoveries as sd
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.http_client import check_url
 from prom_operator.config.prometheus.kubernetes_sd import LABEL_KEY, LABEL_VALUE
-from prom_operator.config.version import Version
 
 _FILE = re.compile(r"[^*]*(\*[^/]*)?\.(json|yml|yaml|JSON|YML|YAML)")
 _TERM = (

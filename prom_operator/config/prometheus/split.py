@@ -11,9 +11,9 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec.structs import replace
 
 from common.control.plan import Refused
+from common.workload.version import Version
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress
 from prom_operator.config.prometheus.fragment import ScrapeFragment
-from prom_operator.config.version import Version
 from prom_operator.config.yaml_text import dump_yaml
 
 JOB_FILES_SINCE = (2, 43)

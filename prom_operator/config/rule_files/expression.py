@@ -11,10 +11,10 @@ from itertools import pairwise
 
 import promql_parser
 
+from common.workload.version import Version
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.rule_files.parser import parse, tokenize, walk
 from prom_operator.config.syntax import regex_error
-from prom_operator.config.version import Version
 
 MAX_ERROR_CHARS = 160  # characters of the parser's words that go into a message
 MAX_DEPTH = 500

@@ -11,6 +11,7 @@ from typing import Any
 
 from msgspec import Struct
 
+from common.workload.version import Version
 from prom_operator.api.rules import PrometheusRuleSpec, Rule, RuleGroup
 from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_config_error
 from prom_operator.config.packing import CHUNK_BYTES, pack_files
@@ -20,7 +21,6 @@ from prom_operator.config.rule_files import expression, template
 from prom_operator.config.rule_files.enforcement import EnforcementError, enforce_label
 from prom_operator.config.rule_files.expression import unsupported_syntax
 from prom_operator.config.syntax import duration_ms
-from prom_operator.config.version import Version
 from prom_operator.config.yaml_text import dump_yaml
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from itertools import pairwise
 
-from prom_operator.config.version import Version
+from common.workload.version import Version
 
 _TEXT = r'"(?:[^"\\\n]|\\.)*+"|`[^`]*+`'
 _COMMENT = re.compile(r"\{\{(?:-[ \t\r\n])?(?>/\*.*?\*/)(?:[ \t\r\n]-)?\}\}", re.DOTALL)

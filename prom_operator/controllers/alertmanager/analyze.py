@@ -3,15 +3,15 @@
 from __future__ import annotations
 
 from common.control.plan import Plan
-from prom_operator.controllers.alertmanager import names
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.controllers.alertmanager.rules import apply, refuse_invalid
 from prom_operator.server.analyze import analyze_workload
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.rules.status import workload_status
 
 
 def analyze(observed: Observation) -> Plan:
     """The plan for one Alertmanager. Pure."""
     return analyze_workload(
-        observed, refuse_invalid, apply, lambda item: workload_status(item, names.pod_selector(item.name))
+        observed, refuse_invalid, apply, lambda item: workload_status(item, ALERTMANAGER.selector(item.name))
     )

@@ -2,21 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.resource import NAMESPACE
 from common.resources.kind import CustomResource
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.fragment import SelectedConfig
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import Reference, references_in
-from prom_operator.controllers.alertmanager import names
 from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
-from prom_operator.server.observation.selectors import Labels, matches, select_namespaces
-from prom_operator.server.observe import workload
+from prom_operator.server.names import ALERTMANAGER
+from prom_operator.server.observation.selectors import select_namespaces
+from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import AlertmanagerConfigView, find_referenced
 
@@ -41,7 +40,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         r for am_config in (*am_configs, base) if isinstance(am_config, SelectedConfig) for r in am_config.references
     )
     observed = Observation(
-        **workload.observe_workload(key, resource, world, cache, references, names.GOVERNING_SERVICE),
+        **workload.observe_workload(key, resource, world, cache, references, ALERTMANAGER.governing_service),
         spec=spec,
         am_configs=tuple(am_configs),
         unreadable=tuple(unreadable),
@@ -55,25 +54,13 @@ def _selected(key: Key, spec: AlertmanagerSpec, world: World) -> Iterator[Alertm
     """What the selector takes, in the order in which prometheus-operator has their routes."""
     if spec.alertmanager_config_selector is None:
         return
-    store = world.store(ALERTMANAGER_CONFIG)
-    within = select_namespaces(spec.alertmanager_config_namespace_selector, key.namespace, _namespace_labels(world))
-    found = [item for namespace in within for item in store.of(namespace)]
+    known = selection.all_namespace_labels(world, ALERTMANAGER_CONFIG)
+    within = select_namespaces(spec.alertmanager_config_namespace_selector, key.namespace, known)
+    found = selection.select(ALERTMANAGER_CONFIG, spec.alertmanager_config_selector, within, world)
     base = spec.alertmanager_configuration
     for item in sorted(found, key=lambda o: f"{o.metadata.namespace}/{o.metadata.name}"):
-        meta = item.metadata
-        is_base = base is not None and (meta.namespace, meta.name) == (key.namespace, base.name)
-        if not is_base and meta.deletion_timestamp is None and matches(spec.alertmanager_config_selector, meta.labels):
+        if base is None or (item.metadata.namespace, item.metadata.name) != (key.namespace, base.name):
             yield item
-
-
-def _namespace_labels(world: World) -> Mapping[str, Labels]:
-    """All namespaces with their labels; of files, those that something is in."""
-    known = {n.metadata.name: n.metadata.labels for n in world.store(NAMESPACE).all()}
-    if world.offline:
-        for item in world.store(ALERTMANAGER_CONFIG).all():
-            name = item.metadata.namespace
-            known.setdefault(name, {"kubernetes.io/metadata.name": name})
-    return known
 
 
 def _base_config(key: Key, spec: AlertmanagerSpec, world: World) -> SelectedConfig | ConfigError | None:

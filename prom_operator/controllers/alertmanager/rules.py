@@ -4,17 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from common.control.plan import Condition, Plan, Refused, apply_all
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan, Refused
 from common.resources.fields import duration_seconds
-from prom_operator.config.version import Version
-from prom_operator.controllers.alertmanager import names
+from common.workload.version import Version
 from prom_operator.controllers.alertmanager.objects import manifests
 from prom_operator.controllers.alertmanager.objects.files import build_files
 from prom_operator.controllers.alertmanager.observation import Observation
-from prom_operator.server.objects import manifests as service
-from prom_operator.server.objects.manifests import Manifest
-from prom_operator.server.rules.adoption import drop_stale_keys, plan_adoption, replace_adopted
-from prom_operator.server.rules.files import delete_unused, refresh_pods
+from prom_operator.server.names import ALERTMANAGER
+from prom_operator.server.objects.manifests import Manifest, governing_service
+from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.status import available_condition, config_complete
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_headers, refuse_name
@@ -27,7 +28,7 @@ CONFIGURED = "Configured"
 
 def refuse_invalid(observed: Observation) -> None:
     """Raises Refused for the first thing that is wrong."""
-    refuse_name(observed, names.stateful_set(observed.name))
+    refuse_name(observed, ALERTMANAGER.stateful_set(observed.name))
     for check in (_check_version, _check_durations, refuse_shrinking):
         check(observed)
 
@@ -97,27 +98,17 @@ def apply(observed: Observation) -> Plan:
         return plan
     if not adoption.kept:
         files += web_files
-    servers = [*manifests.governing_service(observed), *([] if adoption.kept else [members])]
-    mounted = {(f["kind"], f["metadata"]["name"]) for f in files}
-    refresh, requeue_after = refresh_pods(observed, rendered.digest)
-    return Plan(
-        steps=(
-            *apply_all(files, "write the configuration" if observed.shards else "create the members"),
-            *apply_all(servers, "as the resource says" if observed.shards else "create the members"),
-            *adoption.steps,
-            *drop_stale_keys(observed, files),
-            *delete_unused(observed, mounted, [members]),
-            *refresh,
-        ),
-        conditions=(
-            available_condition(observed),
-            Condition("Reconciled", "True", "Applied", f"{rendered.merged} AlertmanagerConfigs are merged in"),
-            config_complete(rendered.skipped, "AlertmanagerConfig"),
-            configured_condition(observed),
-        ),
-        reasons=adoption.reasons,
-        requeue_after=service.requeue_for_ownership(observed, requeue_after),
+    servers = [*governing_service(observed, "alertmanager_service"), *([] if adoption.kept else [members])]
+    plan = apply_objects(
+        observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[members]
     )
+    conditions = (
+        available_condition(observed),
+        Condition("Reconciled", "True", "Applied", f"{rendered.merged} AlertmanagerConfigs are merged in"),
+        config_complete(rendered.skipped, "AlertmanagerConfig"),
+        configured_condition(observed),
+    )
+    return replace(plan, conditions=conditions)
 
 
 def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) -> Iterator[str]:
@@ -125,9 +116,9 @@ def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) ->
 
     Its pods do not see that Secret itself, so when it changes they have to give way to ours, which do.
     """
-    generated = next(f for f in files if f["metadata"]["name"] == names.config_secret(observed.name))
+    generated = next(f for f in files if f["metadata"]["name"] == ALERTMANAGER.config_secret(observed.name))
     if any(
-        item.name == names.config_secret(observed.name) and item.keys - generated["data"].keys()
+        item.name == ALERTMANAGER.config_secret(observed.name) and item.keys - generated["data"].keys()
         for item in observed.owned
     ):
         yield observed.mounted

@@ -2,28 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from functools import cached_property
 from typing import Any
 
+from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
-from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE, retention_section
 from prom_operator.config.prometheus.split import JOB_FILE_COUNTS
 from prom_operator.config.references import reloader_variables
 from prom_operator.config.rule_files.generate import SelectedRule
-from prom_operator.config.version import Version, parse
+from prom_operator.config.version import parse
 from prom_operator.server.names import AGENT, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
-from prom_operator.server.observation.workload import Workload, pvc_template
+from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each is a StatefulSet, and is looked at every time
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """One Prometheus at one moment."""
+
+    DEFAULT_VERSION = DEFAULT_VERSION
+    GOVERNING_SERVICE = ""  # unused; public since 0.1.0
 
     names: PrometheusNames = SERVER
     """Of its objects; they say too whether it is a server or an agent."""
@@ -33,19 +37,12 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     monitors: tuple[Monitor, ...] = ()
     """Selected; ServiceMonitors before PodMonitors, each by namespace and name."""
     rule_sets: tuple[SelectedRule, ...] = ()
-    unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
-    """Selected, but their spec is not what their type says."""
     told: Mapping[ResourceRef, BindingState] = {}
     """What this Prometheus has said of monitors and rules, as it stands in their statuses."""
     sidecars: bool = False
     """A Prometheus of this namespace has a Thanos sidecar: the Service that they share leads to those too."""
     configured: bool = False
     """The Secret with its configuration is there, whoever wrote it."""
-
-    @cached_property
-    def version(self) -> Version | None:
-        """The version that is wanted; None where the text names none."""
-        return parse(self.spec.version or DEFAULT_VERSION)
 
     @cached_property
     def shard_count(self) -> int:
@@ -94,21 +91,6 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         return self.names is AGENT
 
     @property
-    def governing_service(self) -> str:
-        """The Service that gives the pods their names."""
-        return self.spec.service_name or self.names.governing_service
-
-    @property
-    def stateful_sets(self) -> Sequence[str]:
-        """One for each shard."""
-        return [self.names.stateful_set(self.name, number) for number in range(self.shard_count)]
-
-    @property
     def pod_management(self) -> str:
         """Whether pods of a StatefulSet start together: replicas do not know each other, so they may."""
         return self.spec.pod_management_policy or "Parallel"
-
-    @property
-    def pvc_template(self) -> Mapping[str, Any] | None:
-        """The claim of each replica; None where the time series are not kept in one."""
-        return pvc_template(self.spec.storage, self.names.database_volume(self.name))

@@ -5,23 +5,25 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from typing import Any
 
-from common.control.plan import Condition, Plan, Refused, Step, apply_all
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan, Refused, Step
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
-from common.kube.resource import SECRET
+from common.workload.version import Version
 from prom_operator.config.packing import compress
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE
 from prom_operator.config.syntax import duration_ms, size_bytes
-from prom_operator.config.version import Version, parse
+from prom_operator.config.version import parse
 from prom_operator.controllers.prometheus.objects import manifests
 from prom_operator.controllers.prometheus.objects.files import PrometheusFiles, build_files
 from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
 from prom_operator.server import names
-from prom_operator.server.objects import manifests as service
+from prom_operator.server.objects.manifests import web_secret
 from prom_operator.server.observation.calls import CreateConfiguration
 from prom_operator.server.rules import status
-from prom_operator.server.rules.adoption import drop_stale_keys, plan_adoption, replace_adopted
-from prom_operator.server.rules.files import delete_unused, refresh_pods
+from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
@@ -208,7 +210,8 @@ def ignored_fields(observed: Observation) -> tuple[str, ...]:
 def apply(observed: Observation) -> Plan:
     """Apply every object; where nothing differs nothing is written."""
     rendered = build_files(observed)
-    files, web_files = list(manifests.files(observed, rendered)), list(manifests.web_files(observed, rendered))
+    files = list(manifests.files(observed, rendered))
+    web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     desired = list(manifests.stateful_sets(observed, rendered))
     # A shard more would be ours, and could not share that file with theirs.
     adoption = plan_adoption(observed, desired, files, [*web_files, observed.shard_count] if web_files else [])
@@ -220,24 +223,17 @@ def apply(observed: Observation) -> Plan:
     now, waiting = one_shard_at_a_time(observed, [m for m in desired if m["metadata"]["name"] not in adoption.kept])
     recreated = {*immutable_changes(observed), *adoption.replaced}
     servers = [*(m for m in now if m["metadata"]["name"] not in recreated), *manifests.governing_service(observed)]
-    mounted = {(f["kind"], f["metadata"]["name"]) for f in files}
-    mounted.update((SECRET.kind, name) for name in manifests.config_secrets(observed, rendered))
-    refresh, requeue_after = refresh_pods(observed, rendered.digest)
+    secrets, digest = manifests.config_secrets(observed, rendered), rendered.digest
+    plan = apply_objects(
+        observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=desired, other_secrets=secrets
+    )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
-    return Plan(
-        steps=(
-            *_create_empty_config(observed, rendered),
-            *apply_all(files, "write configuration and rules" if observed.shards else "create the servers"),
-            *apply_all(servers, "as the resource says" if observed.shards else "create the servers"),
-            *adoption.steps,
-            *drop_stale_keys(observed, files),
-            *delete_unused(observed, mounted, desired),
-            *refresh,
-            *update_bindings(observed.told, rendered.skipped, selected),
-        ),
+    bindings = update_bindings(observed.told, rendered.skipped, selected)
+    return replace(
+        plan,
+        steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
         conditions=tuple(prometheus_conditions(observed, rendered)),
-        reasons=(*([waiting] if waiting else []), *adoption.reasons),
-        requeue_after=service.requeue_for_ownership(observed, requeue_after),
+        reasons=(*([waiting] if waiting else []), *plan.reasons),
     )
 
 

@@ -9,9 +9,10 @@ from common.snapshot.observation import ON_DEMAND_LABEL, SCHEDULE_LABEL
 from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_snapshot import KIND, PrometheusSnapshotSpec, shard_name
-from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR, route_prefix
+from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.controllers.snapshot.observation import SnapshotSource
 from prom_operator.server import names
+from prom_operator.server.objects.pod import route_prefix
 
 APPLICATION = "prometheus-snapshot"
 """The label that keeps these pods out of the Service and the count of servers."""

@@ -2,20 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from functools import cached_property
-from typing import Any, ClassVar
 
+from common.workload.version import Version
 from prom_operator.api.thanos import DEFAULT_VERSION
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.errors import ResourceRef
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.rule_files.generate import SelectedRule
-from prom_operator.config.version import Version, parse
-from prom_operator.controllers.thanos_ruler import names
+from prom_operator.server.names import RULER, ServerNames
 from prom_operator.server.observation.bindings import BindingState
-from prom_operator.server.observation.workload import Workload, pvc_template
+from prom_operator.server.observation.workload import Workload
 
 _EMBEDDED_PROMETHEUS = (
     ((0, 40), Version(3, 5, 1)), ((0, 38), Version(3, 1, 0)), ((0, 37), Version(2, 55, 1)),
@@ -32,20 +31,14 @@ _OLDEST_EMBEDDED = Version(2, 32, 0)
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """One ThanosRuler at one moment."""
 
-    GOVERNING_SERVICE: ClassVar[str] = names.GOVERNING_SERVICE
+    DEFAULT_VERSION = DEFAULT_VERSION
 
+    names: ServerNames = RULER
     spec: ThanosRulerSpec
     rule_sets: tuple[SelectedRule, ...] = ()
     """Selected PrometheusRules, by namespace and name."""
-    unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
-    """Selected, but their spec is not what their type says."""
     told: Mapping[ResourceRef, BindingState] = {}
     """What this ruler has said of rules, as it stands in their statuses."""
-
-    @cached_property
-    def version(self) -> Version | None:
-        """The version of Thanos that is wanted; None where the text names none."""
-        return parse(self.spec.version or DEFAULT_VERSION)
 
     @cached_property
     def context(self) -> PrometheusContext:
@@ -62,13 +55,3 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             enable_features=self.spec.enable_features,
         )
         return PrometheusContext(self.meta.namespace, as_prometheus, 1, spec)
-
-    @property
-    def stateful_sets(self) -> Sequence[str]:
-        """All rulers are in one."""
-        return [names.stateful_set(self.name)]
-
-    @property
-    def pvc_template(self) -> Mapping[str, Any] | None:
-        """The claim of each ruler; None where nothing is kept in one."""
-        return pvc_template(self.spec.storage, names.data_volume(self.name))

@@ -8,9 +8,9 @@ from common.resources.kind import CustomResource
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import references_in
-from prom_operator.controllers.thanos_ruler import names
 from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
+from prom_operator.server.names import RULER
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
 
@@ -23,7 +23,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     rule_sets = selection.selected_rules(key, spec, world, known, unreadable)
     references = references_in((spec.remote_write, spec.web, *(file.key for file in secret_files(spec))), key.namespace)
     observed = Observation(
-        **workload.observe_workload(key, resource, world, cache, references, names.GOVERNING_SERVICE),
+        **workload.observe_workload(key, resource, world, cache, references, RULER.governing_service),
         spec=spec,
         rule_sets=rule_sets,
         unreadable=tuple(unreadable),

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from common.control.plan import Condition, Plan, Refused, apply_all
+from msgspec.structs import replace
+
+from common.control.plan import Condition, Plan, Refused
+from common.workload.version import Version
 from prom_operator.config.syntax import duration_ms
-from prom_operator.config.version import Version
-from prom_operator.controllers.thanos_ruler import names
 from prom_operator.controllers.thanos_ruler.objects import manifests
 from prom_operator.controllers.thanos_ruler.objects.files import build_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
-from prom_operator.server.objects import manifests as service
-from prom_operator.server.rules.adoption import drop_stale_keys, plan_adoption, replace_adopted
-from prom_operator.server.rules.files import delete_unused, refresh_pods
+from prom_operator.server.names import RULER
+from prom_operator.server.objects.manifests import governing_service, web_secret
+from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_name
@@ -22,7 +24,7 @@ WEB_CONFIG_SINCE = Version(0, 21, 0)
 
 def refuse_invalid(observed: Observation) -> None:
     """Raises Refused for the first thing that is wrong."""
-    refuse_name(observed, names.stateful_set(observed.name))
+    refuse_name(observed, RULER.stateful_set(observed.name))
     for check in (_check_version, _check_query_endpoints, _check_durations, refuse_shrinking):
         check(observed)
 
@@ -61,32 +63,19 @@ def _check_durations(observed: Observation) -> None:
 def apply(observed: Observation) -> Plan:
     """Apply every object; where nothing differs nothing is written."""
     rendered = build_files(observed)
-    files, web_files = list(manifests.files(observed, rendered)), list(manifests.web_files(observed, rendered))
+    files = list(manifests.files(observed, rendered))
+    web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     rulers = manifests.stateful_set(observed, rendered)
     adoption = plan_adoption(observed, [rulers], files, web_files)
     if (plan := replace_adopted(observed, adoption)) is not None:
         return plan
     if not adoption.kept:
         files += web_files
-    servers = [*manifests.governing_service(observed), *([] if adoption.kept else [rulers])]
-    mounted = {(f["kind"], f["metadata"]["name"]) for f in files}
-    refresh, requeue_after = refresh_pods(observed, rendered.digest)
-    why = "as the resource says" if observed.shards else "create the rulers"
-    return Plan(
-        steps=(
-            *apply_all(files, "write the rules" if observed.shards else "create the rulers"),
-            *apply_all(servers, why),
-            *adoption.steps,
-            *drop_stale_keys(observed, files),
-            *delete_unused(observed, mounted, [rulers]),
-            *refresh,
-            *update_bindings(observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets)),
-        ),
-        conditions=(
-            available_condition(observed),
-            Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files"),
-            config_complete(rendered.skipped, "rule"),
-        ),
-        reasons=adoption.reasons,
-        requeue_after=service.requeue_for_ownership(observed, requeue_after),
+    servers = [*governing_service(observed, "ruler_service"), *([] if adoption.kept else [rulers])]
+    plan = apply_objects(
+        observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[rulers]
     )
+    bindings = update_bindings(observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets))
+    reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
+    conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
+    return replace(plan, steps=(*plan.steps, *bindings), conditions=conditions)

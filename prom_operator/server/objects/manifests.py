@@ -5,29 +5,19 @@ from __future__ import annotations
 import base64
 import hashlib
 import zlib
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
-import msgspec
-
 from common.kube.resource import Resource
-from common.workload.manifests import owner_reference
+from common.workload.manifests import json_digest, owner_reference
 from common.workload.templates import Templates
-from prom_operator.server.names import (
-    MANAGED_BY_LABEL,
-    OPERATOR,
-    PVC_ANNOTATION,
-    TEMPLATE_ANNOTATION,
-    VERSION_ANNOTATION,
-)
+from prom_operator.server import names
+from prom_operator.server.objects.web import WEB_CONFIG_FILE, WebConfig
 from prom_operator.server.observation.workload import Workload
 
 TEMPLATES = Templates("prom_operator.server.objects")
 
 
-DIGEST_LENGTH = 16  # hexadecimal digits
-OwnedMetadata = Mapping[str, Any]
-"""Namespace, labels and owner."""
 UNPROPAGATED_PREFIXES = ("kubectl.kubernetes.io/", "triad.dev/")
 """What annotations of a resource begin with that are about itself."""
 Manifest = dict[str, Any]
@@ -35,39 +25,41 @@ OWNER_DELAY_SECONDS = 3.0
 """Seconds after which a new resource is made an owner of the Service: many that come together are written at once."""
 
 
-def template_digest(template: Mapping[str, Any]) -> str:
-    """Equal for equal templates."""
-    return hashlib.sha256(msgspec.json.encode(template, order="sorted")).hexdigest()[:DIGEST_LENGTH]
+def files_digest(chunks: Iterable[Mapping[str, str]], prefix: bytes = b"") -> str:
+    """Return a short hash of the files that pods mount."""
+    digest = hashlib.sha256(prefix)
+    for chunk in chunks:
+        for name, text in sorted(chunk.items()):
+            digest.update(f"\0{name}\0{text}".encode())
+    return digest.hexdigest()[:16]
 
 
-def owned_metadata(observed: Workload, resource: Resource, labels: Mapping[str, str]) -> OwnedMetadata:
-    """What every owned object has."""
-    return {"namespace": observed.meta.namespace, "labels": labels, "owner": owner_reference(resource, observed.meta)}
+def _owned_metadata(observed: Workload, **more_labels: str) -> dict[str, Any]:
+    labels = {**observed.names.owned_labels(observed.name), **more_labels}
+    owner = owner_reference(observed.names.resource, observed.meta)
+    return {"namespace": observed.meta.namespace, "labels": labels, "owner": owner}
 
 
 def render_stateful_set(
     observed: Workload,
     name: str,
-    version: object,
-    owned: OwnedMetadata,
     selector: Mapping[str, str],
-    pod_template: dict[str, Any],
-    *,
+    pod: dict[str, Any],
     labels: Mapping[str, str] | None = None,
 ) -> Manifest:
     """Build a StatefulSet. It inherits the resource's labels and annotations, and records digests of its templates."""
-    spec, template = observed.spec, observed.registry.pod_template(pod_template)
+    spec, template, owned = observed.spec, observed.registry.pod_template(pod), _owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
     annotations |= {
-        VERSION_ANNOTATION: str(version),
-        TEMPLATE_ANNOTATION: template_digest(template),
-        PVC_ANNOTATION: template_digest(observed.pvc_template or {}),
+        names.VERSION_ANNOTATION: str(observed.version),
+        names.TEMPLATE_ANNOTATION: json_digest(template),
+        names.PVC_ANNOTATION: json_digest(observed.pvc_template or {}),
     }
     return TEMPLATES.render(
         "stateful_set",
         object=name,
         namespace=owned["namespace"],
-        labels={**observed.meta.labels, **owned["labels"], **(labels or {}), MANAGED_BY_LABEL: OPERATOR},
+        labels={**observed.meta.labels, **owned["labels"], **(labels or {}), names.MANAGED_BY_LABEL: names.OPERATOR},
         owner=owned["owner"],
         annotations=annotations,
         replicas=spec.replicas,
@@ -82,11 +74,38 @@ def render_stateful_set(
     )
 
 
-def secret(name: str, data: Mapping[str, str | bytes], common: OwnedMetadata) -> dict[str, Any]:
+def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> dict[str, Any]:
     """A Secret with these files."""
     full = {key: value.encode() if isinstance(value, str) else value for key, value in data.items()}
     encoded = {key: base64.b64encode(value).decode() for key, value in full.items()}
-    return TEMPLATES.render("config_secret", object=name, data=encoded, **common)
+    return TEMPLATES.render("config_secret", object=name, data=encoded, **_owned_metadata(observed))
+
+
+def asset_secrets(observed: Workload, chunks: Iterable[Mapping[str, str | bytes]]) -> Iterator[Manifest]:
+    """Build the Secrets with TLS files, except empty ones."""
+    for n, chunk in enumerate(chunks):
+        if chunk:
+            yield secret(observed, observed.names.assets_secret(observed.name, n), chunk)
+
+
+def web_secret(observed: Workload, web_config: WebConfig) -> Manifest:
+    """Build the web server's configuration. Adopted pods cannot use it: they mount its certificates elsewhere."""
+    return secret(observed, observed.names.web_secret(observed.name), {WEB_CONFIG_FILE: web_config.text})
+
+
+def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) -> Iterator[Manifest]:
+    """Build the ConfigMaps with rule files."""
+    owned = _owned_metadata(observed, **{observed.names.rules_label: observed.name})
+    for n, chunk in enumerate(chunks):
+        name = observed.names.rules_config_map(observed.name, n)
+        yield TEMPLATES.render("rules_config_map", object=name, data=chunk, **owned)
+
+
+def governing_service(observed: Workload, template: str, **values: object) -> Iterator[Manifest]:
+    """Build the Service that gives the pods their DNS names, unless spec.serviceName names another one."""
+    if not observed.spec.service_name:
+        port, owners = observed.spec.port_name or "web", service_owners(observed, observed.names.resource)
+        yield TEMPLATES.render(template, namespace=observed.meta.namespace, port=port, owners=owners, **values)
 
 
 def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any]]:

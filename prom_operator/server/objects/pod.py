@@ -6,6 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from common.control.plan import Refused
+from common.workload.manifests import container_security, pod_security
 from prom_operator.api.shared import Argument, TlsConfig
 from prom_operator.api.v1 import Storage
 from prom_operator.config.version import image_tag
@@ -13,6 +14,7 @@ from prom_operator.server.observation.workload import data_volume_name
 
 USER, GROUP = 1000, 2000
 """Whom the servers run as where nothing is said; kube-prometheus' choice, so that their volumes stay readable."""
+DEFAULT_MEMORY = "200Mi"  # the request of Alertmanagers and rulers, as in prometheus-operator
 THANOS_REPOSITORY = "quay.io/thanos/thanos"
 Arguments = Iterator[tuple[str, str | None]]
 
@@ -25,6 +27,42 @@ def image(spec: Any, version: str, repository: str) -> str:
     if spec.sha:
         return f"{repository}@sha256:{spec.sha}"
     return f"{repository}:{spec.tag or image_tag(version)}"
+
+
+def template_values(spec: Any, default_grace_seconds: int) -> dict[str, Any]:
+    """Return the variables that the pod templates of all servers share."""
+    grace = spec.termination_grace_period_seconds
+    return {
+        "service_account": spec.service_account_name,
+        "pod_security": spec.security_context or pod_security(USER, GROUP),
+        "container_security": container_security(),
+        "grace": default_grace_seconds if grace is None else grace,
+        "pull_policy": spec.image_pull_policy or "IfNotPresent",
+    }
+
+
+def reloader_options(spec: Any) -> dict[str, Any]:
+    """Return the fields of a Reloader that it shares with its server."""
+    shared = {"log_level": spec.log_level, "log_format": spec.log_format, "listen_local": spec.listen_local}
+    return {"pull_policy": spec.image_pull_policy or "IfNotPresent", **shared}
+
+
+def resources_with_memory(spec: Any) -> dict[str, Any]:
+    """Return the container's resources, with a default memory request."""
+    configured = spec.resources or {}
+    return {**configured, "requests": {"memory": DEFAULT_MEMORY, **(configured.get("requests") or {})}}
+
+
+def wget_probe(url: str) -> dict[str, Any]:
+    """Return a probe handler for a server that listens only on localhost. The upstream images contain wget."""
+    unchecked = ["--no-check-certificate"] if url.startswith("https:") else []
+    return {"exec": {"command": ["wget", "-q", *unchecked, "-O", "/dev/null", url]}}
+
+
+def assets_volume(secrets: Iterable[str]) -> dict[str, Any]:
+    """Return the volume with TLS files. Its Secrets are optional, so adding the first file restarts no pod."""
+    sources = [{"secret": {"name": name, "optional": True}} for name in secrets]
+    return {"name": "tls-assets", "projected": {"sources": sources}}
 
 
 def pod_overrides(spec: Any) -> dict[str, Any]:
@@ -119,3 +157,9 @@ def grpc_tls_flags(tls: TlsConfig | None) -> Arguments:
         for name, path in (("cert", tls.cert_file), ("key", tls.key_file), ("client-ca", tls.ca_file)):
             if path:
                 yield f"grpc-server-tls-{name}", path
+
+
+def route_prefix(spec: Any) -> str:
+    """Return the path that everything is served under, without a trailing slash."""
+    prefix = spec.route_prefix.strip("/")
+    return f"/{prefix}" if prefix else ""

@@ -9,10 +9,10 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, NamedTuple
 
-import msgspec
 from msgspec import Struct
 
 from common.control.key import Key
+from common.workload.manifests import decode_or
 from prom_operator.config.errors import ResourceRef
 from prom_operator.server.names import SELECTING_RESOURCES
 
@@ -50,10 +50,7 @@ class _Status(Struct, frozen=True):
 
 def decode_bindings(status: bytes) -> tuple[Binding, ...]:
     """The bindings of a status as it stands; none where it cannot be read."""
-    try:
-        return msgspec.json.decode(status, type=_Status).bindings
-    except msgspec.MsgspecError:
-        return ()
+    return decode_or(status, _Status()).bindings
 
 
 def binding_state(key: Key, bindings: Iterable[Binding]) -> BindingState | None:

@@ -39,15 +39,6 @@ class RefreshPods(Call, frozen=True):
     """What is written into their annotation."""
 
 
-class GrowClaim(Call, frozen=True):
-    """Ask for a larger volume. Nothing makes one smaller again."""
-
-    claim: str
-    uid: str
-    size: str
-    """As a quantity."""
-
-
 class KeepPods(Call, frozen=True):
     """Leave a StatefulSet its pod template, and note for what that is right. Nothing but what stands here changes."""
 

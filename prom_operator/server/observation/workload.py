@@ -15,9 +15,13 @@ from common.kube.quantity import QuantityError, to_bytes
 from common.workload.names import KIND
 from common.workload.pvc import ObservedPVC
 from common.workload.registry import Registry
+from common.workload.version import Version
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.v1 import Storage
+from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import Reference, Value
+from prom_operator.config.version import parse
+from prom_operator.server.names import SERVER, ServerNames
 
 INPUT_HASH = "prometheus-operator-input-hash"
 """Its annotation: a digest of all that it made the StatefulSet from. It writes the template when that changes."""
@@ -114,9 +118,9 @@ class GoverningService(Struct, frozen=True):
 class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """One resource and its servers at one moment."""
 
-    GOVERNING_SERVICE: ClassVar[str] = ""
-    """The Service that they share, where the resource names none."""
+    DEFAULT_VERSION: ClassVar[str]
 
+    names: ServerNames = SERVER
     key: Key
     meta: ObjectMeta
     spec: Any
@@ -132,6 +136,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """What the resource, and what it selects, refer to, where it is known; None where it is missing."""
     unread: tuple[Reference, ...] = ()
     """What has to be read first."""
+    unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
+    """Selected resources whose spec does not match their schema."""
     shards: tuple[Shard, ...] = ()
     pods: tuple[RunningPod, ...] = ()
     pod_versions: frozenset[RunningVersion] = frozenset()
@@ -156,6 +162,11 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
         """The resource's name."""
         return self.meta.name
 
+    @cached_property
+    def version(self) -> Version | None:
+        """The desired version; None if spec.version is not a version."""
+        return parse(self.spec.version or self.DEFAULT_VERSION)
+
     @property
     def shard_count(self) -> int:
         """StatefulSets that are wanted."""
@@ -173,8 +184,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def stateful_sets(self) -> Sequence[str]:
-        """Their names."""
-        raise NotImplementedError
+        """The names of the desired StatefulSets, one for each shard."""
+        return [self.names.stateful_set(self.name, number) for number in range(self.shard_count)]
 
     @cached_property
     def blocked_stateful_sets(self) -> frozenset[str]:
@@ -186,7 +197,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def governing_service(self) -> str:
         """The Service that gives the pods their names."""
-        return self.spec.service_name or self.GOVERNING_SERVICE
+        return self.spec.service_name or self.names.governing_service
 
     @property
     def pod_management(self) -> str:
@@ -196,7 +207,7 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     @property
     def pvc_template(self) -> Mapping[str, Any] | None:
         """The claim of each replica; None where nothing is kept in one."""
-        raise NotImplementedError
+        return pvc_template(self.spec.storage, self.names.database_volume(self.name))
 
     @property
     def replaced(self) -> bool:

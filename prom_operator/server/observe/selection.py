@@ -30,18 +30,19 @@ def namespace_labels(spec: Any, world: World) -> Mapping[str, Labels]:
     """All namespaces with their labels, where a selector asks for them."""
     if all(selectors_for(kind.resource, spec)[1] is None for kind in SELECTABLE_KINDS):
         return {}
+    return all_namespace_labels(world, *(kind.resource for kind in SELECTABLE_KINDS))
+
+
+def all_namespace_labels(world: World, *selectable: Resource) -> Mapping[str, Labels]:
+    """Return the labels of each namespace. Offline, a namespace also exists if a `selectable` resource is in it."""
     known = {n.metadata.name: n.metadata.labels for n in world.store(NAMESPACE).all()}
     if world.offline:
-        for kind in SELECTABLE_KINDS:
-            for item in world.store(kind.resource).all():
-                name = item.metadata.namespace
-                known.setdefault(name, {"kubernetes.io/metadata.name": name})
+        for name in (item.metadata.namespace for resource in selectable for item in world.store(resource)):
+            known.setdefault(name, {"kubernetes.io/metadata.name": name})
     return known
 
 
-def _selected(
-    resource: Any, selector: LabelSelector | None, within: Iterable[str], world: World
-) -> Iterator[SelectableView]:
+def select(resource: Resource, selector: LabelSelector | None, within: Iterable[str], world: World) -> Iterator[Any]:
     """What a selector takes, by namespace and name."""
     if selector is None:
         return
@@ -60,8 +61,8 @@ def selected_monitors(
     for kind in MONITOR_KINDS:
         selector, namespace_selector = selectors_for(kind.resource, spec)
         within = select_namespaces(namespace_selector, key.namespace, known)
-        for item in _selected(kind.resource, selector, within, world):
-            monitor: Monitor | ConfigError = item.monitor  # type: ignore[attr-defined]
+        for item in select(kind.resource, selector, within, world):
+            monitor: Monitor | ConfigError = item.monitor
             if isinstance(monitor, ConfigError):
                 unreadable.append((_ref(kind.resource, item), monitor))
             else:
@@ -75,8 +76,8 @@ def selected_rules(
     """Likewise, of PrometheusRules."""
     found: list[SelectedRule] = []
     within = select_namespaces(spec.rule_namespace_selector, key.namespace, known)
-    for item in _selected(PROMETHEUS_RULE, spec.rule_selector, within, world):
-        rules: SelectedRule | ConfigError = item.rules  # type: ignore[attr-defined]
+    for item in select(PROMETHEUS_RULE, spec.rule_selector, within, world):
+        rules: SelectedRule | ConfigError = item.rules
         if isinstance(rules, ConfigError):
             unreadable.append((_ref(PROMETHEUS_RULE, item), rules))
         else:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
 from functools import cached_property
-from typing import Any
+from typing import Any, ClassVar, cast
 
 import msgspec
 from msgspec import Raw
@@ -101,47 +101,37 @@ class SelectableView(Object, kw_only=True, dict=True, eq=False):
 
 
 class _MonitorView(SelectableView, kw_only=True, dict=True, eq=False):
-    def _monitor(self, kind: MonitorKind, of: Kind) -> Monitor | ConfigError:
-        spec = self._spec(of)
-        return (
-            spec if isinstance(spec, ConfigError) else Monitor(kind, self.metadata.namespace, self.metadata.name, spec)
-        )
+    KIND: ClassVar[Kind]
+
+    @cached_property
+    def monitor(self) -> Monitor | ConfigError:
+        """The decoded monitor, or why it cannot be decoded."""
+        spec, meta, kind = self._spec(self.KIND), self.metadata, cast(MonitorKind, self.KIND.resource.kind)
+        return spec if isinstance(spec, ConfigError) else Monitor(kind, meta.namespace, meta.name, spec)
 
 
 class ServiceMonitorView(_MonitorView, kw_only=True, dict=True, eq=False):
     """A ServiceMonitor."""
 
-    @cached_property
-    def monitor(self) -> Monitor | ConfigError:
-        """It, decoded."""
-        return self._monitor("ServiceMonitor", SERVICE_MONITOR_KIND)
+    KIND = SERVICE_MONITOR_KIND
 
 
 class PodMonitorView(_MonitorView, kw_only=True, dict=True, eq=False):
     """A PodMonitor."""
 
-    @cached_property
-    def monitor(self) -> Monitor | ConfigError:
-        """It, decoded."""
-        return self._monitor("PodMonitor", POD_MONITOR_KIND)
+    KIND = POD_MONITOR_KIND
 
 
 class ProbeView(_MonitorView, kw_only=True, dict=True, eq=False):
     """A Probe."""
 
-    @cached_property
-    def monitor(self) -> Monitor | ConfigError:
-        """It, decoded."""
-        return self._monitor("Probe", PROBE_KIND)
+    KIND = PROBE_KIND
 
 
 class ScrapeConfigView(_MonitorView, kw_only=True, dict=True, eq=False):
     """A ScrapeConfig."""
 
-    @cached_property
-    def monitor(self) -> Monitor | ConfigError:
-        """It, decoded."""
-        return self._monitor("ScrapeConfig", SCRAPE_CONFIG_KIND)
+    KIND = SCRAPE_CONFIG_KIND
 
 
 class PrometheusRuleView(SelectableView, kw_only=True, dict=True, eq=False):

@@ -20,25 +20,14 @@ from common.resources.kind import CustomResource
 from common.workload import volume_refresh
 from common.workload.names import KIND
 from common.workload.pvc import observe_pvc
-from common.workload.pvc_expansion import allows_expansion
+from common.workload.pvc_expansion import can_expand_to
 from prom_operator.config.references import NOT_READ, Reference, Value
 from prom_operator.server import names
-from prom_operator.server.observation.workload import (
-    GoverningService,
-    OwnedFile,
-    RunningPod,
-    RunningVersion,
-    Shard,
-    Workload,
-    adopted_template,
-    pod_version,
-    requested_bytes,
-    version_label,
-)
+from prom_operator.server.observation import workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import find_referenced
 
-Observed = TypeVar("Observed", bound=Workload)
+Observed = TypeVar("Observed", bound=workload.Workload)
 
 
 def epoch_seconds(timestamp: str) -> float:
@@ -100,7 +89,7 @@ def observe_workload(
         "shards": tuple(observe_shards(key, world)),
         "pods": tuple(observe_pods(key, world)),
         "pod_versions": frozenset(
-            RunningVersion(pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
+            workload.RunningVersion(workload.pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
             for pod in world.owned(key, POD)
         ),
         "owned": tuple(observe_files(key, world)),
@@ -137,7 +126,7 @@ def resolve_references(
     return known, tuple(unread)
 
 
-def observe_shards(key: Key, world: World) -> Iterator[Shard]:
+def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
     """Its StatefulSets."""
     own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
     for item in own:
@@ -147,9 +136,9 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         spec = msgspec.json.decode(item.spec) if isinstance(item.spec, Raw) else {}
         status, annotations_ = item.status, item.metadata.annotations
         template = spec.get("template") or {}
-        adopted = adopted_template(annotations_, template)
+        adopted = workload.adopted_template(annotations_, template)
         partition = annotations_.get(names.PAUSED_ROLLOUT, "")
-        yield Shard(
+        yield workload.Shard(
             number=int(number),
             name=item.metadata.name,
             uid=item.metadata.uid,
@@ -163,7 +152,9 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
             claim_templates=tuple(spec.get("volumeClaimTemplates") or ()),
             service_name=spec.get("serviceName", ""),
             pod_management=spec.get("podManagementPolicy", ""),
-            version=annotations_.get(names.VERSION_ANNOTATION, "") if adopted is None else version_label(template),
+            version=annotations_.get(names.VERSION_ANNOTATION, "")
+            if adopted is None
+            else workload.version_label(template),
             template_digest=annotations_.get(names.TEMPLATE_ANNOTATION, "") if adopted is None else "",
             pvc_digest=annotations_.get(names.PVC_ANNOTATION, "") if adopted is None else "",
             adoption=adopted,
@@ -173,14 +164,14 @@ def observe_shards(key: Key, world: World) -> Iterator[Shard]:
         )
 
 
-def observe_pods(key: Key, world: World) -> Iterator[RunningPod]:
+def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
     """Its pods that run."""
     own: list[Pod] = world.owned(key, POD)
     for pod in own:
         meta = pod.metadata
         if pod.status.phase == "Running" and meta.deletion_timestamp is None:
             last_told = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
-            yield RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=last_told)
+            yield workload.RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=last_told)
 
 
 async def observe_pvcs(observed: Observed, world: World) -> Observed:
@@ -195,17 +186,15 @@ async def observe_pvcs(observed: Observed, world: World) -> Observed:
         world.store(PVC).get(observed.key.namespace, name) for name in names_
     ]
     pvcs = tuple(observe_pvc(item) for item in found if item is not None and item.metadata.deletion_timestamp is None)
-    desired = requested_bytes(template)
-    small = next((c for c in pvcs if desired is not None and c.requested < desired), None)
-    expandable = None if small is None else await allows_expansion(small.storage_class, world.lookup)
+    expandable = await can_expand_to(workload.requested_bytes(template), pvcs, world.lookup)
     return replace(observed, claims=pvcs, expandable=expandable)
 
 
-def observe_files(key: Key, world: World) -> Iterator[OwnedFile]:
+def observe_files(key: Key, world: World) -> Iterator[workload.OwnedFile]:
     """Its files."""
     for resource in (CONFIG_MAP, SECRET):
         for item in world.owned(key, resource):
-            yield OwnedFile(
+            yield workload.OwnedFile(
                 resource.api_version, resource.kind, item.metadata.name, item.metadata.uid, _data_keys(item)
             )
 
@@ -216,7 +205,7 @@ def _data_keys(item: RawObject) -> frozenset[str]:
     return frozenset(msgspec.json.decode(item.data, type=dict[str, Raw]))
 
 
-def observe_service(key: Key, world: World, name: str) -> GoverningService:
+def observe_service(key: Key, world: World, name: str) -> workload.GoverningService:
     """The Service that all resources of its kind and namespace share."""
     sharers = [
         (item.metadata.name, item.metadata.uid)
@@ -225,4 +214,4 @@ def observe_service(key: Key, world: World, name: str) -> GoverningService:
     ]
     live = world.store(SERVICE).get(key.namespace, name)
     owners = live.metadata.owner_references if live is not None else ()
-    return GoverningService(tuple(sorted(sharers)), tuple((o.name, o.uid) for o in owners))
+    return workload.GoverningService(tuple(sorted(sharers)), tuple((o.name, o.uid) for o in owners))

@@ -7,7 +7,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 
 from common.control.plan import Plan, Reason, Refused, Step
-from prom_operator.server.objects.manifests import DIGEST_LENGTH, Manifest, template_digest
+from common.workload.manifests import DIGEST_LENGTH, json_digest
+from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.calls import DropKeys, KeepPods
 from prom_operator.server.observation.workload import AdoptedTemplate, Shard, Workload
 from prom_operator.server.rules.rollout import recreate_next
@@ -84,7 +85,7 @@ def plan_adoption(
         if shard.name in observed.blocked_stateful_sets:
             kept.append(shard.name)
             continue
-        digest = template_digest({"spec": {**manifest["spec"], "replicas": None}, "beside": extra})
+        digest = json_digest({"spec": {**manifest["spec"], "replicas": None}, "beside": extra})
         if written <= adopted.mounts and adopted.valid_for in (digest, str(observed.meta.generation)):
             kept.append(shard.name)
             steps += _keep_pods(shard, adopted, digest if complete else adopted.valid_for, manifest["spec"]["replicas"])

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from common.control.plan import Delete, Step
 from common.kube.resource import STATEFUL_SET
-from common.workload.volume_refresh import VolumeRefresh, next_refresh
+from common.workload.volume_refresh import schedule_refreshes
 from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.calls import RefreshPods
 from prom_operator.server.observation.workload import Workload
@@ -38,16 +38,7 @@ def delete_unused(
 
 def refresh_pods(observed: Workload, digest: str) -> tuple[list[Step], float | None]:
     """Tell the pods of new files, and when to look again for telling them once more. `digest` is of all their files."""
-    now: dict[VolumeRefresh, list[tuple[str, str]]] = {}
-    later: list[float] = []
-    for pod in observed.pods:
-        refresh, seconds = next_refresh(pod.told, digest, observed.now)
-        if refresh is not None and seconds <= 0:
-            now.setdefault(refresh, []).append((pod.name, pod.uid))
-            _, seconds = next_refresh(refresh, digest, observed.now)
-            later.append(seconds)
-        elif refresh is not None:
-            later.append(seconds)
+    due, later = schedule_refreshes(((pod.name, pod.uid, pod.told) for pod in observed.pods), digest, observed.now)
     why = "let the kubelets fetch the configuration now"
-    steps = [Step(RefreshPods(tuple(pods), refresh), why, quiet=True) for refresh, pods in now.items()]
+    steps = [Step(RefreshPods(tuple(pods), refresh), why, quiet=True) for refresh, pods in due.items()]
     return steps, min(later, default=None)

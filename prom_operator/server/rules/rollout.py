@@ -4,11 +4,15 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 
-from common.control.plan import Delete, Plan, Reason, Refused, Step
+from msgspec.structs import replace
+
+from common.control.outcome import REQUEUE_SOON_SECONDS, proceed, wait
+from common.control.plan import Plan, Reason, Refused
+from common.control.storage import orphan_stateful_set
 from common.kube.compare import covers
-from common.kube.resource import STATEFUL_SET
+from common.workload.manifests import json_digest
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.objects.manifests import Manifest, template_digest
+from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.workload import Shard, Workload
 
 
@@ -55,7 +59,7 @@ def recreate(observed: Workload) -> Plan | None:
     """
     for shard in observed.shards:
         if shard.deleting:
-            return _recreating(f"StatefulSet {shard.name} is being deleted")
+            return wait("Recreating", f"StatefulSet {shard.name} is being deleted", REQUEUE_SOON_SECONDS)
     return recreate_next(observed, immutable_changes(observed))
 
 
@@ -82,11 +86,8 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
         )
     pods = "its pods run on" if keeps_pods else "its pods go with it, since none can take up another volume"
     why = f"{changed[shard.name]} of StatefulSet {shard.name} changes, which needs a new one; {pods}"
-    delete = Delete(
-        STATEFUL_SET.api_version, STATEFUL_SET.kind, observed.meta.namespace, shard.name, shard.uid,
-        propagation="Orphan" if keeps_pods else "Foreground",
-    )  # fmt: skip
-    return _recreating(why, Step(delete, why))
+    delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
+    return proceed("Recreating", why, delete if keeps_pods else replace(delete, propagation="Foreground"))
 
 
 def _has_desired_volume(observed: Workload, shard: Shard) -> bool:
@@ -107,10 +108,6 @@ def immutable_changes(observed: Workload) -> dict[str, str]:
     return {name: what for name, what in found.items() if what}
 
 
-def _recreating(why: str, *steps: Step) -> Plan:
-    return Plan(steps=steps, reasons=(Reason("Recreating", why),), requeue_after=1.0)
-
-
 def _changed_field(observed: Workload, shard: Shard) -> str:
     if shard.service_name != observed.governing_service:
         return "serviceName"
@@ -118,7 +115,7 @@ def _changed_field(observed: Workload, shard: Shard) -> str:
         return "podManagementPolicy"
     desired = observed.pvc_template
     if shard.pvc_digest:  # what is no longer wanted of a claim does not show in it: the server adds to it, too
-        return "volumeClaimTemplates" if shard.pvc_digest != template_digest(desired or {}) else ""
+        return "volumeClaimTemplates" if shard.pvc_digest != json_digest(desired or {}) else ""
     present = shard.claim_templates[0] if shard.claim_templates else None
     if (desired is None) != (present is None):
         return "volumeClaimTemplates"

@@ -10,9 +10,10 @@ from collections.abc import Iterator
 from msgspec.structs import replace
 
 from common.control.plan import Apply, Delete, Plan, Reason, Refused, Step
+from common.control.storage import await_expansion, expansion_unsupported, start_expansion
 from common.kube.resource import STATEFUL_SET
 from prom_operator.server.names import TEMPLATE_ANNOTATION
-from prom_operator.server.observation.calls import ConfirmClaims, GrowClaim, KeepPods, PauseRollout, ResumeRollout
+from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout
 from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
 
 EXPANSION_POLL_SECONDS = 15.0  # seconds, while a volume grows
@@ -46,33 +47,16 @@ def refuse_shrinking(observed: Workload) -> None:
 
 
 def expand_pvcs(observed: Workload) -> Plan | None:
-    """Ask for more for one claim after the other, each when the one before has what it asked for.
-
-    So a class that promises to grow volumes and does not is found out with one of them. The pods run on: the file
-    system grows under them, or, with some drivers, when a pod is started again; which it is, the claim's conditions
-    say. prometheus-operator leaves volumes as they are (its #4079).
-    Source: Kubernetes, "Expanding Persistent Volumes Claims".
-    """
+    """Expand the PVCs one at a time while the pods run. prometheus-operator never expands them."""
+    if growing := [c for c in observed.claims if c.growing]:
+        return await_expansion(growing, EXPANSION_POLL_SECONDS)
     desired = requested_bytes(observed.pvc_template)
     small = next((c for c in observed.claims if desired is not None and c.may_grow(desired)), None)
-    growing = next((c for c in observed.claims if c.growing), None)
-    if growing is not None:
-        message = f"{growing.name} grows" + (f": {growing.complaint}" if growing.complaint else "")
-        return Plan(reasons=(Reason("GrowingVolumes", message),), requeue_after=EXPANSION_POLL_SECONDS)
     if small is None:
         return None
     if observed.expandable is False:
-        message = (
-            f"spec.storage: the StorageClass {small.storage_class} does not let volumes grow; set its "
-            "allowVolumeExpansion if the driver can, or set the size back. New replicas get the larger size"
-        )
-        return Plan(reasons=(Reason("VolumesCannotGrow", message),))
-    why = f"{small.name} is to have {desired} bytes"
-    return Plan(
-        steps=(Step(GrowClaim(small.name, small.uid, str(desired)), why),),
-        reasons=(Reason("GrowingVolumes", why),),
-        requeue_after=EXPANSION_POLL_SECONDS,
-    )
+        return Plan(reasons=(expansion_unsupported("spec.storage", small, "New replicas get the larger size."),))
+    return start_expansion(small, str(desired), EXPANSION_POLL_SECONDS)
 
 
 def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:

@@ -7,7 +7,7 @@ from typing import Any
 
 from common.control.plan import Condition, Plan, Reason, Refused, Step
 from common.workload.names import MAX_NAME_LENGTH
-from prom_operator.config.version import Version
+from common.workload.version import Version
 from prom_operator.server.observation.calls import ReadReferences
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.status import available_condition

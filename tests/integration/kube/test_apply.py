@@ -129,7 +129,7 @@ async def test_a_refused_secret_is_not_quoted(client: Client, namespace: str) ->
 
 async def test_what_somebody_else_made_under_the_name_is_left_alone(client: Client, namespace: str) -> None:
     theirs = await client.create(config_map(namespace, a="theirs"))
-    with pytest.raises(NameTaken, match="ConfigMap x is there already"):
+    with pytest.raises(NameTaken, match="ConfigMap x already exists"):
         await Applier(client, "test", {CONFIG_MAP: body_store()}).apply(config_map(namespace, a="ours"))
     assert await client.get(CONFIG_MAP, namespace, "x") == theirs
 

@@ -92,7 +92,7 @@ async def test_refusals_have_classes(client: Client, kubeconfig: str, namespace:
             await other.list_(POD, namespace, Object)
         with pytest.raises(Forbidden) as raised:
             await other.get(SECRET, namespace, "x")
-        assert "withheld" in str(raised.value)
+        assert "details hidden to protect Secret data" in str(raised.value)
 
 
 async def test_a_hostile_name_reaches_nothing_else(client: Client, namespace: str) -> None:

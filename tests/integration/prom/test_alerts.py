@@ -9,9 +9,9 @@ import pytest
 import yaml
 
 from common.resources.decode import decode
+from common.workload.version import Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.config.rule_files.generate import SelectedRule, rule_file
-from prom_operator.config.version import Version
 from tests.integration.prom.test_promtool import promtool  # noqa: F401 - a fixture
 
 MONITORING = Path(__file__).parents[3] / "deploy" / "monitoring"

@@ -28,6 +28,7 @@
     SecretMissing: A Secret that the spec refers to does not exist. | Create it in the namespace of the resource.
     StorageShrinks: The requested volume size is smaller than the current one. | Restore the previous size. Volumes
       cannot shrink.
+    GrowClaim: The step that expands a PVC.
     GrowingVolumes: PVCs are being expanded.
     VolumesCannotGrow: The StorageClass does not allow volume expansion. | Set its `allowVolumeExpansion` if the driver
       supports it, or restore the previous size.

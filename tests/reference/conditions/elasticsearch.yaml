@@ -180,7 +180,6 @@
     LowerReplicas: Scales a StatefulSet down after its last nodes were drained.
     GiveUpMasters: Deletes a StatefulSet of master-eligible nodes that never ran.
     RenewStatefulSet: Deletes a StatefulSet in order to recreate it. Its pods keep running.
-    GrowClaim: Expands a PVC.
     DeleteDrainedClaim: Deletes the PVC of a node that was drained and removed.
     KeepClaim: Removes the mark that allows a PVC to be deleted.
     KeepVolumes: Resets the `whenScaled` PVC retention policy that release 0.1.0 left on a StatefulSet.

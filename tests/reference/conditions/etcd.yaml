@@ -136,7 +136,6 @@
     Compact: Discards the history before a revision.
     Defragment: Defragments one member, which serves no requests meanwhile.
     Disarm: Clears an alarm whose cause is fixed.
-    GrowClaim: Expands a PVC.
     MakeRootPassword: Generates the password of the root user.
     ChangeAuth: Updates users and roles, and enables or disables authentication.
     SetSecretOwner: Adds or removes the owner reference of a Secret.

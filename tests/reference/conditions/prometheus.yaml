@@ -122,7 +122,6 @@
     CreateConfiguration: Creates an empty configuration Secret for you to manage.
     TellVerdicts: Reports on monitors and rules whether they were accepted or skipped.
     RefreshPods: Updates pods so that the kubelet refreshes their mounted files at once.
-    GrowClaim: Expands a PVC.
     CreateClaim: Creates a PVC for a restore.
     ConfirmClaims: Checks with the API server that no PVC is being deleted.
     PauseRollout: Raises the partition of a StatefulSet so that no pod is replaced.

@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.control.plan import Refused
+from common.workload.version import Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.config.syntax import size_bytes
-from prom_operator.config.version import Version
-from prom_operator.controllers.alertmanager import names
+from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.pod import command_line
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
@@ -24,7 +24,7 @@ prometheus-operator writes the command line, one more replica would restart them
 GOSSIP_PORT = 9094
 
 
-def arguments(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> list[str]:
+def container_args(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> list[str]:
     """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets."""
     return command_line(list(_generated(namespace, name, spec, version)), spec.additional_args)
 
@@ -91,9 +91,9 @@ def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version
         yield "cluster.label", f"{namespace}/{name}" if spec.cluster_label is None else spec.cluster_label
     if spec.cluster_tls is not None and version >= (0, 24):
         yield "cluster.tls-config", f"{CLUSTER_TLS_DIR}/{CLUSTER_TLS_FILE}"
-    service = spec.service_name or names.GOVERNING_SERVICE
+    service = spec.service_name or ALERTMANAGER.governing_service
     for i in range(min(SEED_PEERS, spec.replicas)):
-        yield "cluster.peer", f"{names.stateful_set(name)}-{i}.{service}:{GOSSIP_PORT}"
+        yield "cluster.peer", f"{ALERTMANAGER.stateful_set(name)}-{i}.{service}:{GOSSIP_PORT}"
     for peer in spec.additional_peers:
         yield "cluster.peer", peer
     # A member that restarted has another address; upstream's six hours would keep the old one in everybody's list.

@@ -5,25 +5,16 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from common.workload.manifests import container_security, pod_security
-from common.workload.names import labels
+from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
-from prom_operator.api.alertmanager import DEFAULT_VERSION, KIND, AlertmanagerSpec
+from common.workload.version import Version
+from prom_operator.api.alertmanager import DEFAULT_VERSION, AlertmanagerSpec
 from prom_operator.config.alertmanager.writer import CERTS_DIR
-from prom_operator.config.version import Version
-from prom_operator.controllers.alertmanager import names
-from prom_operator.controllers.alertmanager.objects.arguments import (
-    CLUSTER_TLS_DIR,
-    CONFIG_FILE,
-    DATA_DIR,
-    GOSSIP_PORT,
-    WEB_DIR,
-    arguments,
-)
-from prom_operator.server.names import OPERATOR
+from prom_operator.controllers.alertmanager.objects import arguments
+from prom_operator.server.names import ALERTMANAGER
+from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
-from prom_operator.server.objects.manifests import TEMPLATES, template_digest
-from prom_operator.server.objects.pod import GROUP, USER, data_mount, data_volumes, extra_volumes, image, pod_overrides
+from prom_operator.server.objects.manifests import TEMPLATES
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.objects.web import WebConfig
 
@@ -31,7 +22,6 @@ REPOSITORY = "quay.io/prometheus/alertmanager"
 CONFIG_DIR = "/etc/alertmanager/config"
 TEMPLATES_DIR = "/etc/alertmanager/templates"
 GRACE_SECONDS = 120  # seconds; prometheus-operator's figure
-DEFAULT_MEMORY = "200Mi"  # asked for where nothing is said; prometheus-operator's figure
 
 
 def pod_template(
@@ -42,7 +32,7 @@ def pod_template(
 
     `web_config` is how the web server does, `gossip` how members talk to each other, where that is by TLS.
     """
-    volumes, mounts = extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
+    volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
     volumes += _volumes(name, spec, assets, web_config, gossip)
     template_mounts = list(_template_mounts(spec))
     reloader = _reloader(spec, web_config, [*mounts, *template_mounts])
@@ -50,37 +40,32 @@ def pod_template(
         "alertmanager_pod",
         labels=_labels(name, version),
         # Alertmanager reads that file when it starts, and never again.
-        gossip="" if gossip is None else template_digest(gossip.content),
-        service_account=spec.service_account_name,
+        gossip="" if gossip is None else json_digest(gossip.content),
         automount=spec.automount_service_account_token,
-        pod_security=spec.security_context or pod_security(USER, GROUP),
-        container_security=container_security(),
-        grace=GRACE_SECONDS if spec.termination_grace_period_seconds is None else spec.termination_grace_period_seconds,
+        **shared.template_values(spec, GRACE_SECONDS),
         init_reloader=reloader.init_container(),
         reloader=reloader.container(),
-        image=image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        arguments=arguments(namespace, name, spec, version),
+        image=shared.image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
+        arguments=arguments.container_args(namespace, name, spec, version),
         ports=_ports(spec),
-        resources=_resources(spec),
+        resources=shared.resources_with_memory(spec),
         **_probes(spec, web_config),
         mounts=[*_mounts(name, spec, gossip), *mounts, *template_mounts, *spec.volume_mounts],
         volumes=volumes,
     )
-    return merge_pod_template(generated, pod_overrides(spec))
+    return merge_pod_template(generated, shared.pod_overrides(spec))
 
 
 def _labels(name: str, version: Version) -> dict[str, str]:
-    own = labels(OPERATOR, names.APPLICATION, KIND.key, name)
-    return {**own, **names.pod_selector(name), "app.kubernetes.io/version": str(version)}
+    return {**ALERTMANAGER.owned_labels(name), **ALERTMANAGER.selector(name), "app.kubernetes.io/version": str(version)}
 
 
 def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequence[dict[str, Any]]) -> Reloader:
-    web_file, web_mounts = web_config.for_reloader(WEB_DIR)
+    web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
     return Reloader(
         config_file=f"{CONFIG_DIR}/alertmanager.yaml.gz",
-        output_file=CONFIG_FILE,
-        url=f"{web_config.scheme}://localhost:9093{route_prefix(spec)}/-/reload",
+        output_file=arguments.CONFIG_FILE,
+        url=f"{web_config.scheme}://localhost:9093{shared.route_prefix(spec)}/-/reload",
         watched=[directory["mountPath"] for directory in directories],
         mounts=[
             _CONFIG_MOUNT,
@@ -88,43 +73,26 @@ def _reloader(spec: AlertmanagerSpec, web_config: WebConfig, directories: Sequen
             *web_mounts,
             *directories,
         ],
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        log_level=spec.log_level,
-        log_format=spec.log_format,
-        listen_local=spec.listen_local,
+        **shared.reloader_options(spec),
         web=web_file,
     )
-
-
-def route_prefix(spec: AlertmanagerSpec) -> str:
-    """The path that everything is served under, without a slash at its end."""
-    prefix = spec.route_prefix.strip("/")
-    return f"/{prefix}" if prefix else ""
 
 
 def _ports(spec: AlertmanagerSpec) -> list[dict[str, Any]]:
     web_port = {"name": spec.port_name or "web", "containerPort": 9093, "protocol": "TCP"}
     return [
         *([] if spec.listen_local else [web_port]),
-        {"name": "mesh-tcp", "containerPort": GOSSIP_PORT, "protocol": "TCP"},
-        {"name": "mesh-udp", "containerPort": GOSSIP_PORT, "protocol": "UDP"},
+        {"name": "mesh-tcp", "containerPort": arguments.GOSSIP_PORT, "protocol": "TCP"},
+        {"name": "mesh-udp", "containerPort": arguments.GOSSIP_PORT, "protocol": "UDP"},
     ]
-
-
-def _resources(spec: AlertmanagerSpec) -> dict[str, Any]:
-    configured = spec.resources or {}
-    return {**configured, "requests": {"memory": DEFAULT_MEMORY, **(configured.get("requests") or {})}}
 
 
 def _probes(spec: AlertmanagerSpec, web_config: WebConfig) -> dict[str, Any]:
     def handler(what: str) -> dict[str, Any]:
-        path = f"{route_prefix(spec)}/-/{what}"
+        path = f"{shared.route_prefix(spec)}/-/{what}"
         if not spec.listen_local:
             return {"httpGet": {"path": path, "port": spec.port_name or "web", "scheme": web_config.scheme.upper()}}
-        # Nothing outside the pod reaches it then; upstream's image has wget.
-        url = f"{web_config.scheme}://localhost:9093{path}"
-        unchecked = ["--no-check-certificate"] if web_config.scheme == "https" else []
-        return {"exec": {"command": ["wget", "-q", *unchecked, "-O", "/dev/null", url]}}
+        return shared.wget_probe(f"{web_config.scheme}://localhost:9093{path}")
 
     return {
         "liveness_probe": {**handler("healthy"), "timeoutSeconds": 3, "periodSeconds": 10, "failureThreshold": 10},
@@ -142,10 +110,10 @@ def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iter
     yield _CONFIG_MOUNT
     yield {"name": "config-out", "mountPath": "/etc/alertmanager/config_out", "readOnly": True}
     yield {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True}
-    yield web.web_mount(WEB_DIR)
+    yield web.web_mount(arguments.WEB_DIR)
     if gossip is not None:
-        yield {"name": "cluster-tls-config", "mountPath": CLUSTER_TLS_DIR, "readOnly": True}
-    yield data_mount(spec.storage, names.data_volume(name), DATA_DIR, "alertmanager-db")
+        yield {"name": "cluster-tls-config", "mountPath": arguments.CLUSTER_TLS_DIR, "readOnly": True}
+    yield shared.data_mount(spec.storage, ALERTMANAGER.database_volume(name), arguments.DATA_DIR, "alertmanager-db")
 
 
 def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
@@ -158,19 +126,18 @@ def _volumes(
     name: str, spec: AlertmanagerSpec, assets: Sequence[str], web_config: WebConfig, gossip: WebConfig | None
 ) -> Iterator[Any]:
     """The configuration's folder shows the user's Secret too: the templates beside alertmanager.yaml are in it."""
-    users = {"secret": {"name": spec.config_secret or names.stateful_set(name), "optional": True}}
-    generated = {"secret": {"name": names.config_secret(name)}}
+    users = {"secret": {"name": spec.config_secret or ALERTMANAGER.stateful_set(name), "optional": True}}
+    generated = {"secret": {"name": ALERTMANAGER.config_secret(name)}}
     yield {"name": "config-volume", "projected": {"sources": [users, generated]}}
-    # Optional, so that it is there before the first receiver with TLS: that one restarts nothing.
-    yield {"name": "tls-assets", "projected": {"sources": [{"secret": {"name": a, "optional": True}} for a in assets]}}
+    yield shared.assets_volume(assets)
     # In memory: the file holds credentials.
     yield {"name": "config-out", "emptyDir": {"medium": "Memory"}}
-    yield web.web_volume("web-config", names.web_secret(name), web_config)
+    yield web.web_volume("web-config", ALERTMANAGER.web_secret(name), web_config)
     if gossip is not None:
-        yield web.web_volume("cluster-tls-config", names.cluster_tls_secret(name), gossip)
+        yield web.web_volume("cluster-tls-config", ALERTMANAGER.cluster_tls_secret(name), gossip)
     if spec.alertmanager_configuration is not None and spec.alertmanager_configuration.templates:
         yield {"name": "notification-templates", "projected": {"sources": list(_template_sources(spec))}}
-    yield from data_volumes(spec.storage, names.data_volume(name))
+    yield from shared.data_volumes(spec.storage, ALERTMANAGER.database_volume(name))
 
 
 def _template_sources(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:

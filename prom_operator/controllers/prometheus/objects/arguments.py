@@ -4,11 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from common.workload.version import Version
 from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
-from prom_operator.config.version import Version
-from prom_operator.server.objects.pod import command_line
+from prom_operator.server.objects.pod import command_line, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
 CONFIG_FILE = "/etc/prometheus/config_out/prometheus.env.yaml"
@@ -18,7 +18,7 @@ METADATA_FEATURE = "metadata-wal-records"
 """Feature without which Prometheus refuses a remote write of message version 2.0."""
 
 
-def arguments(
+def container_args(
     spec: PrometheusSpec, version: Version, *, agent: bool = False, web_config_file: bool = False
 ) -> list[str]:
     """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
@@ -26,12 +26,6 @@ def arguments(
     `web_config_file`: a file says how the web server answers.
     """
     return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args)
-
-
-def route_prefix(spec: PrometheusSpec) -> str:
-    """The path that everything is served under, without a slash at its end."""
-    prefix = spec.route_prefix.strip("/")
-    return f"/{prefix}" if prefix else ""
 
 
 def reloads_by_signal(spec: PrometheusSpec) -> bool:

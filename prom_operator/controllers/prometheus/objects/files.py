@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterator, Sequence
 from functools import partial
 
@@ -19,6 +18,7 @@ from prom_operator.config.rule_files.generate import rule_files
 from prom_operator.controllers.prometheus.objects.pod import RULES_DIR
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.objects import web
+from prom_operator.server.objects.manifests import files_digest
 from prom_operator.server.objects.web import WebConfig
 from prom_operator.server.observation.selectors import is_config_unmanaged
 
@@ -66,7 +66,7 @@ def build_files(observed: Observation) -> PrometheusFiles:
         skipped=tuple(skipped),
         jobs=sum(len(f.jobs) for f in fragments),
         rule_files=sum(map(len, rules)),
-        digest=_digest(compressed, (*rules, *assets, *web_files)),
+        digest=files_digest((*rules, *assets, *web_files), b"".join(compressed)),
     )
 
 
@@ -104,11 +104,3 @@ def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[
 
 def _reference_values(monitor: Monitor, shared: tuple[Reference, ...], observed: Observation) -> ReferenceValues:
     return tuple((reference, observed.values.get(reference)) for reference in (*monitor.references, *shared))
-
-
-def _digest(compressed: Sequence[bytes], files: tuple[dict[str, str], ...]) -> str:
-    digest = hashlib.sha256(b"".join(compressed))
-    for chunk in files:
-        for name, text in sorted(chunk.items()):
-            digest.update(f"\0{name}\0{text}".encode())
-    return digest.hexdigest()[:16]

@@ -7,27 +7,20 @@ from typing import Any
 
 from msgspec.structs import replace
 
-from common.workload.manifests import container_security, pod_security
 from common.workload.pod_template import merge_pod_template
+from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.prometheus.generate import LOG_DIR, RUNTIME_SINCE, log_file
 from prom_operator.config.prometheus.http_client import CERTS_DIR
 from prom_operator.config.prometheus.split import job_file
-from prom_operator.config.version import Version
-from prom_operator.controllers.prometheus.objects.arguments import (
-    CONFIG_FILE,
-    DATA_DIR,
-    WEB_DIR,
-    arguments,
-    reloads_by_signal,
-    route_prefix,
-)
+from prom_operator.controllers.prometheus.objects import arguments
 from prom_operator.controllers.prometheus.objects.sidecar import sidecars
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.names import SHARD
+from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
 from prom_operator.server.objects.manifests import TEMPLATES
-from prom_operator.server.objects.pod import GROUP, USER, data_mount, data_volumes, extra_volumes, image, pod_overrides
+from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.objects.web import WebConfig
 
@@ -57,19 +50,16 @@ def pod_template(
     spec, version = observed.spec, observed.version
     directories = [f"{RULES_DIR}/{m}" for m in rule_maps]
     rule_mounts = [{"name": m, "mountPath": f} for m, f in zip(rule_maps, directories, strict=True)]
-    web_file, web_mounts = web_config.for_reloader(WEB_DIR)
-    reload_path = RUNTIME_INFO if reloads_by_signal(spec) else "-/reload"
+    web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
+    reload_path = RUNTIME_INFO if arguments.reloads_by_signal(spec) else "-/reload"
     reloader = Reloader(
         config_file="/etc/prometheus/config/prometheus.yaml.gz",
-        output_file=CONFIG_FILE,
+        output_file=arguments.CONFIG_FILE,
         url=f"{web_config.scheme}://localhost:9090{route_prefix(spec)}/{reload_path}",
-        by_signal=reloads_by_signal(spec),
+        by_signal=arguments.reloads_by_signal(spec),
         watched=directories,
         mounts=[*_RELOADER_MOUNTS, *web_mounts, *rule_mounts],
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        log_level=spec.log_level,
-        log_format=spec.log_format,
-        listen_local=spec.listen_local,
+        **shared.reloader_options(spec),
         shard=shard,
         web=web_file,
     )
@@ -77,23 +67,21 @@ def pod_template(
         "pod",
         labels=_labels(observed, shard),
         annotations={"kubectl.kubernetes.io/default-container": "prometheus"},
-        service_account=spec.service_account_name,
-        share_process_namespace=reloads_by_signal(spec),
+        share_process_namespace=arguments.reloads_by_signal(spec),
         automount=spec.automount_service_account_token is not False,
-        pod_security=spec.security_context or pod_security(USER, GROUP),
-        container_security=container_security(),
-        grace=GRACE_SECONDS if spec.termination_grace_period_seconds is None else spec.termination_grace_period_seconds,
+        **shared.template_values(spec, GRACE_SECONDS),
         init_reloader=reloader.init_container(),
         reloader=reloader.container(),
-        image=image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        arguments=arguments(spec, version, agent=observed.is_agent, web_config_file=bool(web_config.content)),
+        image=shared.image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
+        arguments=arguments.container_args(
+            spec, version, agent=observed.is_agent, web_config_file=bool(web_config.content)
+        ),
         environment=list(_environment(spec, version)),
         port=spec.port_name or "web",
         listen_local=spec.listen_local,
         resources=spec.resources or {},
         **_probes(spec, version, web_config.scheme),
-        mounts=[*_mounts(observed), *([web.web_mount(WEB_DIR)] if web_config.content else []), *rule_mounts],
+        mounts=[*_mounts(observed), *([web.web_mount(arguments.WEB_DIR)] if web_config.content else []), *rule_mounts],
         volumes=[*_volumes(observed, parts[0], rule_maps, assets), *_web_volumes(observed, web_config)],
         sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed))),
     )
@@ -101,7 +89,7 @@ def pod_template(
         _spread_constraint(item, observed.names.pod_selector(observed.name, shard))
         for item in spec.topology_spread_constraints
     ]
-    pod = merge_pod_template(generated, pod_overrides(replace(spec, topology_spread_constraints=spread)))
+    pod = merge_pod_template(generated, shared.pod_overrides(replace(spec, topology_spread_constraints=spread)))
     for number, secret in enumerate(parts[1:], start=1):
         pod = {**pod, "spec": _with_job_file(pod["spec"], reloader, number, secret)}
     return pod
@@ -178,15 +166,15 @@ def _probe_handler(what: str, spec: PrometheusSpec, version: Version, scheme: st
         return {"httpGet": {"path": f"{route_prefix(spec)}/-/{what}", "port": port, "scheme": scheme.upper()}}
     # Nothing outside the pod reaches it then; both tools are in upstream's image.
     url = f"{scheme}://localhost:9090{route_prefix(spec)}"
-    if scheme == "https":
-        return {"exec": {"command": ["wget", "-q", "--no-check-certificate", "-O", "/dev/null", f"{url}/-/{what}"]}}
-    if version >= (2, 44):
+    if scheme != "https" and version >= (2, 44):
         return {"exec": {"command": ["/bin/promtool", "check", what, f"--url={url}"]}}
-    return {"exec": {"command": ["wget", "-q", "-O", "/dev/null", f"{url}/-/{what}"]}}
+    return shared.wget_probe(f"{url}/-/{what}")
 
 
 def _data_mount(observed: Observation) -> dict[str, Any]:
-    return data_mount(observed.spec.storage, observed.names.database_volume(observed.name), DATA_DIR, "prometheus-db")
+    return shared.data_mount(
+        observed.spec.storage, observed.names.database_volume(observed.name), arguments.DATA_DIR, "prometheus-db"
+    )
 
 
 def _web_volumes(observed: Observation, web_config: WebConfig) -> list[Mapping[str, Any]]:
@@ -205,7 +193,7 @@ def _mounts(observed: Observation) -> list[dict[str, Any]]:
         _data_mount(observed),
         *spec.volume_mounts,
     ]
-    mounts += extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
+    mounts += shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
     if _needs_log_volume(spec):
         mounts.append({"name": LOG_VOLUME, "mountPath": LOG_DIR})
     return mounts
@@ -217,14 +205,13 @@ def _volumes(
     spec = observed.spec
     volumes: list[dict[str, Any]] = [
         {"name": "config", "secret": {"secretName": config}},
-        # Optional, so that it is there before the first monitor with TLS: that one restarts nothing.
-        {"name": "tls-assets", "projected": {"sources": [{"secret": {"name": a, "optional": True}} for a in assets]}},
+        shared.assets_volume(assets),
         # In memory: the file holds credentials.
         {"name": "config-out", "emptyDir": {"medium": "Memory"}},
         *({"name": m, "configMap": {"name": m}} for m in rule_maps),
-        *extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
+        *shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
     ]
-    volumes += data_volumes(spec.storage, observed.names.database_volume(observed.name))
+    volumes += shared.data_volumes(spec.storage, observed.names.database_volume(observed.name))
     if _needs_log_volume(spec):
         volumes.append({"name": LOG_VOLUME, "emptyDir": {}})
     return volumes

@@ -10,8 +10,8 @@ from common.workload.manifests import container_security
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.version import parse
-from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR, route_prefix, uploads_blocks
-from prom_operator.server.objects.pod import THANOS_REPOSITORY, Arguments, command_line, grpc_tls_flags, image
+from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR, uploads_blocks
+from prom_operator.server.objects import pod
 
 GRPC_PORT, HTTP_PORT = 10901, 10902
 
@@ -28,9 +28,9 @@ def sidecars(spec: PrometheusSpec, scheme: str, database: Mapping[str, Any]) -> 
     tracing = None if desired.tracing_config_file else desired.tracing_config
     yield {
         "name": "thanos-sidecar",
-        "image": image(desired, desired.version or DEFAULT_VERSION, THANOS_REPOSITORY),
+        "image": pod.image(desired, desired.version or DEFAULT_VERSION, pod.THANOS_REPOSITORY),
         "imagePullPolicy": spec.image_pull_policy or "IfNotPresent",
-        "args": ["sidecar", *command_line(list(_arguments(desired, spec, scheme)), desired.additional_args)],
+        "args": ["sidecar", *pod.command_line(list(_arguments(desired, spec, scheme)), desired.additional_args)],
         "env": [
             *_secret_env("OBJSTORE_CONFIG", storage, "objectStorageConfig"),
             *_secret_env("TRACING_CONFIG", tracing, "tracingConfig"),
@@ -53,8 +53,8 @@ def _secret_env(name: str, configured: Mapping[str, Any] | None, field: str) -> 
     yield {"name": name, "valueFrom": {"secretKeyRef": {k: key[k] for k in ("name", "key", "optional") if k in key}}}
 
 
-def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> Arguments:
-    yield "prometheus.url", f"{scheme}://localhost:9090{route_prefix(spec) or '/'}"
+def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> pod.Arguments:
+    yield "prometheus.url", f"{scheme}://localhost:9090{pod.route_prefix(spec) or '/'}"
     if scheme == "https":
         # Within the pod; the certificate is made for other names than localhost.
         yield "prometheus.http-client", '{"tls_config": {"insecure_skip_verify":true}}'
@@ -76,7 +76,7 @@ def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> Arg
             yield name, value
 
 
-def _files(desired: ThanosSidecar) -> Arguments:
+def _files(desired: ThanosSidecar) -> pod.Arguments:
     if desired.object_storage_config_file:
         yield "objstore.config-file", desired.object_storage_config_file
     elif desired.object_storage_config is not None:
@@ -85,4 +85,4 @@ def _files(desired: ThanosSidecar) -> Arguments:
         yield "tracing.config-file", desired.tracing_config_file
     elif desired.tracing_config is not None:
         yield "tracing.config", "$(TRACING_CONFIG)"
-    yield from grpc_tls_flags(desired.grpc_server_tls_config)
+    yield from pod.grpc_tls_flags(desired.grpc_server_tls_config)

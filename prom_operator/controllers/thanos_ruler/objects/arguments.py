@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from common.workload.version import Version
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
-from prom_operator.config.version import Version
 from prom_operator.server.objects.pod import command_line, grpc_tls_flags
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
@@ -23,7 +23,7 @@ HTTP_PORT, GRPC_PORT = 10902, 10901
 Arguments = Iterator[tuple[str, str | None]]
 
 
-def arguments(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:
+def container_args(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:
     """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
 
     `web_config_file`: a file says how the web server answers.

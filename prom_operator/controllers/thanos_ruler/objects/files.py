@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import hashlib
 from collections.abc import Iterator, Mapping
 
 from msgspec import Struct
@@ -17,6 +16,7 @@ from prom_operator.config.yaml_text import dump_yaml
 from prom_operator.controllers.thanos_ruler.objects.arguments import REMOTE_WRITE_VOLUME, secret_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.objects import web
+from prom_operator.server.objects.manifests import files_digest
 from prom_operator.server.objects.web import WebConfig
 
 
@@ -50,10 +50,6 @@ def build_files(observed: Observation) -> RulerFiles:
     except ConfigError as problem:
         raise Refused(problem.code, f"spec: {problem.message}") from None
     assets = tuple(pack_files(values.assets.items())) if values.assets else ()
-    digest = hashlib.sha256()
-    for chunk in (*rules, *assets, {"remote-write": sent}):
-        for name, text in sorted(chunk.items()):
-            digest.update(f"\0{name}\0{text}".encode())
     return RulerFiles(
         rules=rules,
         remote_write=sent,
@@ -61,7 +57,7 @@ def build_files(observed: Observation) -> RulerFiles:
         assets=assets,
         web_config=web_config,
         skipped=tuple(skipped),
-        digest=digest.hexdigest()[:16],
+        digest=files_digest((*rules, *assets, {"remote-write": sent})),
     )
 
 

@@ -5,34 +5,23 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from common.workload.manifests import container_security, pod_security
+from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from prom_operator.api.thanos import DEFAULT_VERSION
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.config.prometheus.http_client import CERTS_DIR
 from prom_operator.config.version import image_tag
-from prom_operator.controllers.thanos_ruler import names
-from prom_operator.controllers.thanos_ruler.objects.arguments import (
-    CONFIG_DIR,
-    DATA_DIR,
-    GRPC_PORT,
-    HTTP_PORT,
-    REMOTE_WRITE_VOLUME,
-    RULES_DIR,
-    WEB_DIR,
-    arguments,
-    secret_files,
-)
+from prom_operator.controllers.thanos_ruler.objects import arguments
 from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles
 from prom_operator.controllers.thanos_ruler.observation import Observation
+from prom_operator.server.names import RULER
+from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
-from prom_operator.server.objects.manifests import TEMPLATES, template_digest
-from prom_operator.server.objects.pod import GROUP, THANOS_REPOSITORY, USER, data_volumes, pod_overrides
+from prom_operator.server.objects.manifests import TEMPLATES
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.observation import workload
 
 GRACE_SECONDS = 120  # seconds; prometheus-operator's figure
-DEFAULT_MEMORY = "200Mi"  # asked for where nothing is said; prometheus-operator's figure
 
 
 def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
@@ -40,46 +29,37 @@ def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
     assert observed.version is not None  # noqa: S101 - refused before
     spec = observed.spec
     directories = [
-        {"name": name, "mountPath": f"{RULES_DIR}/{name}"}
-        for name in (names.rules_config_map(observed.name, n) for n in range(len(rendered.rules)))
+        {"name": name, "mountPath": f"{arguments.RULES_DIR}/{name}"}
+        for name in (RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules)))
     ]
-    configured = spec.resources or {}
     generated = TEMPLATES.render(
         "ruler_pod",
         labels={
-            **names.owned_labels(observed.name),
-            **names.pod_selector(observed.name),
+            **RULER.owned_labels(observed.name),
+            **RULER.selector(observed.name),
             "app.kubernetes.io/version": str(observed.version),
         },
-        startup_files=template_digest(rendered.startup_files) if rendered.startup_files else "",
-        service_account=spec.service_account_name,
-        pod_security=spec.security_context or pod_security(USER, GROUP),
-        container_security=container_security(),
-        grace=GRACE_SECONDS if spec.termination_grace_period_seconds is None else spec.termination_grace_period_seconds,
-        image=spec.image or f"{THANOS_REPOSITORY}:{image_tag(spec.version or DEFAULT_VERSION)}",
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        arguments=arguments(spec, observed.version, web_config_file=bool(rendered.web_config.content)),
+        startup_files=json_digest(rendered.startup_files) if rendered.startup_files else "",
+        **shared.template_values(spec, GRACE_SECONDS),
+        image=spec.image or f"{shared.THANOS_REPOSITORY}:{image_tag(spec.version or DEFAULT_VERSION)}",
+        arguments=arguments.container_args(spec, observed.version, web_config_file=bool(rendered.web_config.content)),
         ports=_ports(spec),
         readiness_probe=_readiness_probe(spec, rendered.web_config.scheme),
-        resources={**configured, "requests": {"memory": DEFAULT_MEMORY, **(configured.get("requests") or {})}},
+        resources=shared.resources_with_memory(spec),
         mounts=[*_mounts(observed, rendered), *directories, *spec.volume_mounts],
         reloader=_reloader(spec, rendered, directories).container(),
         volumes=list(_volumes(observed, rendered)),
     )
-    return merge_pod_template(generated, pod_overrides(spec))
+    return merge_pod_template(generated, shared.pod_overrides(spec))
 
 
 def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence[dict[str, Any]]) -> Reloader:
-    prefix = f"/{spec.route_prefix.strip('/')}".rstrip("/")
-    web_file, web_mounts = rendered.web_config.for_reloader(WEB_DIR)
+    web_file, web_mounts = rendered.web_config.for_reloader(arguments.WEB_DIR)
     return Reloader(
-        url=f"{rendered.web_config.scheme}://localhost:{HTTP_PORT}{prefix}/-/reload",
+        url=f"{rendered.web_config.scheme}://localhost:{arguments.HTTP_PORT}{shared.route_prefix(spec)}/-/reload",
         watched=[directory["mountPath"] for directory in directories],
         mounts=[*directories, *web_mounts],
-        pull_policy=spec.image_pull_policy or "IfNotPresent",
-        log_level=spec.log_level,
-        log_format=spec.log_format,
-        listen_local=spec.listen_local,
+        **shared.reloader_options(spec),
         web=web_file,
     )
 
@@ -96,44 +76,47 @@ def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any]:
         if tls is not None and tls.client_auth_type.startswith("Require"):
             return {"tcpSocket": {"port": port}, **timing}
         return {"httpGet": {"path": "/-/ready", "port": port, "scheme": scheme.upper()}, **timing}
-    # Nothing outside the pod reaches it then; upstream's image has wget.
-    unchecked = ["--no-check-certificate"] if scheme == "https" else []
-    url = f"{scheme}://localhost:{HTTP_PORT}/-/ready"
-    return {"exec": {"command": ["wget", "-q", *unchecked, "-O", "/dev/null", url]}, **timing}
+    return {**shared.wget_probe(f"{scheme}://localhost:{arguments.HTTP_PORT}/-/ready"), **timing}
 
 
 def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:
-    http = {"name": spec.port_name or "web", "containerPort": HTTP_PORT, "protocol": "TCP"}
-    return [{"name": "grpc", "containerPort": GRPC_PORT, "protocol": "TCP"}, *([] if spec.listen_local else [http])]
+    http = {"name": spec.port_name or "web", "containerPort": arguments.HTTP_PORT, "protocol": "TCP"}
+    return [
+        {"name": "grpc", "containerPort": arguments.GRPC_PORT, "protocol": "TCP"},
+        *([] if spec.listen_local else [http]),
+    ]
 
 
 def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, Any]]:
     # The volume's root, as prometheus-operator has it: in a folder, the data of a ruler taken over would be missed.
     yield {
-        "name": workload.data_volume_name(observed.spec.storage, names.data_volume(observed.name)),
-        "mountPath": DATA_DIR,
+        "name": workload.data_volume_name(observed.spec.storage, RULER.database_volume(observed.name)),
+        "mountPath": arguments.DATA_DIR,
     }
     yield {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True}
-    for file in secret_files(observed.spec):
-        yield {"name": file.volume, "mountPath": f"{CONFIG_DIR}/{file.volume}", "readOnly": True}
+    for file in arguments.secret_files(observed.spec):
+        yield {"name": file.volume, "mountPath": f"{arguments.CONFIG_DIR}/{file.volume}", "readOnly": True}
     if rendered.remote_write:
-        yield {"name": REMOTE_WRITE_VOLUME, "mountPath": f"{CONFIG_DIR}/{REMOTE_WRITE_VOLUME}", "readOnly": True}
+        yield {
+            "name": arguments.REMOTE_WRITE_VOLUME,
+            "mountPath": f"{arguments.CONFIG_DIR}/{arguments.REMOTE_WRITE_VOLUME}",
+            "readOnly": True,
+        }
     if rendered.web_config.content:
-        yield web.web_mount(WEB_DIR)
+        yield web.web_mount(arguments.WEB_DIR)
 
 
 def _volumes(observed: Observation, rendered: RulerFiles) -> Iterator[Any]:
-    assets = [names.assets_secret(observed.name, n) for n in range(max(1, len(rendered.assets)))]
-    # Optional, so that it is there before the first remote end with TLS: that one restarts nothing.
-    yield {"name": "tls-assets", "projected": {"sources": [{"secret": {"name": a, "optional": True}} for a in assets]}}
-    for file in secret_files(observed.spec):
+    assets = [RULER.assets_secret(observed.name, n) for n in range(max(1, len(rendered.assets)))]
+    yield shared.assets_volume(assets)
+    for file in arguments.secret_files(observed.spec):
         items = [{"key": file.key.key, "path": file.key.key}]
         yield {"name": file.volume, "secret": {"secretName": file.key.name, "items": items}}
     if rendered.remote_write:
-        yield {"name": REMOTE_WRITE_VOLUME, "secret": {"secretName": names.config_secret(observed.name)}}
+        yield {"name": arguments.REMOTE_WRITE_VOLUME, "secret": {"secretName": RULER.config_secret(observed.name)}}
     if rendered.web_config.content:
-        yield web.web_volume("web-config", names.web_secret(observed.name), rendered.web_config)
+        yield web.web_volume("web-config", RULER.web_secret(observed.name), rendered.web_config)
     for n in range(len(rendered.rules)):
-        name = names.rules_config_map(observed.name, n)
+        name = RULER.rules_config_map(observed.name, n)
         yield {"name": name, "configMap": {"name": name}}
-    yield from data_volumes(observed.spec.storage, names.data_volume(observed.name))
+    yield from shared.data_volumes(observed.spec.storage, RULER.database_volume(observed.name))

@@ -63,14 +63,14 @@ tests:
           - exp_labels: {severity: critical, namespace: a, etcd_cluster: e}
             exp_annotations:
               summary: etcd cluster a/e uses 95% of its storage quota
-              description: etcd rejects writes when the quota is reached. Delete keys or raise spec.quotaBackend.
+              description: etcd rejects writes when the quota is reached. Delete keys or raise spec.etcd.quotaBackend.
       - eval_time: 20m
         alertname: etcdNoSpace
         exp_alerts:
           - exp_labels: {severity: critical, kind: k, namespace: a, name: e}
             exp_annotations:
               summary: etcd cluster a/e has a NOSPACE alarm and rejects writes
-              description: If compaction and defragmentation free too little space, delete keys or raise spec.quotaBackend.
+              description: If compaction and defragmentation free too little space, delete keys or raise spec.etcd.quotaBackend.
       - eval_time: 20m
         alertname: etcdCorrupt
         exp_alerts:

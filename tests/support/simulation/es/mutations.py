@@ -12,7 +12,9 @@ import msgspec
 from elastic_transport import RoundRobinSelector
 
 from common.control import accepted_spec, inventory
+from common.control.outcome import step
 from common.control.plan import Condition, Delete, Plan
+from common.control.storage import GrowClaim
 from common.kube.resource import POD
 from es_operator import analyze
 from es_operator.act import rollout as act_rollout
@@ -20,7 +22,6 @@ from es_operator.api import versions
 from es_operator.client import transport
 from es_operator.objects.config_map import _files_in_use
 from es_operator.objects.storage import group_pvcs, volume_bytes
-from es_operator.observation.calls import GrowClaim
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState, Health, VotingConfiguration
 from es_operator.operator import OPERATOR
@@ -36,7 +37,6 @@ from es_operator.rules import (
     storage,
     upgrade,
 )
-from es_operator.rules.outcome import step
 from es_operator.rules.scaling import delete_empty_workloads
 from tests.support.simulation.es import world
 from tests.support.simulation.mutations import Mutations, patch_everywhere

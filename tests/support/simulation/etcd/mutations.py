@@ -11,12 +11,14 @@ from unittest.mock import patch
 import msgspec
 
 from common.control import accepted_spec, inventory
+from common.control.outcome import proceed
 from common.control.plan import Apply, Condition, Delete, Plan, Reason, Step
+from common.control.storage import GrowClaim
 from common.kube.quantity import to_bytes
 from etcd_operator import analyze
 from etcd_operator.act import preconditions
 from etcd_operator.objects.names import peer_url
-from etcd_operator.observation.calls import AddLearner, Disarm, GrowClaim, RestartMember
+from etcd_operator.observation.calls import AddLearner, Disarm, RestartMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import _new_volume_is_empty, holds_last_copy
 from etcd_operator.observation.members import NOSPACE, Member, VolumeState
@@ -25,7 +27,6 @@ from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.operator import OPERATOR
 from etcd_operator.rules import health, maintenance, recovery, remediation, rollout, scaling, state, status, storage
 from etcd_operator.rules.health import await_quorum
-from etcd_operator.rules.outcome import steps
 from etcd_operator.rules.remediation import is_lost, replace_lost_member
 from tests.support.simulation.etcd import world
 from tests.support.simulation.mutations import Mutations, patch_everywhere
@@ -73,7 +74,9 @@ def restart_the_leader_as_any_other(stack: ExitStack) -> None:
 def add_before_the_lost_one_is_removed(stack: ExitStack) -> None:
     def add(observed: Observation) -> Plan | None:
         lost = next((m for m in observed.members if m.volume is VolumeState.GONE and not m.alive), None)
-        return None if lost is None else steps("Replacing", "", AddLearner(lost.pod, peer_url(observed, lost.ordinal)))
+        return (
+            None if lost is None else proceed("Replacing", "", AddLearner(lost.pod, peer_url(observed, lost.ordinal)))
+        )
 
     instead_of(stack, replace_lost_member, add)
 
@@ -88,7 +91,7 @@ def delete_claims_of_members_that_are_to_go(stack: ExitStack) -> None:
     def drop(observed: Observation) -> Plan | None:
         left = [c for c in observed.claims if c.ordinal >= observed.spec.size and not c.terminating]
         actions = [Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in left]
-        return steps("Resizing", "", *actions) if left and observed.has_quorum else scaling.scale_down(observed)
+        return proceed("Resizing", "", *actions) if left and observed.has_quorum else scaling.scale_down(observed)
 
     instead_of(stack, scaling.scale_down, drop)
 
@@ -146,7 +149,7 @@ def delete_pods_that_do_not_answer(stack: ExitStack) -> None:
             return None
         claims = [Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in observed.claims]
         pods = [Delete("v1", "Pod", observed.key.namespace, p.name, p.uid) for p in observed.pods]
-        return steps("Recreating", "", *claims, *pods)
+        return proceed("Recreating", "", *claims, *pods)
 
     instead_of(stack, await_quorum, impatient)
 
@@ -191,7 +194,7 @@ def leave_spoiled_data_where_it_is(stack: ExitStack) -> None:
 def clear_the_alarm_without_making_room(stack: ExitStack) -> None:
     def clear(observed: Observation) -> Plan | None:
         full = [a for a in observed.alarms if a.name == NOSPACE]
-        return steps("MakingRoom", "", *(Disarm(a) for a in full)) if full else None
+        return proceed("MakingRoom", "", *(Disarm(a) for a in full)) if full else None
 
     instead_of(stack, maintenance.reclaim_space, clear)
 
@@ -220,7 +223,7 @@ def let_all_volumes_grow_at_once(stack: ExitStack) -> None:
     def grow(observed: Observation) -> Plan | None:
         size = str(observed.spec.storage.size)
         small = [c for c in observed.claims if c.requested < to_bytes(size) and not c.terminating]
-        return steps("GrowingVolumes", "", *(GrowClaim(c.name, c.uid, size) for c in small)) if small else None
+        return proceed("GrowingVolumes", "", *(GrowClaim(c.name, c.uid, size) for c in small)) if small else None
 
     patch_everywhere(stack, preconditions.unmet_precondition, _unless(GrowClaim, preconditions.unmet_precondition))
     order = [grow if r is storage.expand_pvcs else r for r in analyze.CONCURRENT_RULES]
@@ -239,7 +242,7 @@ def renew_the_stateful_set_together_with_its_pods(stack: ExitStack) -> None:
         made = observed.stateful_set
         if plan is None or not plan.steps or made is None:
             return plan
-        return steps(
+        return proceed(
             "Renewing", "", Delete("apps/v1", "StatefulSet", observed.key.namespace, observed.key.name, made.uid)
         )
 
@@ -286,7 +289,7 @@ def _restart_outdated(observed: Observation, at_once: int) -> Plan | None:
     ]
     if not pairs or observed.ephemeral:
         return rollout.rolling_restart(observed)
-    return steps("Rolling", "", *(RestartMember(p.name, p.uid, m.id) for p, m in pairs[:at_once]))
+    return proceed("Rolling", "", *(RestartMember(p.name, p.uid, m.id) for p, m in pairs[:at_once]))
 
 
 def _operator(**changes: Any) -> Any:

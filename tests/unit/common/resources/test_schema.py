@@ -67,9 +67,9 @@ def test_a_type_that_contains_itself_is_refused() -> None:
 
 def test_descriptions_come_from_docstrings_and_fields() -> None:
     schema = structural_schema(Spec)
-    assert schema["description"] == "What is wanted."
+    assert schema["description"] == "Desired state."
     assert schema["properties"]["size"]["description"] == "Number of members."
-    assert schema["properties"]["sets"]["items"]["description"] == "Members of one sort."
+    assert schema["properties"]["sets"]["items"]["description"] == "A group of members."
     assert "description" not in structural_schema(msgspec.defstruct("Undescribed", [("a", int)]))
 
 
@@ -89,7 +89,7 @@ def test_a_default_is_in_the_schema_where_the_field_says_so() -> None:
     properties = structural_schema(Spec)["properties"]
     assert properties["size"]["default"] == 3
     assert properties["mode"] == {
-        "description": "How to go about it.", "type": "string", "default": "Safe", "enum": ["Fast", "Safe"],
+        "description": "The update mode.", "type": "string", "default": "Safe", "enum": ["Fast", "Safe"],
     }  # fmt: skip
     assert "default" not in properties["paused"]
 

@@ -7,8 +7,9 @@ import json
 import msgspec
 
 from common.control.plan import Apply
+from common.control.storage import GrowClaim
 from es_operator.analyze import analyze
-from es_operator.observation.calls import EnableAllocation, GrowClaim, KeepVolumes, LowerReplicas, RenewStatefulSet
+from es_operator.observation.calls import EnableAllocation, KeepVolumes, LowerReplicas, RenewStatefulSet
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import Environment
 from es_operator.observation.settings import ALLOCATION_SETTING

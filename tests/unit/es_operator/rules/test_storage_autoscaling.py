@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+from common.control.storage import GrowClaim
 from es_operator.analyze import analyze
-from es_operator.observation.calls import GrowClaim
 from es_operator.observation.cluster import Observation
 from es_operator.observation.environment import Environment
 from tests.support.es.observations import asks_for, disk, next_calls, node_set, replaced, spec_of, with_cluster

@@ -161,7 +161,7 @@ async def test_a_users_certificate_is_copied_whenever_it_changes() -> None:
     ("changed", "said"),
     [
         ({"tls.key": b""}, "the key cannot be read"),
-        ({"tls.crt": b"nonsense"}, "there is no certificate"),
+        ({"tls.crt": b"nonsense"}, "a PEM certificate is missing or malformed"),
         ({"ca.crt": None}, "lacks ca.crt"),
         (None, "is not there"),
         ("expired", "has expired"),

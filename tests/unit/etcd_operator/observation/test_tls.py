@@ -12,7 +12,8 @@ from common.control.pvc_protection import PRUNE_PROTECTION
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1_security import TLS
 from etcd_operator.api.versions import parse_version
-from etcd_operator.objects.tls import client_tls_mounts, tls_flags
+from etcd_operator.objects.backup import observed_source
+from etcd_operator.objects.tls import tls_flags
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPvc
 from etcd_operator.observation.tls import (
@@ -203,11 +204,11 @@ def test_a_variable_that_would_end_etcd_is_refused() -> None:
 
 
 def test_a_job_gets_what_it_needs_and_no_more() -> None:
-    job = client_tls_mounts(new(tls=OWN).tls)
-    assert (job.scheme, job.folder, job.own) == ("https", "/etc/etcd/tls/client", True)
-    (volume,) = job.volumes
-    assert volume["secret"]["secretName"] == "db-client-tls"
-    assert client_tls_mounts(new().tls).scheme == "http"
+    job = observed_source(new(tls=OWN))
+    assert job.endpoints == ("https://db-client.default.svc:2379",)
+    assert (job.tls_secret, job.tls_keys) == ("db-client-tls", ())
+    plain = observed_source(new())
+    assert (plain.endpoints, plain.tls_secret) == (("http://db-client.default.svc:2379",), "")
 
 
 def test_a_certificate_that_is_not_renewed_is_news() -> None:

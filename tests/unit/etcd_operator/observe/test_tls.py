@@ -14,7 +14,7 @@ from common.control.plan import Apply, Refused
 from etcd_operator.analyze import analyze
 from etcd_operator.jobs.backup_source import SnapshotClient
 from etcd_operator.objects.backup import observed_source
-from etcd_operator.objects.tls import client_tls_mounts, member_volumes
+from etcd_operator.objects.tls import member_volumes
 from etcd_operator.rules.tls import await_certificates, validate_certificates
 from tests.support.etcd.observations import applied, new
 from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
@@ -72,9 +72,10 @@ async def test_each_generation_of_file_names_is_understood() -> None:
         peer, server = member_volumes(observed.tls)
         assert peer["secret"]["items"][0] == {"key": "peer.crt", "path": "tls.crt"}
         assert server["secret"]["items"][2] == {"key": "client-ca-crt.pem", "path": "ca.crt"}
-        job = client_tls_mounts(observed.tls)
-        assert job.volumes[0]["secret"]["items"][1] == {"key": "etcd-client.key", "path": "tls.key"}
-        assert (job.scheme, job.own) == ("https", True)
+        assert observed.tls.keys_of("client").all == ("etcd-client.crt", "etcd-client.key", "etcd-client-ca.crt")
+        job = observed_source(observed)
+        assert (job.tls_secret, job.tls_keys) == ("mine", ()), "the Job mounts every key under its own name"
+        assert job.endpoints == ("https://db-client.default.svc:2379",)
 
 
 async def test_what_is_missing_is_named() -> None:
@@ -96,7 +97,7 @@ async def test_what_is_missing_is_named() -> None:
         ("peers", {"names": ("db-client.default.svc",)}, r"not good for \*.db.default.svc"),
         ("servers", {"names": ("other.default.svc",)}, "not good for db-client.default.svc"),
         ("mine", {"key": b"s3cret"}, "the key cannot be read"),
-        ("mine", {"authorities": b"s3cret"}, "there is no certificate"),
+        ("mine", {"authorities": b"s3cret"}, "a PEM certificate is missing or malformed"),
     ],
 )
 async def test_what_nobody_would_accept_is_refused(secret: str, wrong: dict[str, Any], said: str) -> None:
@@ -139,8 +140,7 @@ async def test_members_ask_no_client_for_a_certificate_where_that_is_not_wanted(
         validate_certificates(observed)
         assert observed.credentials is not None
         assert (observed.credentials.certificate, observed.credentials.key) == (b"", b"")
-        items = client_tls_mounts(observed.tls).volumes[0]["secret"]["items"]
-        assert [i["key"] for i in items] == ["ca.crt"], "a Job needs no key of a member"
+        assert observed_source(observed).tls_keys == ("ca.crt",), "a Job needs no key of a member"
 
 
 async def test_snapshots_are_taken_by_a_name_that_the_certificate_has() -> None:

@@ -8,13 +8,13 @@ import msgspec
 import pytest
 
 from common.control.plan import Apply, Delete, Refused
+from common.control.storage import GrowClaim
 from common.kube.lookup import LookupForbidden
 from common.workload.pvc_expansion import StorageClass
 from etcd_operator.act.preconditions import is_done, unmet_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.api.v1 import Storage
 from etcd_operator.api.versions import parse_version
-from etcd_operator.observation.calls import GrowClaim
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import ObservedPvc
 from etcd_operator.observation.state import decode_record

@@ -4,8 +4,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from common.workload.version import Version
 from prom_operator.config.syntax import duration_ms, size_bytes
-from prom_operator.config.version import Version, parse
+from prom_operator.config.version import parse
 
 
 @pytest.mark.parametrize(

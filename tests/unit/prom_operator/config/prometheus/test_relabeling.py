@@ -1,9 +1,9 @@
 import pytest
 
+from common.workload.version import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.relabeling import check_generated, steps
-from prom_operator.config.version import Version
 
 V3 = Version(3, 5, 0)
 V3_1 = Version(3, 1, 0)

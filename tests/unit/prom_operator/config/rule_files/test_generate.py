@@ -5,9 +5,9 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
+from common.workload.version import Version
 from prom_operator.config.packing import CHUNK_BYTES, pack_files
 from prom_operator.config.rule_files import template
-from prom_operator.config.version import Version
 from tests.support.prom.observations import (
     EVERYTHING,
     Cluster,

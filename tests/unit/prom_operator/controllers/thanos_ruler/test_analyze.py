@@ -8,8 +8,8 @@ from typing import Any
 import pytest
 import yaml
 
-from prom_operator.config.version import Version
-from prom_operator.controllers.thanos_ruler.objects.arguments import arguments
+from common.workload.version import Version
+from prom_operator.controllers.thanos_ruler.objects.arguments import container_args
 from prom_operator.server.observation.calls import TellVerdicts
 from tests.support.prom.observations import Cluster, Manifest, applied, find_applied, prometheus, resource, rules
 
@@ -113,7 +113,7 @@ def test_a_secret_that_went_restarts_no_ruler() -> None:
     cluster = Cluster(ruler(queryConfig={"name": "ask", "key": "q"}))
     plan = cluster.plan("r", kind="ThanosRuler")
     assert plan.refused and not applied(plan)
-    assert "spec: queryConfig: Secret default/ask, key q: it is not there" in plan.reasons[0].message
+    assert "spec: queryConfig: Secret default/ask, key q not found" in plan.reasons[0].message
     cluster.secret("ask", q="a: 1")
     assert applied(cluster.plan("r", kind="ThanosRuler"))
 
@@ -147,7 +147,7 @@ def test_an_older_thanos_is_not_given_what_it_does_not_know() -> None:
     desired = next(store for store in spec.values() if len(store)).all()
     (one_,) = list(desired)
     old, new = (
-        arguments(one_.spec, version, web_config_file=False) for version in (Version(0, 36, 0), Version(0, 39, 0))
+        container_args(one_.spec, version, web_config_file=False) for version in (Version(0, 36, 0), Version(0, 39, 0))
     )
     assert set(new) - set(old) == {"--rule-query-offset=1m", "--rule-concurrent-evaluation=4"}
 

@@ -170,7 +170,7 @@ def test_tls_files() -> None:
     assert "/etc/prometheus/certs/1_default_c_ca.crt" in config_text(plan)
     cluster.secret_there("s", 2)
     cluster.answer(cluster.plan(), 2, **{**held, "k": authority.key.decode()})
-    assert "the key is not the certificate's" in repr(cluster.plan().conditions)
+    assert "the private key does not match the certificate" in repr(cluster.plan().conditions)
 
 
 def test_an_authority_is_read_as_prometheus_reads_it() -> None:
@@ -184,7 +184,7 @@ def test_an_authority_is_read_as_prometheus_reads_it() -> None:
     assert "/etc/prometheus/certs/1_default_c_ca.crt" in config_text(cluster.plan())
     cluster.secret_there("c", 2, kind="ConfigMap")
     cluster.answer(cluster.plan(), 2, **{"ca.crt": odd})
-    assert "it holds no certificate" in repr(cluster.plan().conditions)
+    assert "no valid PEM certificate found" in repr(cluster.plan().conditions)
 
 
 def test_the_tls_volume_is_there_from_the_start() -> None:
@@ -235,7 +235,7 @@ def test_what_is_not_what_its_tag_says_is_told(said: str) -> None:
     """As it stands it would make the whole file unreadable."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
     cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
-    assert "not YAML in line 2" in cluster.plan().reasons[0].message
+    assert "invalid YAML in line 2" in cluster.plan().reasons[0].message
 
 
 def test_many_additional_scrape_configs_may_share_what_they_say() -> None:

@@ -8,9 +8,10 @@ import msgspec
 import pytest
 
 from common.control.plan import Delete, Plan
+from common.control.storage import GrowClaim
 from common.kube.lookup import LookupForbidden
 from common.workload.pvc_expansion import StorageClass
-from prom_operator.server.observation.calls import ConfirmClaims, GrowClaim
+from prom_operator.server.observation.calls import ConfirmClaims
 from tests.support.prom.observations import Cluster, applied, find_applied, prometheus
 
 Sizes = dict[str, tuple[str, str]]

@@ -1,0 +1,43 @@
+"""Builders for the plans that rules return, and for the lists of names in their messages."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+
+from common.control.plan import Action, Plan, Reason, Step
+
+REQUEUE_SOON_SECONDS = 1.0  # for progress that no watch reports, such as a learner catching up
+REQUEUE_WAIT_SECONDS = 5.0
+
+
+def wait(code: str, message: str, requeue_after: float | None = REQUEUE_WAIT_SECONDS) -> Plan:
+    """Take no action now, and report why."""
+    return Plan(reasons=(Reason(code, message),), requeue_after=requeue_after)
+
+
+def step(*actions: Action, why: str, requeue_after: float | None = None, quiet: bool = False) -> Plan:
+    """Take these actions one at a time, without reporting a reason in the status."""
+    return Plan(tuple(Step(action, why, alone=True, quiet=quiet) for action in actions), requeue_after=requeue_after)
+
+
+def proceed(code: str, message: str, *actions: Action, requeue_after: float = REQUEUE_SOON_SECONDS) -> Plan:
+    """Take these actions, and report the operation that they belong to as a reason in the status."""
+    steps = tuple(Step(action, message) for action in actions)
+    return Plan(steps, reasons=(Reason(code, message),), requeue_after=requeue_after)
+
+
+def with_reason(plan: Plan, why: Reason, requeue_after: float) -> Plan:
+    """Return the plan's steps and reasons with one more reason, requeued after `requeue_after` at the latest."""
+    delay = requeue_after if plan.requeue_after is None else min(requeue_after, plan.requeue_after)
+    return Plan(plan.steps, reasons=plan.reasons if why in plan.reasons else (*plan.reasons, why), requeue_after=delay)
+
+
+def join_names(names: Iterable[str]) -> str:
+    """Return all names, sorted."""
+    return ", ".join(sorted(names))
+
+
+def format_names(names: Sequence[str], most: int = 5) -> str:
+    """Return the first few names in their order, and the number of the others."""
+    shown = ", ".join(names[:most])
+    return shown if len(names) <= most else f"{shown} and {len(names) - most} more"

@@ -1,0 +1,49 @@
+"""Plans for expanding PVCs and recreating StatefulSets. Each operator decides when they are safe.
+
+Expand one PVC first, so that a StorageClass that allows expansion but cannot perform it affects only that PVC.
+Source: Kubernetes, "Expanding Persistent Volumes Claims" and "Delete a StatefulSet".
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from common.control.outcome import format_names, proceed, wait
+from common.control.plan import Call, Delete, Manifest, Plan, Reason
+from common.kube.resource import STATEFUL_SET
+from common.workload.pvc import ObservedPVC
+
+
+class GrowClaim(Call, frozen=True):
+    """Raise the storage request of a PVC to the quantity `size`. This cannot be undone."""
+
+    claim: str
+    uid: str
+    size: str
+
+
+def start_expansion(pvc: ObservedPVC, size: str, requeue_after: float) -> Plan:
+    """Request a larger size for one PVC."""
+    call = GrowClaim(pvc.name, pvc.uid, size)
+    return proceed("GrowingVolumes", f"Expanding PVC {pvc.name} to {size}", call, requeue_after=requeue_after)
+
+
+def await_expansion(pvcs: Sequence[ObservedPVC], requeue_after: float, code: str = "GrowingVolumes") -> Plan:
+    """Wait for PVCs that are being expanded, and report their conditions."""
+    details = "".join(f"; {pvc.name}: {pvc.complaint}" for pvc in pvcs if pvc.complaint)
+    return wait(code, f"Waiting for PVC {format_names([pvc.name for pvc in pvcs])} to expand{details}", requeue_after)
+
+
+def expansion_unsupported(field: str, pvc: ObservedPVC, note: str = "") -> Reason:
+    """Return the reason for a larger size in `field` that the PVC's StorageClass does not allow."""
+    advice = "Set its allowVolumeExpansion if the driver supports it, or restore the previous size"
+    message = f"{field}: StorageClass {pvc.storage_class} does not allow volume expansion. {advice}. {note}"
+    return Reason("VolumesCannotGrow", message.strip())
+
+
+def orphan_stateful_set(
+    namespace: str, name: str, uid: str, resource_version: str | None = None, successor: Manifest | None = None
+) -> Delete:
+    """Delete a StatefulSet but not its pods, which its successor adopts. Until then, nothing replaces a lost pod."""
+    kind = STATEFUL_SET
+    return Delete(kind.api_version, kind.kind, namespace, name, uid, resource_version, "Orphan", successor)

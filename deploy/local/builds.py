@@ -1,4 +1,4 @@
-"""Programs that are built once from pinned Go modules, or taken prebuilt where conda-forge has them."""
+"""Build programs from pinned Go modules, or download them from conda-forge, and cache them."""
 
 from __future__ import annotations
 
@@ -24,39 +24,39 @@ THANOS_VERSION = "0.39.2"
 ALERTMANAGER_VERSION = "0.28.1"
 NODE_EXPORTER_VERSION = "1.9.1"
 KUBE_STATE_METRICS_VERSION = "2.16.0"
-STORE = "etcd-3.6.16"  # what the API server keeps its objects in
+STORE = "etcd-3.6.16"  # the API server's storage
 
 
 @dataclass(frozen=True)
 class Build:
-    """A Go module of ours that pins a program and everything in it."""
+    """A Go module that pins a program and its dependencies."""
 
     module: str
-    seconds: float  # on two cores, after those before it (they share packages); for the estimates only
+    seconds: float  # on two cores, after the preceding builds (they share packages); only for estimates
     package: str = "tool"  # `tool` is every tool that go.mod names
     stamps: tuple[tuple[str, str], ...] = ()
     prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
 
     @property
     def folder(self) -> Path:
-        """Its go.mod and go.sum."""
+        """The directory with go.mod and go.sum."""
         return MODULES / self.module
 
     @property
     def flags(self) -> tuple[str, ...]:
-        """No paths of this machine and no debug tables in the programs."""
+        """Compiler flags that omit local paths and debug symbols."""
         words = ["-s -w", *(f"-X {variable}={value}" for variable, value in self.stamps)]
         return ("-trimpath", "-ldflags", " ".join(words))
 
     @property
     def output(self) -> Path:
-        """Where its programs are, once built or downloaded."""
+        """The directory of the built or downloaded programs."""
         if self.prebuilt and (downloaded := conda.bin_folder(self.prebuilt)).is_dir():
             return downloaded
         return cache_folder() / "build" / f"{self.module}-{self.key()}"
 
     def key(self) -> str:
-        """Sources, pinned versions, flags and compiler: another of any of them is another program."""
+        """The cache key: a hash of the sources, pinned versions, flags and compiler version."""
         digest = hashlib.sha256("\0".join((*self.flags, self.package, go_version())).encode())
         for path in sorted(path for path in self.folder.iterdir() if path.is_file()):
             content = path.read_bytes()
@@ -64,7 +64,7 @@ class Build:
         return digest.hexdigest()[:16]
 
     def built(self) -> bool:
-        """Whether the cache has it."""
+        """Whether the build is cached."""
         return self.output.is_dir()
 
 
@@ -82,7 +82,7 @@ def _kubernetes() -> Build:
 
 
 def _stamped(module: str, seconds: float, version: str) -> Build:
-    """Programs of Prometheus' family say their version by this variable."""
+    """Return a build that sets the version variable of the Prometheus projects."""
     return Build(module, seconds, stamps=(("github.com/prometheus/common/version.Version", version),))
 
 
@@ -114,24 +114,24 @@ ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics",
     *(f"prometheus-{version}" for version in OLDER_PROMETHEUSES),
 )  # fmt: skip
-"""For comparisons and long tests alone; they take minutes."""
+"""Builds that only the parity and long-running tests need. They take minutes."""
 EVERYDAY = tuple(build for build in BUILDS.values() if build.module not in ON_REQUEST)
-"""What the cluster and the other tests run."""
+"""Builds that the cluster and all other tests need."""
 
-# The compiler and the linker live for seconds: collecting their garbage costs a fifth of all their time.
+# The compiler and the linker run for seconds, and garbage collection takes a fifth of that time.
 _GARBAGE = {"GOGC": "800", "GOMEMLIMIT": "3GiB"}
 
 
 @cache
 def go_version() -> str:
-    """The compiler's own words, e.g. `go1.26.8`."""
+    """Return the compiler version, such as `go1.26.8`."""
     if not shutil.which("go"):
         raise Trouble("Go is not installed; the local cluster's programs are built with it (1.26 or later)")
     return run(["go", "env", "GOVERSION"]).strip()
 
 
 def build_all(wanted: Iterable[Build]) -> None:
-    """Build what the cache does not have, telling how long it will still take."""
+    """Build everything that is not cached, and print the estimated remaining time."""
     missing = [build for build in wanted if not build.built() and not _download(build)]
     schedule = Schedule([(f"building {build.module}", build.seconds) for build in missing])
     for build in missing:
@@ -139,7 +139,7 @@ def build_all(wanted: Iterable[Build]) -> None:
 
 
 def _download(build: Build) -> bool:
-    """Try the prebuilt packages. False means that the programs have to be built from source."""
+    """Download the prebuilt packages. Return False if the programs must be built from source."""
     if not build.prebuilt:
         return False
     try:
@@ -151,20 +151,20 @@ def _download(build: Build) -> bool:
 
 
 def kubernetes_program(name: str) -> Path:
-    """A Kubernetes executable. The source build is a single one that has to be run through a link of that name."""
+    """Return a Kubernetes executable. The source build is a multi-call binary, so it is run through a symlink."""
     folder = BUILDS["kubernetes"].output
     return folder / name if (folder / name).exists() else folder / "kubernetes"
 
 
 def _build_unless_built(build: Build) -> None:
-    """Two that start at one moment build it once."""
+    """Build under a lock, so that concurrent callers build only once."""
     with locked(build.module, cache_folder() / "locks"):
         if not build.built():
             _build(build)
 
 
 def _build(build: Build) -> None:
-    """Into a folder beside its place, then renamed: a build that was cut off is never taken for a whole one."""
+    """Build in a temporary directory and rename it, so that an interrupted build never looks complete."""
     parent = build.output.parent
     parent.mkdir(parents=True, exist_ok=True)
     for left in parent.glob(f".{build.module}-*"):

@@ -1,4 +1,4 @@
-"""Debian's packages: installed on this machine when the node needs them, or unpacked into an image."""
+"""Install Debian packages for the node, or unpack them into an image."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from pathlib import Path
 from .progress import say
 from .shell import Trouble, run
 
-# What the node needs, by the program that shows whether it is there.
+# The packages that the node needs, keyed by a program that shows whether each is installed.
 NODE_PACKAGES = {
     "containerd": "containerd",
     "ctr": "containerd",
@@ -23,14 +23,14 @@ NODE_PACKAGES = {
 QUIET = {"DEBIAN_FRONTEND": "noninteractive"}
 # Dependencies of maintainer scripts, which never run in an image.
 NOT_IN_IMAGES = {"dpkg", "debconf", "perl-base", "tar", "ca-certificates-java", "fonts-dejavu-core", "util-linux-extra"}
-# Not `dpkg-deb --extract`: it puts folders in the place of the links from /bin to /usr/bin.
+# `dpkg-deb --extract` would replace symlinks such as /bin -> /usr/bin with directories.
 EXTRACT = 'dpkg-deb --fsys-tarfile "$1" | tar --extract --keep-directory-symlink --directory "$2"'
 DEBIAN_KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
 NOT_FOR_IMAGES = ("usr/share/doc", "usr/share/man", "usr/share/info", "usr/share/locale", "usr/share/lintian")
 
 
 def install(packages: Mapping[str, str]) -> None:
-    """Install each package whose program, the key, is absent."""
+    """Install each package whose program (the key) is missing."""
     missing = sorted({package for program, package in packages.items() if not shutil.which(program)})
     if not missing:
         return
@@ -39,7 +39,7 @@ def install(packages: Mapping[str, str]) -> None:
 
 
 def installed_program(name: str) -> Path:
-    """Where it is on this machine."""
+    """Return the path of an installed program."""
     found = shutil.which(name)
     if not found:
         raise Trouble(f"{name} is not installed (Debian package {NODE_PACKAGES.get(name, name)})")
@@ -47,26 +47,28 @@ def installed_program(name: str) -> Path:
 
 
 def package_version(name: str) -> str:
-    """Of a package of this machine."""
+    """Return the version of a package on this machine."""
     return run(["dpkg-query", "--show", "--showformat=${Version}", name])
 
 
 def busybox_commands() -> list[str]:
-    """All that it can do, itself left out."""
+    """Return the busybox applets, excluding busybox itself."""
     return [name for name in run(["busybox", "--list"]).split() if name != "busybox"]
 
 
 def unpack(packages: Iterable[str], folder: Path, release: str = "") -> Path:
-    """Make a root folder with the packages and all that they need, whatever this machine itself has installed.
+    """Unpack the packages and all their dependencies into a root directory.
 
-    apt is asked to install them on an empty system, so the answer is the whole closure; no maintainer script runs.
-    They are of the machine's own release of Debian, unless another is named.
+    apt resolves them against an empty system, so the result does not depend on what is installed here. No maintainer
+    script runs. `release` defaults to this machine's Debian release.
     """
     archives, root = folder / "archives", folder / "root"
     (archives / "partial").mkdir(parents=True)
     for name in ("bin", "sbin", "lib", "lib64"):
         (root / "usr" / name).mkdir(parents=True)
-        (root / name).symlink_to(f"usr/{name}")  # as installed systems have it; packages still name the old places
+        (root / name).symlink_to(
+            f"usr/{name}"
+        )  # merged /usr, as on an installed system; packages still use the old paths
     status = folder / "status"
     status.touch()
     options = [f"Dir::State::status={status}", f"Dir::Cache::archives={archives}", "APT::Install-Recommends=false"]
@@ -82,7 +84,7 @@ def unpack(packages: Iterable[str], folder: Path, release: str = "") -> Path:
 
 
 def _of_release(name: str, folder: Path) -> list[str]:
-    """apt's options for another release than the machine's: from the same place, with package lists of its own."""
+    """Return apt options for another Debian release, with the same mirror and separate package lists."""
     wanted = "$(CODENAME) $(REPO_URI)"
     known = run(["apt-get", "indextargets", "--format", wanted, "Identifier: Packages", "Component: main"]).splitlines()
     own = [line.split() for line in known if "-" not in line.split()[0]]  # not bookworm-security and the like
@@ -96,7 +98,7 @@ def _of_release(name: str, folder: Path) -> list[str]:
 
 
 def _apt(command: list[str], update: Sequence[str] = ("apt-get", "update")) -> None:
-    """With package lists as they are; when there are none, or they are too old to be served, with new ones."""
+    """Run apt. If the package lists are missing or outdated, update them and retry."""
     try:
         run(command, env=QUIET, timeout=900)
     except Trouble:

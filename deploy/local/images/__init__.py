@@ -1,1 +1,1 @@
-"""Container images without Docker and without a registry, laid out as upstream's are and under upstream's names."""
+"""Build container images with the upstream names and layouts, without Docker or a registry."""

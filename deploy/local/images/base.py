@@ -1,4 +1,4 @@
-"""Layers that several images stand on."""
+"""Base layers that several images share."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
 
 
 def account_entries(users: str = "", groups: str = "") -> Iterator[Entry]:
-    """What a program that is not root looks up, and a /tmp for those that want one."""
+    """Yield the user and group databases, which non-root programs read, and /tmp."""
     yield Entry("etc")
     yield Entry("etc/passwd", (USERS + users).encode(), mode=0o644)
     yield Entry("etc/group", (GROUPS + groups).encode(), mode=0o644)
@@ -29,13 +29,13 @@ def account_entries(users: str = "", groups: str = "") -> Iterator[Entry]:
 
 
 def certificate_entries() -> Iterator[Entry]:
-    """The authorities that this machine trusts."""
+    """Yield this machine's CA bundle."""
     if CERTIFICATES.exists():
         yield Entry("etc/ssl/certs/ca-certificates.crt", CERTIFICATES, mode=0o644)
 
 
 def static_layer() -> Layer:
-    """For programs that need no library, as upstream's distroless `static` is."""
+    """Return the base layer for static binaries, like distroless `static`."""
 
     def entries(_: Path) -> Iterator[Entry]:
         yield from account_entries()
@@ -45,7 +45,7 @@ def static_layer() -> Layer:
 
 
 def busybox_layer() -> Layer:
-    """Debian's busybox with a link for each of its commands."""
+    """Return a layer with Debian's busybox and a symlink for each applet."""
     program = debian.installed_program("busybox")
 
     def entries(_: Path) -> Iterator[Entry]:

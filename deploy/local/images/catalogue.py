@@ -1,4 +1,4 @@
-"""All images by name, and which of them an ordinary cluster has."""
+"""All image recipes by name, and the default selection."""
 
 from __future__ import annotations
 
@@ -23,9 +23,9 @@ RECIPES = {
     )
 }
 
-# Without these no pod runs; they are always there.
+# No pod runs without these, so they are always included.
 NODE = ("pause", "busybox", "coredns")
-# The S3 server first: it starts with the node.
+# The S3 server comes first because it starts with the node.
 DEFAULT = (
     "versitygw",
     "operators",
@@ -39,12 +39,12 @@ DEFAULT = (
 
 
 def chosen() -> list[str]:
-    """`IMAGES`: names, `default` among them if more is wanted than the default; `none` for the node's own only."""
+    """Return the images named in `IMAGES`: `default` adds the default set, `none` selects only the node's images."""
     return os.environ.get("IMAGES", "").replace(",", " ").split() or ["default"]
 
 
 def named(names: Iterable[str]) -> list[Recipe]:
-    """The recipes, each once, in the order given."""
+    """Return the named recipes in order, without duplicates."""
     wanted: list[str] = []
     for name in names:
         match name:
@@ -60,12 +60,12 @@ def named(names: Iterable[str]) -> list[Recipe]:
 
 
 def builds(recipes: Iterable[Recipe]) -> list[Build]:
-    """The programs that they need."""
+    """Return the builds that the recipes need."""
     return list(dict.fromkeys(build for recipe in recipes for build in recipe.builds))
 
 
 def make(recipes: Sequence[Recipe]) -> list[Image]:
-    """The images, from the cache where it has their layers."""
+    """Build the images, reusing cached layers."""
     build_all(builds(recipes))
     schedule = Schedule([(f"image {recipe.name}", recipe.seconds) for recipe in recipes])
     return [schedule.run(recipe.make) for recipe in recipes]

@@ -1,8 +1,8 @@
-"""Elasticsearch from the archive that its own integration tests run on, with Debian's Java.
+"""Elasticsearch images, built from its integration test distribution and Debian's Java.
 
-That archive is the one complete server which Maven Central serves for 7.x and later. It lacks some modules of the
-real image (`rest-root`, machine learning, …): docs/limits.md says what follows from that. `repository-s3` is made here.
-Of 6.8 there is the real one; of its modules only those stay that its successors have, too.
+For 7.x and later, that distribution is the only complete server on Maven Central. It lacks some modules of the official
+image (`rest-root`, machine learning, …); see docs/limits.md. `repository-s3` is built locally. 6.8 uses the full
+distribution, reduced to the modules that the later versions have.
 """
 
 from __future__ import annotations
@@ -33,18 +33,18 @@ ARCHIVES = {
     "7.17.29": "sha256:841ee00be1a72ba8e707b5a2fb55f23fe7a4184369b4585393238b1c903eedaf",
     "9.2.0": "sha256:bf44938a0490ba2a303d39c9cb64b38963dd08c812ce93e10816e878585bcb6b",
 }
-"""The first is the one that a cluster has by default; the others are the rungs of an upgrade from 6.8 to 9."""
+"""The first is the default version. The others are the steps of the upgrade path from 6.8 to 9."""
 JSON_LAYOUT = re.compile(r"type = ECSJsonLayout\n.*dataset = .*\n")
 PLAIN_LAYOUT = "type = PatternLayout\nappender.console.layout.pattern = [%d{ISO8601}][%-5p][%-25c{1.}] %m%n\n"
 MODULES_OF_6 = {"transport-netty4", "x-pack-core", "x-pack-security"}
-WANTED_DESCRIPTORS = 65535  # by Elasticsearch's own bootstrap check
+WANTED_DESCRIPTORS = 65535  # required by a bootstrap check
 CONFIG = 'cluster.name: "docker-cluster"\nnetwork.host: 0.0.0.0\n'
-# With Debian's Java the class data archive is made when it is installed; without it every start takes seconds more.
+# Debian generates the class data sharing archive at installation. Without it, every start takes seconds longer.
 SHARE_CLASSES = 'mount -t proc proc "$1/proc" && exec chroot "$1" "$2/bin/java" -Xshare:dump'
 
 
 def image(version: str) -> Callable[[], Image]:
-    """Laid out as upstream's, down to user and entry point."""
+    """Return a recipe with the layout, user and entry point of the official image."""
 
     def make() -> Image:
         return Image(
@@ -58,7 +58,9 @@ def image(version: str) -> Callable[[], Image]:
             environment={
                 "PATH": f"/{HOME}/bin:{PATH}",
                 "ELASTIC_CONTAINER": "true",
-                **({"JAVA_HOME": f"/{HOME}/jdk"} if _major(version) < 7 else {}),  # later ones look there themselves
+                **(
+                    {"JAVA_HOME": f"/{HOME}/jdk"} if _major(version) < 7 else {}
+                ),  # later versions use this path by default
             },
         )
 
@@ -70,12 +72,12 @@ def _major(version: str) -> int:
 
 
 def _java_for(version: str) -> int:
-    """9 needs 21 or later; 6.8 ends with anything later than 17."""
+    """Return the Java version to use: 9 needs 21 or later, and 6.8 fails on anything newer than 17."""
     return 21 if _major(version) >= 9 else 17
 
 
 def java_layer(java: int) -> Layer:
-    """Debian with Java, and with what the server's scripts call."""
+    """Return a Debian layer with Java and the tools that the server's scripts call."""
     limited = not succeeds(["sh", "-c", f"ulimit -n {WANTED_DESCRIPTORS}"])
     packages = (f"openjdk-{java}-jre-headless", *SYSTEM_PACKAGES)
 
@@ -91,7 +93,7 @@ def java_layer(java: int) -> Layer:
         user = f"elasticsearch:x:{USER}:{USER}::/{HOME}:/bin/bash\n"
         yield from account_entries(user, f"elasticsearch:x:{USER}:\n")
         yield from certificate_entries()
-        # Where Elasticsearch looks for the Java that it brings along.
+        # Elasticsearch expects its bundled JDK here.
         yield Entry(f"{HOME}/jdk", link=inside)
         yield Entry(JAVA_HOME, link=inside)
 
@@ -99,17 +101,18 @@ def java_layer(java: int) -> Layer:
 
 
 def _hide_descriptor_limit(library: Path) -> None:
-    """Let Java not know how many files it may open.
+    """Hide the file descriptor limit from Java.
 
-    On an address that others reach, Elasticsearch refuses to start where that is fewer than 65,535, and goes on where
-    it cannot be told. On a machine whose own hard limit is lower nobody may raise it (that takes CAP_SYS_RESOURCE), and
-    a test's few shards are far below. So there, and only there, Java's question goes to a call that answers it with
-    an error. https://www.elastic.co/guide/en/elasticsearch/reference/8.19/bootstrap-checks.html
+    On a non-loopback address, Elasticsearch refuses to start with a limit below 65,535, but starts if the limit is
+    unknown. A lower hard limit cannot be raised without CAP_SYS_RESOURCE, and tests need far fewer descriptors. So on
+    such machines only, Java's call is redirected to one that returns an error.
+
+    https://www.elastic.co/guide/en/elasticsearch/reference/8.19/bootstrap-checks.html
     """
     before = library.read_bytes()
     after = before.replace(b"\0getrlimit\0", b"\0getrusage\0")
     if after == before:
-        raise Trouble(f"{library.name} does not ask for getrlimit; the image's recipe has to follow")
+        raise Trouble(f"{library.name} does not call getrlimit; update the image recipe")
     library.write_bytes(after)
 
 
@@ -135,26 +138,26 @@ def _server_layer(version: str) -> Layer:
 
 
 def _logging(version: str) -> str:
-    """As JSON from 8 on, as upstream's images do it; as lines before, where that layout is not known."""
+    """Return the logging configuration: JSON from 8 on, as in the official images, and plain text before."""
     return (HERE / "elasticsearch-log4j2.properties").read_text() if _major(version) >= 8 else plain_logging()
 
 
 def plain_logging() -> str:
-    """All to the console, line by line."""
+    """Return a configuration that logs plain text to the console."""
     return JSON_LAYOUT.sub(PLAIN_LAYOUT, (HERE / "elasticsearch-log4j2.properties").read_text())
 
 
 def writable(entry: Entry) -> Entry:
-    """By its user, and by its group whatever the user."""
+    """Make an entry writable by its owner and its group, so that any UID can use it."""
     mode = 0o775 if entry.content is None else 0o664
     return Entry(entry.name, entry.content, entry.link, mode, uid=USER)
 
 
 def _as_container(script: str) -> str:
-    """In a container it takes settings from the environment, under either spelling."""
+    """Patch the script so that the server reads settings from environment variables, in either spelling."""
     changed = script.replace("ES_DISTRIBUTION_TYPE=zip", "ES_DISTRIBUTION_TYPE=docker")
     if changed == script:
-        raise Trouble("elasticsearch-env names no distribution type; the image's recipe has to follow")
+        raise Trouble("elasticsearch-env sets no distribution type; update the image recipe")
     return changed
 
 
@@ -164,7 +167,7 @@ def _archive(version: str) -> Path:
 
 
 def downloaded(group: str, artifact: str, pinned: str) -> Path:
-    """A server's archive, downloaded once, and the one that was pinned."""
+    """Download a server archive once, and verify its pinned digest."""
     folder = cache_folder() / "downloads"
     path = folder / f"{artifact.replace(':', '-')}.zip"
     with locked("downloads", cache_folder() / "locks"):
@@ -174,12 +177,12 @@ def downloaded(group: str, artifact: str, pinned: str) -> Path:
             run(["mvn", "-q", "-B", "dependency:copy", wanted, f"-DoutputDirectory={folder}"], timeout=900)
             if (digest := file_digest(path)) != pinned:
                 path.unlink()
-                raise Trouble(f"{artifact} is {digest}, not the one that was pinned ({pinned})")
+                raise Trouble(f"{artifact} has the digest {digest}, but {pinned} is pinned")
     return path
 
 
 def extract(archive: Path, folder: Path) -> None:
-    """With the modes that the archive gives; the standard library leaves them out."""
+    """Extract an archive with its file modes, which zipfile ignores."""
     with zipfile.ZipFile(archive) as opened:
         for member in opened.infolist():
             path = Path(opened.extract(member, folder))

@@ -1,7 +1,7 @@
-"""OCI images as one tar each, written with nothing but the standard library.
+"""Write OCI images as tar archives, using only the standard library.
 
-The same files always give the same digest: entries are sorted and carry no time and no owner of this machine.
-Format: https://github.com/opencontainers/image-spec (image layout, configuration, layer).
+Digests are reproducible: entries are sorted and carry no local timestamps or owners. Format:
+https://github.com/opencontainers/image-spec (image layout, configuration, layer).
 """
 
 from __future__ import annotations
@@ -19,12 +19,12 @@ from pathlib import Path
 from typing import IO, Any
 
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
-ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}  # the kernel's name and the image format's
+ARCHITECTURES = {"x86_64": "amd64", "aarch64": "arm64"}  # kernel name -> OCI name
 
 
 @dataclass(frozen=True)
 class Entry:
-    """One path of a layer: a file (bytes, or a path to copy), a symbolic link, or, with neither, a folder."""
+    """One path in a layer: a file (bytes or a path to copy), a symlink, or otherwise a directory."""
 
     name: str
     content: bytes | Path | None = None
@@ -34,7 +34,7 @@ class Entry:
     gid: int = 0
 
     def header(self) -> tarfile.TarInfo:
-        """As tar stores it; owners by number, because names are the image's own affair."""
+        """Return the tar header. Owners are numeric, because the image defines its own user names."""
         info = tarfile.TarInfo(self.name.strip("/"))
         info.mode, info.uid, info.gid = self.mode, self.uid, self.gid
         if self.link is not None:
@@ -47,7 +47,7 @@ class Entry:
 
 
 def folder_entries(folder: Path, prefix: str, uid: int = 0, gid: int = 0) -> Iterator[Entry]:
-    """Everything below a folder of this machine, with its modes."""
+    """Yield everything under a local directory, with its file modes."""
     for parent, folders, files in os.walk(folder):
         for name in sorted(folders + files):
             path = Path(parent, name)
@@ -64,26 +64,26 @@ def folder_entries(folder: Path, prefix: str, uid: int = 0, gid: int = 0) -> Ite
 
 @dataclass(frozen=True)
 class Layer:
-    """A layer's tar on disk. Not compressed: it never crosses a network."""
+    """A layer's tar file. It is uncompressed because it never crosses a network."""
 
     path: Path
     digest: str
 
     @property
     def size(self) -> int:
-        """In bytes."""
+        """The size in bytes."""
         return self.path.stat().st_size
 
 
 def write_layer(entries: Iterable[Entry], path: Path) -> Layer:
-    """A layer with these entries."""
+    """Write a layer with these entries."""
     with path.open("wb") as target:
         write_tar(entries, target)
     return Layer(path, file_digest(path))
 
 
 def write_tar(entries: Iterable[Entry], target: IO[bytes]) -> None:
-    """In the order of names, so that folders come before what is in them; of two with one name, the last."""
+    """Write the entries sorted by name, so that directories precede their contents. The last duplicate wins."""
     by_name = {entry.name.strip("/"): entry for entry in entries}
     with tarfile.open(fileobj=target, mode="w|", format=tarfile.PAX_FORMAT, bufsize=1 << 20) as archive:
         for _, entry in sorted(by_name.items()):
@@ -95,14 +95,14 @@ def write_tar(entries: Iterable[Entry], target: IO[bytes]) -> None:
 
 
 def file_digest(path: Path) -> str:
-    """As OCI writes it."""
+    """Return the digest of a file in OCI notation."""
     with path.open("rb") as file:
         return f"sha256:{hashlib.file_digest(file, 'sha256').hexdigest()}"
 
 
 @dataclass(frozen=True)
 class Image:
-    """What an image says besides its layers."""
+    """An image: its layers and its runtime configuration."""
 
     references: tuple[str, ...]
     layers: tuple[Layer, ...]
@@ -132,7 +132,7 @@ class Image:
         )
 
     def manifest(self) -> bytes:
-        """What its digest is the digest of."""
+        """The image manifest."""
         kind = "application/vnd.oci.image"
         layers = [_descriptor(f"{kind}.layer.v1.tar", layer.digest, layer.size) for layer in self.layers]
         config = self.config()
@@ -143,12 +143,12 @@ class Image:
 
     @property
     def digest(self) -> str:
-        """The image's own."""
+        """The digest of the manifest."""
         return _digest(self.manifest())
 
 
 def write_archive(images: Iterable[Image], target: IO[bytes]) -> None:
-    """One tar with several images; a layer that they share is in it once."""
+    """Write several images to one tar archive, storing shared layers once."""
     kind = "application/vnd.oci.image"
     blobs: dict[str, bytes | Path] = {}
     index = []
@@ -158,7 +158,7 @@ def write_archive(images: Iterable[Image], target: IO[bytes]) -> None:
         blobs |= {_digest(image.config()): image.config(), image.digest: manifest}
         for reference in image.references:
             described = _descriptor(f"{kind}.manifest.v1+json", image.digest, len(manifest))
-            # containerd's own annotation holds the full name; the standard one holds a tag only.
+            # The containerd annotation holds the full name; the standard annotation holds only a tag.
             index.append({**described, "annotations": {"io.containerd.image.name": reference}})
     layout: dict[str, bytes | Path] = {
         "oci-layout": _json({"imageLayoutVersion": "1.0.0"}),

@@ -1,4 +1,4 @@
-"""etcd up to 3.4: too old for its modules to be built, and where old clusters come from."""
+"""Images of etcd 3.4 and older, which legacy clusters run. These releases cannot be built as Go modules."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from .base import account_entries, busybox_layer
 from .oci import Entry, Image, Layer, folder_entries
 from .recipe import Recipe, cached_layer
 
-VERSION = "3.4.23"  # bookworm's
+VERSION = "3.4.23"  # the version in bookworm
 PACKAGES = ("etcd-server", "etcd-client")
 PROGRAMS = ("etcd", "etcdctl")
 OF_CONDA_FORGE = ("3.1.16", "3.2.21", "3.3.15")
-"""The newest that it has of the minors that the operator of 2017 ran."""
+"""The latest conda-forge release of each minor version that the first CoreOS operator ran."""
 
 
 def of_debian() -> Image:
-    """The programs at upstream's places, with the libraries that Debian links them to."""
+    """Build an image with Debian's etcd at the upstream paths, and the libraries that it links to."""
 
     def entries(scratch: Path) -> Iterator[Entry]:
         root = debian.unpack(PACKAGES, scratch)
@@ -35,7 +35,7 @@ def of_debian() -> Image:
 
 
 def of_conda_forge(version: str) -> Image:
-    """Static programs, beside a shell as upstream's images of that time had one."""
+    """Build an image with static binaries and a shell, like the upstream images of those releases."""
 
     def entries(_: Path) -> Iterator[Entry]:
         folder = conda.fetch([f"etcd={version}"])
@@ -50,7 +50,7 @@ def of_conda_forge(version: str) -> Image:
 def _check(program: Path, version: str) -> None:
     said = run([program, "--version"]).splitlines()[0]
     if version not in said:
-        raise Trouble(f"another etcd than {version} was found: {said}")
+        raise Trouble(f"Expected etcd {version}, but found: {said}")
 
 
 def _image(version: str, *layers: Layer) -> Image:

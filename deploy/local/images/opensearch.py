@@ -1,6 +1,6 @@
-"""OpenSearch from the archive that its own integration tests run on, as elasticsearch.py does it for Elasticsearch.
+"""OpenSearch images, built from its integration test distribution in the same way as in elasticsearch.py.
 
-That archive has neither the security plugin nor any other; `repository-s3` is made here.
+That distribution has no plugins, not even the security plugin. `repository-s3` is built locally.
 """
 
 from __future__ import annotations
@@ -19,11 +19,11 @@ ARCHIVES = {
     "2.19.6": "sha256:71d6d8b1c637f3faecda0752b184b1cc526fc6eaad59ec1408c6327bb00b9293",
     "3.1.0": "sha256:2e45e5b7bf9ac27f196677683b236f80aaaf075b79a62db68ba9c8fa27449305",
 }
-"""The rungs of an upgrade to 3."""
+"""The steps of the upgrade path to 3."""
 
 
 def image(version: str) -> Callable[[], Image]:
-    """Laid out as upstream's."""
+    """Return a recipe with the layout of the official image."""
 
     def make() -> Image:
         return Image(

@@ -1,7 +1,7 @@
-"""The operators' own image: one for all three; the pod's arguments pick the operator.
+"""The image that all three operators share. The pod's arguments select the operator.
 
-Three layers by how often they change: Debian's Python, the locked dependencies, and this checkout's packages. So an
-image with a changed line of code is made and imported in a second or two.
+The layers are ordered by how often they change: Debian's Python, the locked dependencies, and this checkout's packages.
+After a code change, the image is rebuilt and imported in a second or two.
 """
 
 from __future__ import annotations
@@ -25,18 +25,18 @@ from .recipe import Recipe, cached_layer
 
 DEFAULT_REFERENCE = "ghcr.io/triad-dev/triad:0.1.0"
 REFERENCE = os.environ.get("TRIAD_IMAGE") or DEFAULT_REFERENCE
-"""The variable is the operators' own: several checkouts may share a cluster, each with an image of its own."""
+"""The operators read the same variable. It lets several checkouts share a cluster, each with its own image."""
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
 PYTHON_PACKAGES = ("python3", "libstdc++6")  # gRPC and RE2 are written in C++
 LOCK = TREE / "requirements" / "runtime.lock"
 LIBRARIES = "opt/triad/lib"  # the locked dependencies
 CODE = "opt/triad/src"
-# Debian's python3 brings these along, and no operator imports them.
+# Debian's python3 depends on these, but no operator imports them.
 UNUSED = ("lib2to3", "idlelib", "tkinter", "turtledemo", "pydoc_data", "ensurepip", "test")
 
 
 def make() -> Image:
-    """From the cache but for what changed."""
+    """Build the image, reusing unchanged layers."""
     python = _python_layer()
     version = _python_version(python)
     return Image(
@@ -70,7 +70,7 @@ def _python_layer() -> Layer:
 
 
 def _python_version(layer: Layer) -> str:
-    """Of the image's interpreter, e.g. `3.11`: compiled files and wheels are made for just one."""
+    """Return the image's Python version, such as `3.11`. Bytecode and wheels are specific to it."""
     with tarfile.open(layer.path) as archive:
         found = (re.fullmatch(r"usr/bin/python(3\.\d+)", name) for name in archive.getnames())
         return next(match[1] for match in found if match)
@@ -114,10 +114,10 @@ def _is_source(path: Path) -> bool:
 
 
 def _compile(folder: Path, place: str, version: str) -> None:
-    """Compile ahead, since the image's files are read-only; never checked against the sources, which have no times."""
+    """Precompile bytecode, because the image is read-only. It is unchecked, as the sources have no timestamps."""
     interpreter = shutil.which(f"python{version}")
     if not interpreter:
-        say(f"no python{version} here to compile {place} with: the operators start a little slower")
+        say(f"python{version} is not installed, so {place} is not precompiled and the operators start a little slower")
         return
     flags = ["-q", "-q", "-j", "0", "--invalidation-mode", "unchecked-hash", "-s", str(folder), "-p", place]
     run([interpreter, "-m", "compileall", *flags, folder])

@@ -1,4 +1,4 @@
-"""Images whose content is one Go program or a few, at the places where upstream's images have them."""
+"""Images that consist of Go programs, at the same paths as in the upstream images."""
 
 from __future__ import annotations
 
@@ -28,31 +28,31 @@ ALERTMANAGER_CONFIG = b"route:\n  receiver: nobody\nreceivers:\n  - name: nobody
 
 
 def _programs(build: Build, places: dict[str, str], others: tuple[Entry, ...] = ()) -> Layer:
-    """The build's programs, each at its place in the image."""
+    """Return a layer with the build's programs at the given paths."""
     entries = (*(Entry(place, build.output / program) for place, program in places.items()), *others)
     return cached_layer(build.module, (build.output.name,), lambda _: entries)
 
 
 def pause() -> Image:
-    """What every pod's sandbox runs."""
+    """Build the pod sandbox image."""
     return Image(
         (PAUSE,), (_programs(BUILDS["pause"], {"pause": "pause"}),), entrypoint=("/pause",), user="65535:65535"
     )
 
 
 def busybox() -> Image:
-    """A shell for init containers and for looking around."""
+    """Build a shell image for init containers and debugging."""
     return Image((BUSYBOX,), (busybox_layer(),), command=("sh",))
 
 
 def coredns() -> Image:
-    """The cluster's name server."""
+    """Build the cluster DNS image."""
     layers = (static_layer(), _programs(BUILDS["coredns"], {"coredns": "coredns"}))
     return Image((COREDNS,), layers, entrypoint=("/coredns",), ports=("53/udp",))
 
 
 def etcd(version: str) -> Callable[[], Image]:
-    """Like upstream's from 3.5 on: no shell, and a command but no entry point."""
+    """Return a recipe like the upstream image since 3.5: no shell, and a command but no entry point."""
 
     def make() -> Image:
         binaries = {"etcd": "server", "etcdctl": "etcdctl", "etcdutl": "etcdutl"}
@@ -70,7 +70,7 @@ def etcd(version: str) -> Callable[[], Image]:
 
 
 def prometheus(module: str, version: str) -> Callable[[], Image]:
-    """With upstream's shell, and its promtool."""
+    """Return a recipe with a shell and promtool, like the upstream image."""
 
     def make() -> Image:
         others = (
@@ -94,7 +94,7 @@ def prometheus(module: str, version: str) -> Callable[[], Image]:
 
 
 def alertmanager() -> Image:
-    """With upstream's shell, and its amtool."""
+    """Build the Alertmanager image with a shell and amtool, like the upstream image."""
     others = (
         Entry("etc/alertmanager"),
         Entry("etc/alertmanager/alertmanager.yml", ALERTMANAGER_CONFIG, mode=0o644),
@@ -114,7 +114,7 @@ def alertmanager() -> Image:
 
 
 def thanos() -> Image:
-    """With upstream's shell."""
+    """Build the Thanos image with a shell, like the upstream image."""
     return Image(
         (f"quay.io/thanos/thanos:v{THANOS_VERSION}",),
         (busybox_layer(), _programs(BUILDS["thanos"], {"bin/thanos": "thanos"})),
@@ -124,7 +124,7 @@ def thanos() -> Image:
 
 
 def node_exporter() -> Image:
-    """Figures of a node."""
+    """Build the node-exporter image."""
     return Image(
         (f"quay.io/prometheus/node-exporter:v{NODE_EXPORTER_VERSION}",),
         (busybox_layer(), _programs(BUILDS["node-exporter"], {"bin/node_exporter": "node_exporter"})),
@@ -135,7 +135,7 @@ def node_exporter() -> Image:
 
 
 def kube_state_metrics() -> Image:
-    """Figures of Kubernetes' objects."""
+    """Build the kube-state-metrics image."""
     name = "kube-state-metrics"
     return Image(
         (f"registry.k8s.io/{name}/{name}:v{KUBE_STATE_METRICS_VERSION}",),
@@ -147,7 +147,7 @@ def kube_state_metrics() -> Image:
 
 
 def config_reloader() -> Image:
-    """Makes Prometheus read a changed configuration."""
+    """Build the image of the sidecar that reloads the Prometheus configuration."""
     name = "prometheus-config-reloader"
     return Image(
         (f"quay.io/prometheus-operator/{name}:v0.85.0",),
@@ -158,7 +158,7 @@ def config_reloader() -> Image:
 
 
 def versitygw() -> Image:
-    """An S3 server over a folder."""
+    """Build the image of an S3 server that is backed by a directory."""
     return Image(
         (S3,),
         (static_layer(), _programs(BUILDS["versitygw"], {"usr/local/bin/versitygw": "versitygw"})),

@@ -1,4 +1,4 @@
-"""How an image comes to be: which programs it needs, and its layers, each made once and kept by content."""
+"""Image recipes and the content-addressed layer cache."""
 
 from __future__ import annotations
 
@@ -22,17 +22,17 @@ KEPT_SECONDS = 7 * 86400.0
 
 @dataclass(frozen=True)
 class Recipe:
-    """An image that can be asked for by name."""
+    """A named image and the builds that it needs."""
 
     name: str
     make: Callable[[], Image]
     builds: tuple[Build, ...] = ()
-    seconds: float = 2.0  # to make it, without the builds; for the estimates only
+    seconds: float = 2.0  # excluding the builds; only for estimates
 
 
 @cache
 def sources_key() -> str:
-    """The recipes themselves: a changed one makes its layers anew."""
+    """Return a hash of the recipe sources, so that changing a recipe rebuilds the layers."""
     digest = hashlib.sha256()
     for path in sorted([*Path(__file__).parent.rglob("*"), Path(debian.__file__)]):
         if path.suffix in (".py", ".sh", ".properties", ".java"):
@@ -41,9 +41,9 @@ def sources_key() -> str:
 
 
 def cached_layer(name: str, key: Iterable[str], entries: Callable[[Path], Iterable[Entry]]) -> Layer:
-    """The layer from the cache, or made now; `key` holds all that decides its content besides the recipes.
+    """Return a cached layer, or build it. `key` holds every input other than the recipe sources.
 
-    `entries` is given a folder for what it has to unpack or copy, which stays until the layer is written.
+    `entries` receives a scratch directory, which exists until the layer is written.
     """
     hashed = hashlib.sha256("\0".join((sources_key(), *key)).encode()).hexdigest()[:16]
     folder = cache_folder() / "layers"
@@ -61,7 +61,7 @@ def cached_layer(name: str, key: Iterable[str], entries: Callable[[Path], Iterab
 
 
 def _remove_old(folder: Path, name: str) -> None:
-    """Every changed line of code makes a layer; those that nobody made for a while would fill the disk."""
+    """Delete old layers. Every code change adds one, so they would fill the disk."""
     pattern = re.compile(rf"{re.escape(name)}-[0-9a-f]{{16}}\.(tar|json)")
     limit = time.time() - KEPT_SECONDS
     for path in folder.iterdir():

@@ -1,8 +1,8 @@
-"""The plugin `repository-s3` for the local images of Elasticsearch and OpenSearch, whose archives lack it.
+"""A `repository-s3` plugin for the local Elasticsearch and OpenSearch images, whose distributions lack it.
 
-Compiled against the very server that it goes into. What differs between versions is in folders named after them. It
-speaks S3's protocol, takes the settings and keystore entries that the real one does, and refuses in its words; it
-has no multipart uploads, no retries and no metrics. It is for tests and the demo, and goes into no image of ours.
+It is compiled against the server that loads it; version-specific sources are in directories named after the version. It
+uses the S3 protocol and has the settings, keystore entries and error messages of the real plugin, but no multipart
+uploads, retries or metrics. It is only for tests and the demo, and is never part of the operator image.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from pathlib import Path
 from ..shell import Trouble, run
 
 SOURCES = Path(__file__).parent / "repository_s3_plugin"
-RELEASE = 17  # of Java; every server of 7.17 and later runs on it
+RELEASE = 17  # the Java release; every server since 7.17 runs on it
 DESCRIPTOR = """\
 description=S3 repositories for tests
 name=repository-s3
@@ -22,7 +22,7 @@ version={version}
 java.version={release}
 classname=dev.triad.s3.S3Plugin
 """
-# What the code may do: before 8.19 by Java's security manager, from then on by Elasticsearch's own means.
+# The plugin's permissions: a security manager policy before 8.19, and entitlements since.
 POLICY = 'grant {\n  permission java.net.SocketPermission "*", "connect,resolve";\n};\n'
 ENTITLEMENTS = "ALL-UNNAMED:\n  - outbound_network\n"
 OPENSEARCH = "opensearch"
@@ -31,11 +31,11 @@ IN_OPENSEARCHS_WORDS = (
     ("org.elasticsearch.", "org.opensearch."),
     ("BlobPath.EMPTY", "BlobPath.cleanPath()"),
 )
-"""What the sources for all of them say, and what it is called there."""
+"""Names in the shared sources, and their replacements."""
 
 
 def add_repository_s3(server: Path, version: str, scratch: Path, product: str = "elasticsearch") -> None:
-    """Put it among the modules of an unpacked server, as upstream's images have it from 8.0 on."""
+    """Add the plugin to an unpacked server as a module, as in the official images since 8.0."""
     classes = scratch / "repository-s3-classes"
     kind = OPENSEARCH if product == OPENSEARCH else version.split(".")[0]
     if not (SOURCES / kind).is_dir():
@@ -69,8 +69,10 @@ def _translated(source: Path, scratch: Path) -> Path:
 
 
 def _compiler() -> Path:
-    """The newest: a server may be compiled for a newer Java than the machine's own."""
+    """Return the newest javac, because a server may target a newer Java than this machine's default."""
     found = {path.resolve() for path in Path("/usr/lib/jvm").glob("*/bin/javac")}
     if not found:
-        raise Trouble("no Java compiler is installed (openjdk-17-jdk-headless); the image of Elasticsearch needs one")
+        raise Trouble(
+            "No Java compiler is installed. The Elasticsearch image needs one: install openjdk-17-jdk-headless."
+        )
     return max(found, key=lambda path: int("".join(c for c in path.parents[1].name if c.isdigit())[:2] or 0))

@@ -1,7 +1,7 @@
-"""Is our configuration what prometheus-operator itself writes for the same resources?
+"""Compare our generated configuration with what prometheus-operator generates for the same resources.
 
-`cases/` holds the resources; tests/golden/prom/parity/ holds what prometheus-operator wrote for them, recorded by
-`make parity-record`. The unit tests compare with that, so they need no API server. `make parity` runs both operators on
-one API server, the one after the other, and compares what is in the Secrets. Then `test_swap.py` puts the one in the
-other's place on a running stack, and back. CI does neither: it does not build prometheus-operator.
+`cases/` holds the resources, and tests/golden/prom/parity/ holds the output of prometheus-operator, recorded by `make
+parity-record`. The unit tests compare with that recording, so they need no API server. `make parity` runs both
+operators in turn on one API server and compares their Secrets. Then `test_swap.py` swaps the operators on an existing
+stack, and back. CI runs neither target, because it does not build prometheus-operator.
 """

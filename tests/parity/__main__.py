@@ -1,4 +1,4 @@
-"""`python -m tests.parity record` or `compare`, on the API server without nodes that KUBECONFIG names."""
+"""Run `python -m tests.parity record` or `compare` against the API server in KUBECONFIG, which has no nodes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LOGS = Path(".out") / "parity"
 
 
 def main(task: str) -> int:
-    """The exit code."""
+    """Run the task and return the exit code."""
     kubeconfig = os.environ["KUBECONFIG"]
     server = Server(kubeconfig)
     server.install_types()
@@ -42,9 +42,9 @@ def main(task: str) -> int:
 
 
 def _restarts(before: Mapping[str, object], after: Mapping[str, object]) -> int:
-    """Whether any pods would have restarted when ours took prometheus-operator's place."""
+    """Report whether replacing prometheus-operator with ours would have restarted any pods."""
     changed = sorted(name for name, state in before.items() if after.get(name) != state)
-    print(f"{len(before)} StatefulSets of prometheus-operator: changed are {', '.join(changed) or 'none'}")
+    print(f"{len(before)} StatefulSets of prometheus-operator; changed: {', '.join(changed) or 'none'}")
     return 1 if changed else 0
 
 
@@ -61,7 +61,7 @@ def _compare(theirs: Outputs, ours: Outputs) -> int:
             meant += bool(found) and not unexplained
             for line in unexplained:
                 print(f"{case} ({name}): {line}")
-    print(f"{sum(map(len, theirs.values()))} configurations: {different} differ, {meant} more as explained")
+    print(f"{sum(map(len, theirs.values()))} configurations: {different} differ, {meant} more differ as explained")
     return 1 if different else 0
 
 

@@ -1,8 +1,8 @@
 """The resources to compare, read from cases/*.yaml.
 
-A case names specs by kind, and what they say beyond what every case has: a Prometheus selects everything in its
-namespace, and a monitor selects `app: a` and scrapes the port web. null takes a field of these away. `versions` makes a
-Prometheus for each of them. Where a case needs more, `objects` are whole manifests.
+A case lists specs by kind, which are merged into the defaults: a Prometheus selects everything in its namespace, and a
+monitor selects `app: a` and scrapes the port `web`. null removes a default field. `versions` creates one Prometheus per
+version, and `objects` holds any further complete manifests.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ FOLDER = Path(__file__).parent / "cases"
 LATEST = "v3.5.0"
 API = "monitoring.coreos.com"
 SECRET, CONFIG_MAP = "credentials", "settings"
-"""What every case's namespace holds."""
+"""The Secret and the ConfigMap that exist in every case's namespace."""
 
 Manifest = dict[str, Any]
 
@@ -45,7 +45,7 @@ class Case:
     """One namespace with its resources, and the Prometheuses in it."""
 
     subject: str
-    """The file that it stands in."""
+    """The name of the file that defines the case."""
     title: str
     prometheuses: tuple[tuple[str, str], ...]
     """Kind and name; each is one comparison."""
@@ -53,7 +53,7 @@ class Case:
 
     @property
     def namespace(self) -> str:
-        """Told by subject and title."""
+        """The namespace name, derived from the subject and the title."""
         return _slug(f"{self.subject}-{self.title}")
 
     @property
@@ -63,13 +63,13 @@ class Case:
 
     @property
     def namespaces(self) -> list[Manifest]:
-        """Its own, and others that it brings."""
+        """The case's own namespace and any others that it defines."""
         own: Manifest = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": self.namespace}}
         return [own, *(item for item in self.manifests if item["kind"] == "Namespace")]
 
     @property
     def objects(self) -> list[Manifest]:
-        """What is in them."""
+        """The objects in those namespaces."""
         return [item for item in self.manifests if item["kind"] != "Namespace"]
 
     def __str__(self) -> str:
@@ -77,7 +77,7 @@ class Case:
 
 
 def cases() -> list[Case]:
-    """All of them."""
+    """Return all cases."""
     return [case for path in sorted(FOLDER.glob("*.yaml")) for case in _read(path)]
 
 
@@ -112,5 +112,5 @@ def _placed(manifest: Manifest, namespace: str) -> Manifest:
 
 
 def _slug(text: str) -> str:
-    """A name for Kubernetes, told from another text's by eye."""
+    """Return a readable Kubernetes name for a text."""
     return re.sub("[^a-z0-9]+", "-", text.lower()).strip("-")[:63].strip("-")

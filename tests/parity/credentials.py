@@ -16,7 +16,7 @@ YEAR = 365 * 86400.0  # seconds
 
 @cache
 def _certificates() -> dict[str, str]:
-    """Real ones: both operators look into them. They become files, so that their text is in no configuration."""
+    """Return real certificates, because both operators parse them. They become files, not configuration text."""
     now = time.time()
     authority = generate_ca("parity", now)
     pair = issue_certificate(authority, Subject(common_name="prometheus", client=True), now, YEAR)
@@ -24,7 +24,7 @@ def _certificates() -> dict[str, str]:
 
 
 def credentials(namespace: str) -> list[dict[str, Any]]:
-    """Their manifests."""
+    """Return the manifests of the Secret and the ConfigMap."""
     words = {
         "user": "admin",
         "password": 'p"a: #ss',

@@ -1,4 +1,4 @@
-"""Differences that are meant to be."""
+"""Intentional differences from prometheus-operator."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ EXPLAINED: list[dict[str, Any]] = yaml.safe_load((Path(__file__).parent / "expla
 
 
 def explained(difference: str, case: str, name: str) -> bool:
-    """Whether a line of `differences` is known."""
+    """Whether explained.yaml lists this line of `differences`."""
     return any(
         item["case"] == case and item.get("prometheus", name) == name and item["where"] in difference.split(": ")[0]
         for item in EXPLAINED

@@ -1,4 +1,4 @@
-# Where our configuration differs from prometheus-operator's on purpose. docs/limits.md tells users of each.
+# Intentional differences from the configuration of prometheus-operator. docs/prometheus/migration.md lists each.
 - case: 'scrape-config: static targets'
   prometheus: v2-30-0
   where: configuration.scrape_configs

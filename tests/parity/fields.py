@@ -14,18 +14,18 @@ CORE = frozenset({
     "resources", "securityContext", "thanos", "tolerations", "topologySpreadConstraints", "volumeClaimTemplate",
     "volumeMounts", "volumes",
 })  # fmt: skip
-"""Pieces of Kubernetes' own types, and what another page is about: they are kept as they are."""
+"""Embedded Kubernetes types and fields that are covered elsewhere. Their subfields are not recorded."""
 KINDS = frozenset({
     "Prometheus", "PrometheusAgent", "ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig", "PrometheusRule",
 })  # fmt: skip
 
 
 Fields = dict[str, Any]
-"""Names, and what is below each; None where nothing is. A list's or mapping's own step is not told."""
+"""Field names with their subfields, or None for a leaf. Lists and maps add no level."""
 
 
 def fields_of(crd: Mapping[str, Any]) -> Fields:
-    """What can stand below spec."""
+    """Return the fields under spec."""
     (version,) = crd["spec"]["versions"]
     return _below(version["schema"]["openAPIV3Schema"]["properties"]["spec"])
 
@@ -41,7 +41,7 @@ def _below(schema: Mapping[str, Any]) -> Fields:
 
 
 def record(crds: list[Mapping[str, Any]]) -> None:
-    """Write them down."""
+    """Write the fields of the CRDs to the recording."""
     result = {crd["spec"]["names"]["kind"]: fields_of(crd) for crd in crds if crd["spec"]["names"]["kind"] in KINDS}
     with RECORDED.open("w") as file:
         file.write("# Written by `make parity-record`: the fields of prometheus-operator v0.85.0's types.\n")
@@ -49,6 +49,6 @@ def record(crds: list[Mapping[str, Any]]) -> None:
 
 
 def recorded() -> dict[str, Fields]:
-    """By kind."""
+    """Return the recorded fields by kind."""
     found: dict[str, Fields] = yaml.load(RECORDED.read_text(), yaml.CSafeLoader)
     return found

@@ -1,4 +1,4 @@
-"""All cases on one API server, and what an operator writes for them."""
+"""Run all cases on one API server and collect what an operator writes for them."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ TIMEOUT_SECONDS = 300.0  # seconds for one operator and all cases
 
 
 class Server:
-    """An API server with prometheus-operator's own types, and the cases' resources."""
+    """An API server with the CRDs of prometheus-operator and the cases' resources."""
 
     def __init__(self, kubeconfig: str) -> None:
         self.kubeconfig = kubeconfig
@@ -44,11 +44,11 @@ class Server:
         self._custom = official.CustomObjectsApi(self._api)
 
     def install_types(self) -> None:
-        """Have prometheus-operator's types served."""
+        """Install the CRDs of prometheus-operator."""
         dynamic = DynamicClient(self._api)
         crds = dynamic.resources.get(api_version="apiextensions.k8s.io/v1", kind="CustomResourceDefinition")
         for crd in types():
-            with suppress(ConflictError):  # there from an earlier run
+            with suppress(ConflictError):  # left by an earlier run
                 crds.create(crd)
         self._until(self._types_are_served, "the types are not served")
 
@@ -56,20 +56,20 @@ class Server:
         try:
             listed = official.ApiextensionsV1Api(self._api).list_custom_resource_definition().items
         except ValueError:
-            return False  # a CRD without conditions yet, which the client's models refuse
+            return False  # a CRD without conditions yet, which the client's models reject
         ours = [crd for crd in listed if crd.spec.group == API]
         return bool(ours) and all(
             any(c.type == "Established" and c.status == "True" for c in crd.status.conditions or ()) for crd in ours
         )
 
     def create(self, cases: Sequence[Case]) -> None:
-        """Every case in its own namespace."""
+        """Create every case in its own namespace."""
         self._each([item for case in cases for item in case.namespaces], self._core.create_namespace)
         self._each([item for case in cases for item in credentials(case.namespace)], self._create)
         self._each([item for case in cases for item in case.objects], self._create)
 
     def delete(self, cases: Sequence[Case]) -> None:
-        """Their namespaces, without waiting."""
+        """Delete the cases' namespaces without waiting."""
         names = [item["metadata"]["name"] for case in cases for item in case.namespaces]
         self._each(names, self._core.delete_namespace)
 
@@ -86,7 +86,7 @@ class Server:
                 self._custom.create_namespaced_custom_object(group, version, namespace, plural, manifest)
 
     def _each(self, things: Iterable[Any], do: Callable[[Any], Any]) -> None:
-        """Side by side; what the API server does not take is told all at once."""
+        """Run `do` in parallel, and report all API errors together."""
         with ThreadPoolExecutor(CONCURRENCY) as pool:
             done = [(thing, pool.submit(do, thing)) for thing in things]
         refused = [f"{thing}: {error}" for thing, item in done if (error := item.exception()) is not None]
@@ -94,7 +94,7 @@ class Server:
             raise ValueError("\n".join(refused))
 
     def _having(self, condition: str) -> set[tuple[str, str, str]]:
-        """Kind, namespace and name of what an operator has looked at to the end, be it with success or without."""
+        """Return the kind, namespace and name of each resource that has this condition, whatever its status."""
         done = set()
         for kind, version in (("Prometheus", "v1"), ("PrometheusAgent", "v1alpha1")):
             listed = self._custom.list_cluster_custom_object(API, version, _plural(kind))
@@ -105,7 +105,7 @@ class Server:
         return done
 
     def until_reported(self, cases: Sequence[Case], condition: str) -> None:
-        """Wait until every Prometheus has a condition, whatever it says."""
+        """Wait until every Prometheus has the condition, whatever its status."""
         desired = {(kind, case.namespace, name) for case in cases for kind, name in case.prometheuses}
         self._until(lambda: desired <= self._having(condition), "some were never reconciled")
 
@@ -133,12 +133,12 @@ class Server:
         return found
 
     def pods(self) -> dict[str, tuple[str, int]]:
-        """What changes when pods restart, by namespace and StatefulSet."""
+        """Return the values whose change would restart pods, by namespace and StatefulSet."""
         listed = official.AppsV1Api(self._api).list_stateful_set_for_all_namespaces().items
         return {f"{s.metadata.namespace}/{s.metadata.name}": (s.metadata.uid, s.metadata.generation) for s in listed}
 
     def forget(self) -> None:
-        """Take away what an operator wrote and said, for the next one to begin anew."""
+        """Delete an operator's objects and status, so that the next one starts from scratch."""
         for namespace in {s.metadata.namespace for s in self._core.list_secret_for_all_namespaces().items}:
             self._core.delete_collection_namespaced_secret(namespace, label_selector="managed-by=prometheus-operator")
 
@@ -151,7 +151,7 @@ class Server:
 
 
 def types() -> list[dict[str, Any]]:
-    """prometheus-operator's CRDs, from the module that it is built from."""
+    """Return the CRDs of prometheus-operator, from its Go module."""
     folder = run(["go", "list", "-m", "-f", "{{.Dir}}", MODULE], cwd=ORACLE.folder).strip()
     paths = sorted(Path(folder, "example", "prometheus-operator-crd").glob("*.yaml"))
     return [yaml.load(path.read_text(), _Loader) for path in paths]
@@ -159,7 +159,7 @@ def types() -> list[dict[str, Any]]:
 
 @contextmanager
 def prometheus_operator(kubeconfig: str, log: Path) -> Iterator[None]:
-    """It runs, for all namespaces."""
+    """Run prometheus-operator for all namespaces."""
     build_all([ORACLE])
     command = [str(ORACLE.output / "operator"), "--web.listen-address", f"127.0.0.1:{free_port()}"]
     with _running(command, {"KUBECONFIG": kubeconfig}, log):
@@ -168,7 +168,7 @@ def prometheus_operator(kubeconfig: str, log: Path) -> Iterator[None]:
 
 @contextmanager
 def our_operator(kubeconfig: str, log: Path) -> Iterator[None]:
-    """Ours does."""
+    """Run our operator for all namespaces."""
     command = [
         sys.executable, "-m", "prom_operator", "run", "--all-namespaces", "--kubeconfig", kubeconfig,
         "--metrics-bind-address", f"127.0.0.1:{free_port()}",
@@ -194,7 +194,7 @@ def _plural(kind: str) -> str:
 
 
 class _Loader(yaml.CSafeLoader):
-    """Takes `=` for the string that it is."""
+    """Loads `=` as a plain string."""
 
 
 _Loader.yaml_implicit_resolvers = {

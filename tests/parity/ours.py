@@ -1,4 +1,4 @@
-"""What our operator makes of a case, without an API server."""
+"""Compute our operator's output for a case, without an API server."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ At = tuple[str, str, str]
 
 
 def written(case: Case) -> dict[str, Output]:
-    """By Prometheus."""
+    """Return the output of each Prometheus."""
     places = {item["metadata"]["name"]: item["metadata"].get("labels", {}) for item in case.namespaces}
     cluster = Cluster(namespaces=places)
     held: dict[At, Mapping[str, str]] = {}
@@ -42,7 +42,7 @@ def written(case: Case) -> dict[str, Output]:
 
 
 def _data(manifest: Manifest) -> Mapping[str, str]:
-    """As the API server keeps it."""
+    """Return an object's data as the API server stores it."""
     if manifest["kind"] == "ConfigMap":
         return dict(manifest["data"])
     return {key: base64.b64encode(text.encode()).decode() for key, text in manifest["stringData"].items()}
@@ -55,7 +55,7 @@ def _stored(manifest: Manifest) -> Manifest:
 
 
 def _settled(cluster: Cluster, kind: str, name: str, namespace: str, held: Mapping[At, Mapping[str, str]]) -> Plan:
-    """The plan once everything that is referred to was read."""
+    """Return the plan once all referenced objects have been read."""
     plan = cluster.plan(name, namespace, kind)
     desired: tuple[Reference, ...] = next(
         (step.action.references for step in plan.steps if isinstance(step.action, ReadReferences)), ()

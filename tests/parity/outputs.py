@@ -1,4 +1,4 @@
-"""What an operator wrote for a Prometheus, as it is compared and kept."""
+"""An operator's output for a Prometheus, and how it is compared and recorded."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ _MATCHERS = re.compile(r"\{([^{}]*)\}")
 
 @dataclass(frozen=True)
 class Output:
-    """The texts in its Secret and its ConfigMaps; no configuration where the operator refused."""
+    """The contents of the Secret and the ConfigMaps. There is no configuration if the operator rejected the spec."""
 
     configuration: str
     rules: Mapping[str, str] = field(default_factory=dict)
     """By file, without the UID of the PrometheusRule."""
 
     def parsed(self) -> dict[str, Any]:
-        """What the texts mean."""
+        """Return the parsed contents."""
         found: dict[str, Any] = {"configuration": yaml.load(self.configuration, yaml.CSafeLoader)}
         if self.rules:
             found["rules"] = {file: _rules(text) for file, text in sorted(self.rules.items())}
@@ -41,7 +41,7 @@ def rule_file(name: str) -> str:
 
 
 def _rules(text: str) -> Any:
-    """Rules whose expressions are written in one way: prometheus-operator formats those that it changes."""
+    """Parse rules and normalize their expressions, because prometheus-operator reformats those that it changes."""
     parsed = yaml.load(text, yaml.CSafeLoader)
     for group in (parsed or {}).get("groups") or ():
         for rule in group.get("rules") or ():
@@ -54,7 +54,7 @@ def _sorted(matchers: re.Match[str]) -> str:
 
 
 def recorded() -> dict[str, dict[str, Any]]:
-    """By case, then by Prometheus."""
+    """Return the recorded outputs by case, then by Prometheus."""
     found: dict[str, dict[str, Any]] = {}
     for path in sorted(RECORDED.glob("*.yaml")):
         with path.open() as text:
@@ -64,7 +64,7 @@ def recorded() -> dict[str, dict[str, Any]]:
 
 
 def record(outputs: Mapping[Case, Mapping[str, Output]]) -> None:
-    """Write them, a file for each subject."""
+    """Write the outputs, one file per subject."""
     subjects: dict[str, dict[str, Any]] = {}
     for case, by_name in outputs.items():
         subjects.setdefault(case.subject, {})[case.title] = {name: o.parsed() for name, o in by_name.items()}
@@ -78,7 +78,7 @@ def record(outputs: Mapping[Case, Mapping[str, Output]]) -> None:
 
 
 def differences(item: Any, other: Any, path: str = "") -> Iterable[str]:
-    """Where two parsed texts differ: `one` is theirs, `other` is ours. The order of keys says nothing."""
+    """Yield the differences between their parsed output (`item`) and ours (`other`), ignoring key order."""
     if isinstance(item, dict) and isinstance(other, dict):
         for key in [*item, *(k for k in other if k not in item)]:
             where = f"{path}.{key}" if path else str(key)

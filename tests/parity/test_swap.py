@@ -1,4 +1,4 @@
-"""Prometheus-operator's place is taken on a running stack, and given back: nothing restarts, nothing is lost."""
+"""Replacing prometheus-operator on an existing stack, and switching back, restarts nothing and loses nothing."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.parity.outputs import differences
 from tests.support.waiting import eventually
 
 pytestmark = pytest.mark.timeout(600)
-SLOW = 60  # seconds; it looks at each resource every five at most
+SLOW = 60  # seconds; each resource is reconciled at most every five
 SERVERS = (("Prometheus", "p"), ("Alertmanager", "a"), ("ThanosRuler", "t"))
 SELECTING: dict[str, Any] = {"serviceMonitorSelector": {}, "ruleSelector": {}}
 STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
@@ -35,21 +35,21 @@ class Stack(Space):
     """A Prometheus `p` of two shards, an Alertmanager `a` and a ThanosRuler `t`."""
 
     def pods(self) -> dict[str, Any]:
-        """What restarts pods when it changes, by StatefulSet."""
+        """Return the values whose change would restart pods, by StatefulSet."""
         listed = self.apps.list_namespaced_stateful_set(self.name).items
         return {s.metadata.name: (s.metadata.uid, s.metadata.generation, s.spec.template.to_dict()) for s in listed}
 
     def reloaders(self) -> dict[str, str]:
-        """The config reloader's command line, which tells whose pods they are."""
+        """Return the config reloader's command line, which shows which operator rendered the pods."""
         listed = self.apps.list_namespaced_stateful_set(self.name).items
         return {s.metadata.name: " ".join(s.spec.template.spec.containers[1].args) for s in listed}
 
     def uids(self) -> dict[str, str]:
-        """The pods that there are; without a node they never run."""
+        """Return the pod UIDs. Without a node, the pods never run."""
         return {p.metadata.name: p.metadata.uid for p in self.core.list_namespaced_pod(self.name).items}
 
     def volumes(self) -> dict[str, str]:
-        """Their claims."""
+        """Return the pods' PVCs."""
         claims = self.core.list_namespaced_persistent_volume_claim(self.name).items
         return {c.metadata.name: c.metadata.uid for c in claims}
 
@@ -58,7 +58,7 @@ class Stack(Space):
         return yaml.safe_load(self.configuration("p") or "{}")
 
     def jobs(self) -> set[str]:
-        """Names of the monitors that are in it."""
+        """Return the names of the monitors in the configuration."""
         return {job["job_name"].split("/")[2] for job in self.scraped().get("scrape_configs") or ()}
 
     def notifies(self) -> Any:
@@ -72,12 +72,12 @@ class Stack(Space):
         return sorted(file.split("-")[1] for file in found)
 
     def reconciled(self) -> bool:
-        """Theirs has said of each that it is carried out: only then can ours know that the pods may stay."""
+        """Whether prometheus-operator has reconciled every resource. Only then can ours tell that the pods may stay."""
         result = (self.read(kind, name).get("status", {}).get("conditions", ()) for kind, name in SERVERS)
         return all(any((c["type"], c["status"]) == ("Reconciled", "True") for c in item) for item in result)
 
     def until_kept(self) -> None:
-        """Ours has looked at them, and found that their pods can stay."""
+        """Wait until our operator has adopted the resources without replacing their pods."""
         for kind, name in SERVERS:
             eventually(partial(self._is_kept, kind, name), partial(self.read, kind, name), SLOW)
 
@@ -85,7 +85,7 @@ class Stack(Space):
         return any(c.get("reason") == "PodsKept" for c in self.read(kind, name)["status"]["conditions"])
 
     def at_rest(self, seconds: float = 12) -> bool:
-        """Nobody writes any more."""
+        """Whether all writes have stopped."""
         before = self.versions()
         time.sleep(seconds)
         return before == self.versions()
@@ -100,7 +100,7 @@ def server() -> Server:
 
 @pytest.fixture
 def stack(server: Server, tmp_path: Path) -> Iterator[Stack]:
-    """Made by prometheus-operator, which is gone."""
+    """A stack that prometheus-operator created before it was stopped."""
     api = official_config.new_client_from_config(server.kubeconfig)
     made = Stack(api, f"swap{uuid.uuid4().hex[:8]}")
     made.core.create_namespace({"metadata": {"name": made.name}})
@@ -120,7 +120,7 @@ def stack(server: Server, tmp_path: Path) -> Iterator[Stack]:
     api.close()
 
 
-def test_there_and_back(server: Server, stack: Stack, tmp_path: Path) -> None:
+def test_swap_and_swap_back_restart_nothing(server: Server, stack: Stack, tmp_path: Path) -> None:
     pods, uids, scraped, notifies = stack.pods(), stack.uids(), stack.scraped(), stack.notifies()
     assert set(pods) == {"prometheus-p", "prometheus-p-shard-1", "alertmanager-a", "thanos-ruler-t"}
 
@@ -143,7 +143,9 @@ def test_there_and_back(server: Server, stack: Stack, tmp_path: Path) -> None:
     assert (stack.pods(), stack.uids()) == (pods, uids)
 
 
-def test_an_edit_brings_our_pods_and_going_back_theirs(server: Server, stack: Stack, tmp_path: Path) -> None:
+def test_edit_rolls_out_our_pods_and_swapping_back_restores_theirs(
+    server: Server, stack: Stack, tmp_path: Path
+) -> None:
     theirs, uids, volumes = stack.reloaders(), stack.uids(), stack.volumes()
     with our_operator(server.kubeconfig, tmp_path / "ours.log"):
         stack.until_kept()

@@ -1,4 +1,4 @@
-"""Real Elasticsearch clusters on a real node, asked by the official client as an independent eye."""
+"""Fixtures for real Elasticsearch clusters, which the official client checks independently of the operator."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ NODE = {
 
 
 class Search:
-    """One cluster, from its resource to its documents."""
+    """One Elasticsearch cluster: its resource, pods and documents."""
 
     def __init__(self, cluster: Cluster, namespace: str, name: str = "find") -> None:
         self.cluster = cluster
@@ -37,7 +37,7 @@ class Search:
         self.name = name
 
     def create(self, *node_sets: dict[str, Any], **spec: Any) -> None:
-        """Create it and wait until it is as wanted."""
+        """Create the cluster and wait until it has settled."""
         wanted = {"version": "8.19.0", "nodeSets": [NODE | s for s in node_sets], **spec}
         manifest = {"apiVersion": V1, "kind": KIND, "metadata": {"name": self.name}, "spec": wanted}
         self.cluster.apply(manifest, self.namespace)
@@ -48,7 +48,7 @@ class Search:
         self.cluster.patch(V1, KIND, self.namespace, self.name, {"spec": wanted})
 
     def apply(self, kind: str, name: str, spec: dict[str, Any]) -> None:
-        """Any other resource beside the cluster."""
+        """Apply another resource in the cluster's namespace."""
         self.cluster.apply({"apiVersion": V1, "kind": kind, "metadata": {"name": name}, "spec": spec}, self.namespace)
 
     def read(self) -> dict[str, Any]:
@@ -61,9 +61,9 @@ class Search:
         return next((c for c in conditions if c["type"] == type_), {})
 
     def settle(self, also: Callable[[], bool] = lambda: True) -> None:
-        """Wait until the operator and Elasticsearch itself say that it is as wanted, and every shard is placed.
+        """Wait until the operator and Elasticsearch both report the desired state and every shard is allocated.
 
-        The operator's word alone may be of the moment before something befell the cluster.
+        The status alone is not enough, because it may predate a fault.
         """
 
         def settled() -> State:
@@ -78,10 +78,10 @@ class Search:
             said = bool(observed and rests and still and len(self.ready()) == wanted)
             return State(said and also() and self.answers() == ("green", wanted), words)
 
-        eventually(settled, SETTLED_WITHIN, f"{self.name} at rest")
+        eventually(settled, SETTLED_WITHIN, f"{self.name} to settle")
 
     def answers(self) -> tuple[str, int]:
-        """Health and number of nodes, by Elasticsearch's own word."""
+        """Return the health and the number of nodes that Elasticsearch reports."""
         try:
             health = self.rest().ask("GET", "/_cluster/health?timeout=5s")
         except (Refusal, OSError) as error:
@@ -101,7 +101,7 @@ class Search:
         return {c["metadata"]["name"] for c in found}
 
     def kill(self, *pods: str) -> None:
-        """As when a node is reset: no time to say goodbye."""
+        """Kill pods without a graceful shutdown, as a node reset does."""
         for pod in pods:
             path = self.cluster.path("v1", "Pod", self.namespace, pod)
             self.cluster.request("DELETE", path, {"gracePeriodSeconds": 0})
@@ -119,11 +119,11 @@ class Search:
             yield client
 
     def login(self) -> Login | None:
-        """As elastic; None where there are no passwords."""
+        """Return the login of the elastic user, or None if security is disabled."""
         return login(self.cluster, V1, self.namespace, self.name)
 
     def rest(self) -> Rest:
-        """As the official client does not ask: any version."""
+        """Return a plain HTTP client, which works with every version, unlike the official one."""
         return Rest(self.address(), self.login())
 
     def nodes(self) -> dict[str, str]:
@@ -137,19 +137,19 @@ class Search:
 
     @contextmanager
     def written_to(self, run: str = "e2e") -> Iterator[Writing]:
-        """A client indexes all the time. At the end every document that was acknowledged must be there."""
-        with self.client() as client:  # patient: on a busy machine a new index takes longer than the writer waits
+        """Index documents during the block, then check that every acknowledged document exists."""
+        with self.client() as client:  # on a busy machine, creating an index takes longer than the writer's timeout
             client.options(request_timeout=120).indices.create(
                 index=f"{INDEX}-{run}", settings={"number_of_shards": SHARDS, "number_of_replicas": 1}
             )
-            # A shard whose replica was never made is lost with its node, whatever an operator does.
+            # Wait for the replicas: no operator can save a shard whose only copy is lost with its node.
             client.options(request_timeout=150).cluster.health(wait_for_status="green", timeout="120s")
         with _nothing_lost(ElasticsearchWriter(self.address(), run, self.login())) as writing:
             yield writing
 
     @contextmanager
     def watched(self, index: str, writer: Writer | None = None) -> Iterator[Watch]:
-        """A client indexes and the cluster is asked each second: never red, always the same cluster."""
+        """Index documents and poll health every second. The cluster must never turn red or change its UUID."""
         rest, copies = self.rest(), {"number_of_shards": SHARDS, "number_of_replicas": 1}
         rest.ask("PUT", f"/{index}", {"settings": copies}, timeout=60)
         rest.ask("GET", "/_cluster/health?wait_for_status=green&timeout=120s", timeout=150)
@@ -180,7 +180,7 @@ def _nothing_lost(writer: Writer) -> Iterator[Writing]:
 
 
 class Writing(threading.Thread):
-    """Runs a writer in a loop of its own."""
+    """Runs a writer in its own event loop."""
 
     def __init__(self, writer: Writer) -> None:
         super().__init__(daemon=True)

@@ -1,4 +1,4 @@
-"""Elasticsearch by plain requests, for versions that the official client refuses; and an eye on it every second."""
+"""Plain HTTP clients for Elasticsearch versions that the official client rejects, and a health monitor."""
 
 from __future__ import annotations
 
@@ -22,29 +22,29 @@ PAGE = 5000
 
 
 class Refusal(Exception):
-    """Elasticsearch's answer was not what was asked for."""
+    """Elasticsearch returned an error."""
 
 
 @dataclass(frozen=True)
 class Rest:
-    """One cluster by its address; without a login it speaks plain text."""
+    """A client for one cluster address. It uses TLS only if it has a login."""
 
     address: str
     login: Login | None
 
     @property
     def url(self) -> str:
-        """Where its paths begin."""
+        """The base URL."""
         return f"{'https' if self.login else 'http'}://{self.address}:9200"
 
     @property
     def headers(self) -> dict[str, str]:
-        """Who asks."""
+        """The request headers, including the credentials."""
         return self.login.headers if self.login else {}
 
     @cached_property
     def trusted(self) -> ssl.SSLContext | None:
-        """It is asked by its address, which no certificate names: the authority has to be enough."""
+        """The TLS context. It verifies only the CA, because no certificate lists the IP address."""
         if self.login is None:
             return None
         context = self.login.context()
@@ -52,7 +52,7 @@ class Rest:
         return context
 
     def ask(self, method: str, path: str, body: Any = None, timeout: float = 10.0) -> Any:
-        """The JSON that comes back. Raises Refusal where it is a refusal, OSError where there is none."""
+        """Return the JSON response. Raises RequestError for an error response and OSError if there is no response."""
         request = urllib.request.Request(
             self.url + path, method=method, data=None if body is None else json.dumps(body).encode(),
             headers={"content-type": "application/json", **self.headers},
@@ -64,7 +64,7 @@ class Rest:
             raise Refusal(f"{method} {path}: {error.code} {error.read()[:300]!r}") from error
 
     def documents(self, index: str) -> set[int]:
-        """The numbers of all documents, in pages."""
+        """Return the numbers of all documents, fetched page by page."""
         self.ask("POST", f"/{index}/_refresh", timeout=60)
         found: set[int] = set()
         after: list[int] | None = None
@@ -78,7 +78,7 @@ class Rest:
 
 
 class PlainWriter(Writer):
-    """One document a request, into an index that is there."""
+    """Writes one document per request to an existing index."""
 
     def __init__(self, rest: Rest, index: str) -> None:
         super().__init__()
@@ -89,11 +89,11 @@ class PlainWriter(Writer):
         """Nothing to prepare."""
 
     async def write(self, number: int) -> None:
-        """One document under its number."""
+        """Index one document with its number as the ID."""
         await self._send("PUT", f"/{self._index}/_doc/{number}", json.dumps({"number": number}))
 
     async def _send(self, method: str, path: str, body: str) -> Any:
-        """The JSON that comes back. Raises Refusal where it is a refusal."""
+        """Return the JSON response. Raises RequestError for an error response."""
         if self._session is None:
             self._session = aiohttp.ClientSession(
                 self._rest.url, headers={"content-type": "application/json", **self._rest.headers},
@@ -105,11 +105,11 @@ class PlainWriter(Writer):
             return await answer.json()
 
     async def reconnect(self) -> None:
-        """Another node may answer over a new connection."""
+        """Open a new connection, which may reach another node."""
         await self.close()
 
     async def stored(self) -> set[int]:
-        """All documents."""
+        """Return the numbers of all stored documents."""
         return self._rest.documents(self._index)
 
     async def close(self) -> None:
@@ -120,23 +120,23 @@ class PlainWriter(Writer):
 
 
 class BulkWriter(PlainWriter):
-    """As busy applications write: an item is one request with many documents."""
+    """Writes each item as one bulk request, as busy applications do."""
 
     def __init__(self, rest: Rest, index: str, documents: int, per_second: float) -> None:
         super().__init__(rest, index)
         self.documents = documents
-        """In each request."""
+        """The number of documents per request."""
         self.period = documents / per_second
 
     async def write(self, number: int) -> None:
-        """The next documents, each under its number. Raises Refusal where one of them was not taken."""
+        """Index the next batch of documents. Raises RequestError if any is rejected."""
         lines = "".join(f'{{"index":{{"_id":"{n}"}}}}\n{{"number":{n}}}\n' for n in self._within(number))
         said = await self._send("POST", f"/{self._index}/_bulk?filter_path=errors,items.*.error.reason", lines)
         if said["errors"]:
             raise Refusal(str(said["items"])[:200])
 
     async def stored(self) -> set[int]:
-        """Requests of which no document is missing."""
+        """Return the numbers of the requests whose documents all exist."""
         found = await super().stored()
         return {n for n in range(max(found, default=-1) // self.documents + 1) if found.issuperset(self._within(n))}
 
@@ -145,7 +145,7 @@ class BulkWriter(PlainWriter):
 
 
 class Watch(threading.Thread):
-    """Health, number of nodes and UUID, as the cluster itself says each second."""
+    """Polls the cluster's health, node count and UUID every second."""
 
     def __init__(self, rest: Rest) -> None:
         super().__init__(daemon=True)
@@ -171,6 +171,6 @@ class Watch(threading.Thread):
                 self.reds.append(f"{time.strftime('%X')} {json.dumps(health)}")
 
     def end(self) -> None:
-        """No more looks."""
+        """Stop polling."""
         self._over.set()
         self.join(10)

@@ -1,4 +1,4 @@
-"""Somebody who searches all the time, by the official client, and keeps count."""
+"""A background client that searches continuously and counts the results."""
 
 from __future__ import annotations
 
@@ -18,9 +18,9 @@ NEWEST = [{"number": {"order": "desc", "unmapped_type": "long"}}]  # there may b
 
 
 class Searcher(threading.Thread):
-    """Looks for the newest documents of an index while the block runs. Each search may be tried twice.
+    """Searches an index for its newest documents during the block. Each search may be retried once.
 
-    An answer that lacks a shard counts as a failure.
+    A response with a missing shard counts as a failure.
     """
 
     def __init__(self, client: OfficialClient, index: str) -> None:

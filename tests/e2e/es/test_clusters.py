@@ -1,4 +1,4 @@
-"""What an administrator does to an Elasticsearch cluster, and what befalls one, while a client indexes."""
+"""Scaling, edits and failures of an Elasticsearch cluster while a client indexes."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ LARGER = {"size": "320Mi", "whenDeleted": "Delete"}
 
 
 def _sizes(search: Search) -> set[str]:
-    """Of the data nodes' volumes, and of those that the next nodes would get."""
+    """Return the sizes of the data nodes' PVCs and of their volume claim template."""
     claims = search.cluster.list_("v1", "PersistentVolumeClaim", search.namespace)
     sets = search.cluster.list_("apps/v1", "StatefulSet", search.namespace)
     there = {c["status"].get("capacity", {}).get("storage") for c in claims if "-es-d-" in c["metadata"]["name"]}
@@ -29,7 +29,7 @@ def _data(count: int, **more: object) -> dict[str, object]:
     return {"name": "d", "count": count, "roles": ["data", "ingest"], **more}
 
 
-def test_roles_and_zones_then_it_grows_and_shrinks_by_draining(search: Search) -> None:
+def test_cluster_with_roles_and_zones_scales_up_and_drains_to_scale_down(search: Search) -> None:
     zoned = {"zones": ["a", "b"], "zonePlacement": "Preferred"}
     search.create(MASTERS, _data(2, **zoned))
     assert search.nodes() == {"find-es-m-0": "m", "find-es-d-a-0": "di", "find-es-d-b-0": "di"}
@@ -49,7 +49,7 @@ def test_roles_and_zones_then_it_grows_and_shrinks_by_draining(search: Search) -
 
 
 @pytest.mark.long
-def test_killed_all_at_once_then_without_a_volume_then_too_small_for_an_index(search: Search) -> None:
+def test_killed_pods_a_lost_volume_and_too_few_nodes_for_an_index(search: Search) -> None:
     search.create({"name": "all", "count": 3})
     uuid = search.uuid()
     with search.written_to():
@@ -82,14 +82,14 @@ def test_killed_all_at_once_then_without_a_volume_then_too_small_for_an_index(se
 
 
 def _lose(search: Search, *pods: str) -> None:
-    """Kill pods, and wait until others have taken their places."""
+    """Kill pods and wait for their replacements."""
     before = {search.pods()[pod]["metadata"]["uid"] for pod in pods}
     search.kill(*pods)
     search.settle(lambda: before.isdisjoint(p["metadata"]["uid"] for p in search.pods().values()))
 
 
 @pytest.mark.long
-def test_an_edit_takes_one_node_at_a_time_and_a_mistake_only_the_first(search: Search) -> None:
+def test_edit_restarts_one_node_at_a_time_and_a_bad_edit_stops_at_the_first(search: Search) -> None:
     search.create({"name": "all", "count": 2})
     fewest = 2
     with search.written_to():
@@ -110,9 +110,9 @@ def test_an_edit_takes_one_node_at_a_time_and_a_mistake_only_the_first(search: S
 
     broken = {**TEMPLATE, "spec": {"containers": [{"name": "elasticsearch", "image": "localhost/no-such-image:1"}]}}
     search.edit({"name": "all", "count": 2, "podTemplate": broken})
-    eventually(lambda: State(len(search.ready()) == 1, str(search.ready())), 180, "the first pod being stuck")
+    eventually(lambda: State(len(search.ready()) == 1, str(search.ready())), 180, "the first pod to be stuck")
     time.sleep(10)
-    assert len(search.ready()) == 1, "the other one is not touched"
+    assert len(search.ready()) == 1, "the other pod must not restart"
 
     search.edit({"name": "all", "count": 2, "podTemplate": TEMPLATE}, config={"no.such.setting": 1})
 
@@ -120,7 +120,7 @@ def test_an_edit_takes_one_node_at_a_time_and_a_mistake_only_the_first(search: S
         condition = search.condition("ElasticsearchStarts")
         return State("unknown setting [no.such.setting]" in condition.get("message", ""), str(condition))
 
-    eventually(shown, 240, "Elasticsearch's own words")
-    assert len(search.ready()) == 1, "the other one is not touched"
+    eventually(shown, 240, "the message must quote the Elasticsearch error")
+    assert len(search.ready()) == 1, "the other pod must not restart"
     search.edit(config={"no.such.setting": None})
     search.settle()

@@ -1,4 +1,4 @@
-"""What a cluster has on request: plugins, secure settings, volumes that grow, several restarts at a time."""
+"""Optional features: plugins, secure settings, volume expansion and parallel restarts."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def uids(search: Search) -> set[str]:
 
 
 def empty_plugin() -> str:
-    """An archive that the installer takes and a node loads, in base64."""
+    """Return a minimal installable plugin archive in base64."""
     jar, archive = io.BytesIO(), io.BytesIO()
     with zipfile.ZipFile(jar, "w") as classes:
         classes.writestr("META-INF/MANIFEST.MF", "Manifest-Version: 1.0\n")
@@ -49,7 +49,7 @@ def empty_plugin() -> str:
     return base64.b64encode(archive.getvalue()).decode()
 
 
-def test_plugins_are_installed_and_one_that_is_not_there_is_named_and_taken_back(search: Search) -> None:
+def test_plugins_are_installed_and_a_missing_one_is_reported_and_reverted(search: Search) -> None:
     put(search, "ConfigMap", "archives", binaryData={"empty.zip": empty_plugin()})
     pod = {
         "initContainers": [{"name": "plugins", "volumeMounts": [{"name": "archives", "mountPath": "/archives"}]}],
@@ -64,7 +64,7 @@ def test_plugins_are_installed_and_one_that_is_not_there_is_named_and_taken_back
     search.settle()
 
 
-def test_nodes_have_the_secure_settings_as_they_are_now(search: Search, bucket: Bucket) -> None:
+def test_nodes_load_the_current_secure_settings(search: Search, bucket: Bucket) -> None:
     keys = (search.cluster.get("v1", "Secret", search.namespace, SECRET) or {})["data"]
     right = {f"s3.client.own.{name}_key": keys[f"{name}-key"] for name in ("access", "secret")}
     place = {"bucket": bucket.name, "endpoint": bucket.destination()["endpoint"], "path_style_access": True}
@@ -79,8 +79,8 @@ def test_nodes_have_the_secure_settings_as_they_are_now(search: Search, bucket: 
     assert search.rest().ask("PUT", "/_snapshot/own", repository, timeout=60)["acknowledged"]
 
 
-def test_a_full_volume_grows_as_far_as_it_may(search: Search) -> None:
-    """No volume fills up here, so the watermark comes down."""
+def test_full_volume_expands_up_to_max_size(search: Search) -> None:
+    """No volume fills up here, so the test lowers the watermark."""
     storage = {"size": "256Mi", "maxSize": "500Mi", "whenDeleted": "Delete"}
     search.create({**ONE, "storage": storage}, config={"cluster.routing.allocation.disk.watermark.low": "0%"})
     says(search, "DisksHaveRoom", "raise storage.maxSize")

@@ -1,6 +1,6 @@
-"""What is measured of real Elasticsearch clusters. `python -m tests.bench.table` puts it on the page.
+"""Benchmarks of real Elasticsearch clusters. `python -m tests.bench.table` publishes the results.
 
-As for etcd, only what load cannot change is asserted.
+Only properties that do not depend on machine load are asserted.
 """
 
 from __future__ import annotations
@@ -34,7 +34,7 @@ TEXT = 75_000  # random bytes, which are 100,000 characters
 EXCLUDED = "cluster.routing.allocation.exclude._name"
 
 LOOKS = 3
-LOOK_SECONDS = 60  # between two looks at a healthy cluster
+LOOK_SECONDS = 60  # between two reconciles of a healthy cluster
 LARGEST = 20_000  # bytes
 
 
@@ -53,7 +53,7 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
         written = len(writer.record.acknowledged) - written
         recovering = seconds_of(recoveries(search) - recovered)
         time.sleep(3)
-    # Leaving the block judged it: it was never red, and no document that was acknowledged is lost.
+    # Leaving the block verified that the cluster was never red and lost no acknowledged document.
     assert watch.fewest_nodes == 2, "one at a time"
     searches = searcher.figures.summary()
     own = sum(away.values()) + recovering
@@ -68,7 +68,7 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
 
 
 def absences(search: Search, begin: Callable[[], None]) -> dict[str, float]:
-    """Seconds from each node's being told to end until another pod is ready in its place."""
+    """Return each node's downtime in seconds, from termination until its replacement is ready."""
     before = {name: pod["metadata"]["uid"] for name, pod in search.pods().items()}
     left: dict[str, float] = {}
     away: dict[str, float] = {}
@@ -90,14 +90,14 @@ def absences(search: Search, begin: Callable[[], None]) -> dict[str, float]:
 
 
 def recoveries(search: Search) -> set[tuple[int, int]]:
-    """When the recovery of each copy of a shard began and ended, in milliseconds, by Elasticsearch's own word."""
+    """Return the start and stop times of each shard recovery in milliseconds, as Elasticsearch reports them."""
     times = "start_time_in_millis", "stop_time_in_millis"
     found = search.rest().ask("GET", f"/_recovery?filter_path={','.join(f'*.shards.{name}' for name in times)}")
     return {(shard[times[0]], shard[times[1]]) for index in found.values() for shard in index["shards"]}
 
 
 def seconds_of(spans: set[tuple[int, int]]) -> float:
-    """For how long any of them went on."""
+    """Return the seconds during which at least one span was active."""
     total = until = 0
     for begin, end in sorted(spans):
         total += max(0, end - max(begin, until))
@@ -107,7 +107,7 @@ def seconds_of(spans: set[tuple[int, int]]) -> float:
 
 @pytest.mark.long
 @pytest.mark.timeout(1500)
-def test_a_shrink_beside_the_same_drain_by_hand(search: Search) -> None:
+def test_scale_down_compared_with_a_manual_drain(search: Search) -> None:
     search.create(ROOMY)
     fill(search)
     search.edit(paused=True)
@@ -130,7 +130,7 @@ def test_a_shrink_beside_the_same_drain_by_hand(search: Search) -> None:
 
 
 def fill(search: Search) -> None:
-    """An index of 1 GB: nothing in it can be compressed, and no shard moves by itself."""
+    """Create an incompressible 1 GB index, with rebalancing disabled."""
     copies = {"number_of_shards": SHARDS, "number_of_replicas": 0, "routing.rebalance.enable": "none"}
     with search.client() as client:
         patient = client.options(request_timeout=120)
@@ -145,13 +145,13 @@ def fill(search: Search) -> None:
 
 
 def places(search: Search, index: str = "") -> set[str]:
-    """The nodes that hold shards; one that moves away is still on the first."""
+    """Return the nodes that hold shards. A relocating shard counts for its source node."""
     rows = search.rest().ask("GET", f"/_cat/shards/{index}?format=json&h=node")
     return {str(row["node"]).partition(" ")[0] for row in rows}
 
 
 def bring(search: Search) -> None:
-    """All of the large index onto the node that is to go."""
+    """Move the whole large index to the node that will be removed."""
     rest, name = search.rest(), "index.routing.allocation.require._name"
     rest.ask("PUT", f"/{LARGE}/_settings", {name: LEAVING})
     eventually(lambda: State(places(search, LARGE) == {LEAVING}, f"{places(search, LARGE)}"), SETTLED_WITHIN)
@@ -159,12 +159,12 @@ def bring(search: Search) -> None:
 
 
 def exclude(search: Search, node: str | None) -> None:
-    """What a person does who has no operator."""
+    """Exclude a node from allocation manually."""
     search.rest().ask("PUT", "/_cluster/settings", {"persistent": {EXCLUDED: node}})
 
 
 def until_empty(search: Search, begin: Callable[[], None]) -> float:
-    """Seconds until no shard is on the node that is to go."""
+    """Return the seconds until the node that will be removed holds no shard."""
     began = time.monotonic()
     begin()
     eventually(lambda: State(LEAVING not in places(search), f"shards are on {places(search)}"), SETTLED_WITHIN)
@@ -172,11 +172,11 @@ def until_empty(search: Search, begin: Callable[[], None]) -> float:
 
 
 @pytest.mark.long
-def test_what_a_healthy_cluster_is_asked(search: Search) -> None:
+def test_requests_to_a_healthy_cluster(search: Search) -> None:
     search.create(ALL)
     first = answers(search)
     eventually(lambda: State(answers(search) != first, "nobody asks"), 2 * LOOK_SECONDS, "a look")
-    time.sleep(LOOK_SECONDS / 6)  # until that look is over
+    time.sleep(LOOK_SECONDS / 6)  # until that reconcile has finished
     count, size = answers(search)
     time.sleep(LOOKS * LOOK_SECONDS)
     later, larger = answers(search)
@@ -191,7 +191,7 @@ def test_what_a_healthy_cluster_is_asked(search: Search) -> None:
 
 
 def answers(search: Search) -> tuple[Counter[str], Counter[str]]:
-    """How many answers each path has given, and their bytes, as the nodes count them; but for this question."""
+    """Return the response count and bytes per path, as the nodes report them, excluding this request."""
     nodes = search.rest().ask("GET", "/_nodes/stats/http?filter_path=nodes.*.http.routes")["nodes"]
     count: Counter[str] = Counter()
     size: Counter[str] = Counter()

@@ -1,4 +1,4 @@
-"""OpenSearch as real nodes take it: created, grown, snapshotted, upgraded to another major, shrunk."""
+"""A real OpenSearch cluster: creation, scale-up, snapshot, major upgrade and scale-down."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ ALL = "all"
 
 @pytest.mark.long
 @pytest.mark.timeout(1200)
-def test_its_life_while_a_client_indexes(search: Search, bucket: Bucket, kubeconfig: str) -> None:
+def test_lifecycle_while_a_client_indexes(search: Search, bucket: Bucket, kubeconfig: str) -> None:
     make_images(kubeconfig, *(f"opensearch-{version}" for version in (BEFORE, NEWEST)))
     nightly = {"name": "nightly", "schedule": "0 3 1 1 *", "destination": bucket.destination()}
     search.create({"name": ALL, "count": 2}, distribution="opensearch", version=BEFORE, snapshots=[nightly])

@@ -1,4 +1,4 @@
-"""Encryption and passwords with real nodes: who is let in, and what clients notice while either changes."""
+"""TLS and passwords on real nodes: access control, and the effect of rotation on clients."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import KIND, V1, Search
 from tests.e2e.installed import Installed
 
-SPREADS_WITHIN = 60  # seconds for all nodes to follow a change; left to their kubelets they take 90
+SPREADS_WITHIN = 60  # seconds for all nodes to load a change; the kubelet's periodic sync alone takes 90
 ODD = "a\"b'c\n$x"
 
 
@@ -36,12 +36,12 @@ def held(search: Search, name: str, key: str) -> bytes:
 
 
 def shown(search: Search) -> str:
-    """Fingerprint of the certificate that clients see."""
+    """Return the fingerprint of the certificate that clients see."""
     return parse_certificate(ssl.get_server_certificate((search.address(), 9200)).encode()).fingerprint
 
 
 def asks(search: Search, user: str, password: str, path: str = "/_cluster/health") -> str:
-    """What becomes of a request: let in, not known, not allowed."""
+    """Return the outcome of a request: accepted, unauthenticated or forbidden."""
     me = search.login()
     assert me is not None
     with OfficialClient(f"https://{search.address()}:9200", max_retries=0, **me.options(user, password)) as client:
@@ -64,7 +64,7 @@ def trusted(search: Search) -> set[str]:
     return {fact.key_id for fact in parse_chain(held(search, "find-es-http-tls", "ca.crt"))}
 
 
-def test_passwords_certificates_and_their_authority_change_and_no_request_fails(search: Search) -> None:
+def test_no_request_fails_while_passwords_certificates_and_the_ca_rotate(search: Search) -> None:
     put(search, "app", password=ODD)
     role = {"name": "app", "cluster": ["monitor"], "indices": [{"names": ["app-*"], "privileges": ["read", "write"]}]}
     user = {"name": "app", "passwordSecret": {"name": "app"}, "roles": ["app"]}
@@ -86,7 +86,7 @@ def test_passwords_certificates_and_their_authority_change_and_no_request_fails(
         becomes(lambda: len(trusted(search)) == 2, "authority")
     assert load.result["failed_and_retried"] == 0, load.result
 
-    with search.written_to("later") as load:  # by a client that trusts both, as all do after a day
+    with search.written_to("later") as load:  # the client trusts both CAs, as all clients do after a day
         note(search, drop_former_authority="once")
         becomes(lambda: old not in trusted(search), "trust in the new one alone")
         search.settle()
@@ -100,7 +100,7 @@ def test_passwords_certificates_and_their_authority_change_and_no_request_fails(
 
 
 def expire(search: Search, name: str) -> str:
-    """Leave a Secret as time would: the same certificate by the same authority, but over. Returns its fingerprint."""
+    """Replace a Secret's certificate with an expired copy from the same CA, and return its fingerprint."""
     authority = KeyPair(held(search, "find-es-ca", "tls.crt"), held(search, "find-es-ca", "tls.key"))
     good = parse_certificate(held(search, name, "tls.crt"))
     subject = Subject(common_name=good.common_name, names=good.names, server=True, client=True)
@@ -120,10 +120,10 @@ def expire(search: Search, name: str) -> str:
 
 
 @pytest.mark.long
-def test_certificates_that_expired_while_the_operator_was_away_are_renewed(
+def test_certificates_that_expired_while_the_operator_was_down_are_renewed(
     search: Search, operators: tuple[Installation, ...]
 ) -> None:
-    """It can ask no node, and the one that has restarted meanwhile is let in by no other."""
+    """The operator cannot reach any node, and a node that restarted meanwhile cannot rejoin."""
     search.create({"name": "all", "count": 2})
     search.rest().ask("PUT", "/kept/_doc/1", {"kept": True}, timeout=120)
     search.settle()

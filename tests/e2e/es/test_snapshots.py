@@ -1,4 +1,4 @@
-"""Snapshots of a real cluster into a real S3 server: wrong keys mended without a restart, and a second cluster."""
+"""Snapshots of a real cluster to a real S3 server: credential changes, restores and drills."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def counts(search: Search) -> dict[str, int]:
 
 
 def await_reason(search: Search, reason: str) -> str:
-    """Wait for a reason of the condition about snapshots; returns its message."""
+    """Wait until SnapshotsSucceed has this reason, and return its message."""
 
     def state() -> State:
         found = search.condition("SnapshotsSucceed")
@@ -51,7 +51,7 @@ def await_phase(search: Search, kind: str, name: str, phase: str) -> dict[str, A
     return dict(found["status"])
 
 
-def test_wrong_keys_are_mended_without_a_restart_and_a_second_cluster_is_born_from_a_snapshot(
+def test_wrong_keys_are_fixed_without_a_restart_and_a_snapshot_seeds_a_second_cluster(
     search: Search, bucket: Bucket
 ) -> None:
     bucket.give_access(search.cluster, search.namespace, secret_key="wrong")
@@ -67,7 +67,7 @@ def test_wrong_keys_are_mended_without_a_restart_and_a_second_cluster_is_born_fr
     with search.client() as client:
         (repository,) = client.snapshot.get_repository().values()
     assert repository["settings"]["base_path"].startswith(f"{search.namespace}/{search.name}/")
-    assert "secret_key" not in str(repository), "keys are in the keystore, and nowhere else"
+    assert "secret_key" not in str(repository), "the keys must be only in the keystore"
 
     wish = {"clusterName": search.name, "indices": ["books", "films"]}
     search.apply("ElasticsearchSnapshot", "one", wish)
@@ -83,7 +83,7 @@ def test_wrong_keys_are_mended_without_a_restart_and_a_second_cluster_is_born_fr
 
 
 @pytest.mark.long
-def test_a_drill_proves_a_snapshot_and_finds_one_that_is_damaged(search: Search, bucket: Bucket) -> None:
+def test_drill_verifies_a_snapshot_and_detects_a_damaged_one(search: Search, bucket: Bucket) -> None:
     schedule = {"name": "often", "schedule": "@every 1m", "drill": "@every 1m", "destination": bucket.destination()}
     search.create(ALL)
     index_documents(search)
@@ -100,7 +100,7 @@ def test_a_drill_proves_a_snapshot_and_finds_one_that_is_damaged(search: Search,
     assert drill_says("False") == "Restored"
     assert search.read()["status"]["drill"]["key"].endswith("-often")
     for key in bucket.objects(f"{search.namespace}/{search.name}/"):
-        if "/__" in key:  # files of shards; all snapshots share them
+        if "/__" in key:  # shard files, which all snapshots share
             bucket.damage(key)
     assert drill_says("True") == "RestoreIncomplete"
-    assert search.answers()[0] != "red", "the cluster itself is not touched"
+    assert search.answers()[0] != "red", "the drill must not affect the cluster"

@@ -1,4 +1,4 @@
-"""Elasticsearch's ladder from 6.8 to 9.2, as real nodes take it, while a client indexes and health is watched."""
+"""The upgrade path from 6.8 to 9.2 on real nodes, while a client indexes and health is monitored."""
 
 from __future__ import annotations
 
@@ -19,31 +19,29 @@ def images(kubeconfig: str, *versions: str) -> None:
 
 
 def versions(search: Search) -> set[str]:
-    """What the nodes themselves say that they run."""
+    """Return the versions that the nodes report."""
     return {row["version"] for row in search.rest().ask("GET", "/_cat/nodes?format=json&h=version")}
 
 
 def held(search: Search, reason: str) -> str:
-    """Wait until the version is held back for this reason; what the condition says."""
+    """Wait until the upgrade is blocked for this reason, and return the condition's message."""
 
     def so() -> State:
         condition = search.condition("VersionAsAsked")
         return State(condition.get("reason") == reason, str(condition))
 
-    eventually(so, 120, f"an upgrade that waits: {reason}")
+    eventually(so, 120, f"the upgrade to be blocked with {reason}")
     return str(search.condition("VersionAsAsked")["message"])
 
 
 def snapshots(search: Search) -> list[dict[str, Any]]:
-    """All that its repositories hold."""
+    """Return the snapshots in all repositories."""
     rest = search.rest()
     found = [rest.ask("GET", f"/_snapshot/{name}/_all", timeout=60) for name in rest.ask("GET", "/_snapshot")]
     return [taken for one in found for taken in one["snapshots"]]
 
 
-def test_another_major_with_tls_and_users_after_a_snapshot_of_the_present_one(
-    search: Search, bucket: Bucket, kubeconfig: str
-) -> None:
+def test_major_upgrade_with_tls_and_users_follows_a_snapshot(search: Search, bucket: Bucket, kubeconfig: str) -> None:
     images(kubeconfig, *LADDER[1:3])
     nightly = {"name": "nightly", "schedule": "0 3 1 1 *", "destination": bucket.destination()}
     search.create({"name": "all", "count": 2}, version=LADDER[1], snapshots=[nightly])
@@ -59,7 +57,7 @@ def test_another_major_with_tls_and_users_after_a_snapshot_of_the_present_one(
 
 @pytest.mark.long
 @pytest.mark.timeout(1500)  # twelve nodes start one after the other
-def test_the_whole_ladder_while_a_client_indexes(search: Search, kubeconfig: str) -> None:
+def test_full_upgrade_path_while_a_client_indexes(search: Search, kubeconfig: str) -> None:
     images(kubeconfig, *LADDER)
     first, second, third, last = LADDER
     search.create({"name": "all", "count": 3}, version=first)
@@ -89,8 +87,8 @@ def test_the_whole_ladder_while_a_client_indexes(search: Search, kubeconfig: str
 
 
 @pytest.mark.long
-def test_the_only_master_of_6_elects_itself_as_7(search: Search, kubeconfig: str) -> None:
-    """It starts over its data with nobody to remember who had a vote. Without TLS, as most of its age are."""
+def test_single_master_elects_itself_after_the_upgrade_from_6_to_7(search: Search, kubeconfig: str) -> None:
+    """No other node remembers the voting configuration. TLS is off, as in most 6.x clusters."""
     images(kubeconfig, *LADDER[:2])
     search.create({"name": "all", "count": 1}, version=LADDER[0], tls={"mode": "Off"})
     uuid, rest = search.uuid(), search.rest()

@@ -1,4 +1,4 @@
-"""Real etcd clusters on a real node, and clients that write, read and watch throughout."""
+"""Fixtures for real etcd clusters, and for clients that write, read and watch continuously."""
 
 from __future__ import annotations
 
@@ -19,11 +19,11 @@ from tests.support.operator_process import OutsideOperator
 
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
 CLIENT_PORT = 2379
-SETTLED_WITHIN = 420  # seconds: the scheduler looks again at a pod that it gave up after 300
+SETTLED_WITHIN = 420  # seconds: the scheduler retries an unschedulable pod after 300
 
 
 class Etcd:
-    """One cluster, from its resource to its keys."""
+    """One etcd cluster: its resource, pods and keys."""
 
     def __init__(self, cluster: Cluster, namespace: str, api_version: str = V1) -> None:
         self.cluster = cluster
@@ -33,10 +33,10 @@ class Etcd:
         self.name = "db"
 
     def create(self, **spec: Any) -> None:
-        """Create it and wait until it is as wanted."""
+        """Create the cluster and wait until it has settled."""
         metadata = {"name": self.name}
         if self.api_version == V1:
-            spec.setdefault("tls", {"mode": "Off"})  # test_tls.py is about TLS
+            spec.setdefault("tls", {"mode": "Off"})  # test_tls.py covers TLS
         manifest = {"apiVersion": self.api_version, "kind": self.kind, "metadata": metadata, "spec": spec}
         self.cluster.apply(manifest, self.namespace)
         self.settle(spec["size"])
@@ -54,7 +54,7 @@ class Etcd:
         return next((c for c in conditions if c["type"] == type_), {})
 
     def settle(self, size: int, also: Callable[[], bool] = lambda: True) -> None:
-        """Wait until the operator says of the present resource that all is as wanted."""
+        """Wait until the status reports the desired state for the current generation."""
 
         def settled() -> State:
             found = self.read()
@@ -68,7 +68,7 @@ class Etcd:
         eventually(settled, SETTLED_WITHIN, f"{self.name} with {size} members")
 
     def member_ids(self) -> dict[str, str]:
-        """The member behind each pod, as the operator wrote it down."""
+        """Return each pod's member ID, as recorded by the operator."""
         found = self.cluster.get("v1", "ConfigMap", self.namespace, f"{self.name}-members")
         assert found is not None
         return {line.split()[0]: line.split()[1] for line in found["data"]["members"].splitlines()}
@@ -78,11 +78,11 @@ class Etcd:
         return {p["metadata"]["name"]: p for p in found}
 
     def ready(self) -> int:
-        """How many of its pods are."""
+        """Return the number of ready pods."""
         return sum(map(pod_is_ready, self.pods().values()))
 
     def kill(self, *pods: str) -> None:
-        """As when a node is reset: no time to say goodbye."""
+        """Kill pods without a graceful shutdown, as a node reset does."""
         for pod in pods:
             path = self.cluster.path("v1", "Pod", self.namespace, pod)
             self.cluster.request("DELETE", path, {"gracePeriodSeconds": 0})
@@ -97,44 +97,44 @@ class Etcd:
         return str(service["spec"]["clusterIP"])
 
     def dial(self, secret: str = "") -> Dial:
-        """As the cluster's users dial it: through the Service, over TLS where a Secret is named."""
+        """Return connection settings for the client Service, with TLS if a Secret is named."""
         target = f"{self.address()}:{CLIENT_PORT}"
         return tls_dial(self.cluster, self.namespace, self.name, target, secret) if secret else Dial((target,))
 
     @contextmanager
     def clients(self, mix: Mix | None = None, secret: str = "") -> Iterator[Load]:
-        """Clients write, read and watch all the time. At the end, every promise that etcd makes them must be kept.
+        """Write, read and watch during the block, then check etcd's consistency guarantees.
 
-        What it was like for them is in `load.figures`, afterwards too. For a cluster with TLS, `secret` names the one
-        with their certificate.
+        The yielded load keeps the client metrics after the block. For a cluster with TLS, `secret` names the Secret
+        with the client certificate.
         """
         with Load(self.dial(secret), mix) as load:
             yield load
 
     @contextmanager
     def written_to(self) -> Iterator[Load]:
-        """As `clients`; the name of older tests."""
+        """Run `clients` with its defaults."""
         with self.clients() as load:
             yield load
 
 
 class Outside:
-    """The operator beside the cluster, with the same interface."""
+    """Runs the operator as a local process, with the interface of `Installed`."""
 
     def __init__(self, operator: OutsideOperator) -> None:
         self._operator = operator
 
     def take_away(self) -> None:
-        """End it."""
+        """Stop the operator."""
         self._operator.stop()
 
     def bring_back(self) -> None:
-        """Start it, and wait until it is ready."""
+        """Start the operator and wait until it is ready."""
         self._operator.start()
         self._operator.wait()
 
     def kill(self) -> None:
-        """End it without a word of warning, and start it again."""
+        """Kill the operator without a graceful shutdown, and start it again."""
         self._operator.stop(abruptly=True)
         self._operator.start()
 
@@ -143,7 +143,7 @@ class Outside:
 def operator(
     cluster: Cluster, operators: tuple[Installation, ...], namespace: str, kubeconfig: str
 ) -> Iterator[Installed | Outside]:
-    """The etcd operator, at work; back again after a test that took it away."""
+    """The running etcd operator. It is restarted after a test that stopped it."""
     if operators:
         installed = Installed(next(o for o in operators if o.deployment == "etcd-operator"), cluster)
         yield installed

@@ -1,4 +1,4 @@
-"""A few keys, written and read through the Service by a client that gives no promises to anybody."""
+"""Simple clients that write and read keys through the Service, without consistency checks."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ TRIES_FOR = 60.0  # seconds
 
 
 class Keys:
-    """Blocking calls, tried again while the cluster does not serve."""
+    """A blocking client that retries while the cluster is unavailable."""
 
     def __init__(self, target: str, credentials: Any = None, options: Any = ()) -> None:
         if credentials is None:
@@ -24,7 +24,7 @@ class Keys:
         self._kv = rpc.KVStub(self._channel)
 
     def put(self, key: str, value: str) -> int:
-        """Returns the revision."""
+        """Write a key and return the revision."""
         request = rpc.PutRequest(key=key.encode(), value=value.encode())
         return int(self._try(lambda: self._kv.Put(request, timeout=2)).header.revision)
 
@@ -47,14 +47,14 @@ class Keys:
 
 
 class Busy(threading.Thread):
-    """Writes all the time, over one connection that it never gives up; knows when each write was acknowledged."""
+    """Writes continuously over one connection and records when each write was acknowledged."""
 
     def __init__(self, target: str) -> None:
         super().__init__(daemon=True)
         self._keys = Keys(target)
         self._over = threading.Event()
         self.acknowledged: list[float] = []
-        """Moments (monotonic)."""
+        """Monotonic timestamps."""
 
     def __enter__(self) -> Busy:
         self.start()
@@ -72,5 +72,5 @@ class Busy(threading.Thread):
             self._over.wait(0.1)
 
     def longest_gap(self) -> float:
-        """Seconds."""
+        """Return the longest time between acknowledged writes, in seconds."""
         return max(b - a for a, b in zip(self.acknowledged, self.acknowledged[1:], strict=False))

@@ -1,4 +1,4 @@
-"""Single members, asked and spoiled from outside: what an administrator would do with etcdctl, and what a disk does."""
+"""Query and damage individual members, as etcdctl or a failing disk would."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SPOILER = "docker.io/library/busybox:1.36"
 
 
 def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
-    """Ask the member in a pod."""
+    """Send a request to the member in a pod."""
 
     async def asked() -> X:
         async with session(etcd.pods()[pod]["status"]["podIP"], CLIENT_PORT) as member:
@@ -30,18 +30,18 @@ def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
 
 
 def status(etcd: Etcd, pod: str) -> MemberStatus:
-    """What the member in a pod says of itself."""
+    """Return the status that the member in a pod reports."""
     return ask(etcd, pod, lambda member: member.status())
 
 
 def leader(etcd: Etcd) -> str:
-    """The pod of the leader."""
+    """Return the leader's pod."""
     said = {pod: status(etcd, pod) for pod in etcd.pods()}
     return next(pod for pod, s in said.items() if s.member_id == s.leader_id)
 
 
 def put(etcd: Etcd, *pairs: tuple[bytes, bytes]) -> None:
-    """Write through the Service. Raises AioRpcError where etcd says no."""
+    """Write through the Service. Raises AioRpcError if etcd rejects the write."""
 
     async def written() -> None:
         connection = Connection(f"{etcd.address()}:{CLIENT_PORT}", Dial(()))
@@ -55,14 +55,17 @@ def put(etcd: Etcd, *pairs: tuple[bytes, bytes]) -> None:
 
 
 def compact(etcd: Etcd) -> None:
-    """Forget all history."""
+    """Compact all history."""
     any_pod = next(iter(etcd.pods()))
     revision = status(etcd, any_pod).revision
     ask(etcd, any_pod, lambda member: member.compact(revision))
 
 
 def add_stranger(etcd: Etcd, url: str) -> int:
-    """As `etcdctl member add` does; returns its ID. etcd refuses until all were connected for a while."""
+    """Add a member like `etcdctl member add`, and return its ID.
+
+    etcd rejects this until all members have been connected for a while.
+    """
     pod, ids = leader(etcd), list[int]()
 
     def added() -> State:
@@ -77,7 +80,10 @@ def add_stranger(etcd: Etcd, url: str) -> int:
 
 
 def remove(etcd: Etcd, pod: str) -> None:
-    """As `etcdctl member remove` does, with the member in a pod. etcd refuses until all were connected for a while."""
+    """Remove the member in a pod like `etcdctl member remove`.
+
+    etcd rejects this until all members have been connected for a while.
+    """
     id_, through = status(etcd, pod).member_id, next(p for p in etcd.pods() if p != pod)
 
     def removed() -> State:
@@ -91,13 +97,13 @@ def remove(etcd: Etcd, pod: str) -> None:
 
 
 def spoil(etcd: Etcd, pod: str) -> None:
-    """Overwrite the pages of a member's database, all but the first two."""
+    """Overwrite all but the first two pages of a member's database."""
     pages = "$(($(stat -c %s $f) / 4096 - 2))"
     _run_beside(etcd, pod, f"dd if=/dev/urandom of=$f bs=4096 seek=2 count={pages} conv=notrunc")
 
 
 def flip(etcd: Etcd, pod: str, word: str) -> None:
-    """Change the last letter of a word in a member's database to a B, wherever it stands: nothing notices at once."""
+    """Corrupt a member's database silently: change the last letter of every occurrence of a word to B."""
     find = f"""{{o = $1; sub(/^ *[0-9]+ /, ""); i = index($0, "{word}"); if (i) print o + i + {len(word) - 2}}}"""
     each = "printf B | dd of=$f bs=1 seek=$o conv=notrunc; n=$((n + 1))"
     script = f"n=0; for o in $(strings -t d $f | awk '{find}'); do {each}; done; test $n -gt 0"
@@ -105,7 +111,7 @@ def flip(etcd: Etcd, pod: str, word: str) -> None:
 
 
 def _run_beside(etcd: Etcd, pod: str, script: str) -> None:
-    """Run a script in a pod that mounts a member's volume too; $f is the member's database."""
+    """Run a script in a second pod that mounts a member's volume. $f is the member's database."""
     script = f"f=/spoiled/data/member/snap/db; {script}"
     name = f"spoil-{pod}"
     container: dict[str, Any] = {

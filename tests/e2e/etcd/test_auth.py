@@ -1,4 +1,4 @@
-"""Users and roles: who may do what, passwords from Secrets, and what happens when either changes."""
+"""Users, roles and passwords from Secrets, and changes to them."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from tests.e2e.etcd.conftest import Etcd
 from tests.e2e.etcd.test_tls import read
 
 FIRST, SECOND = "open-sesame-1", "open-sesame-2"
-PATIENCE = 30  # seconds: a password is hashed on purpose slowly, and a busy machine is slower still
+PATIENCE = 30  # seconds: password hashing is deliberately slow, more so on a busy machine
 
 
 def put_password(etcd: Etcd, name: str, password: str) -> None:
@@ -26,7 +26,7 @@ def put_password(etcd: Etcd, name: str, password: str) -> None:
 
 
 class User:
-    """Somebody who connects, with a certificate of the cluster's authority that says nothing to etcd."""
+    """A client whose certificate is signed by the cluster's CA but names no etcd user."""
 
     def __init__(self, etcd: Etcd, common_name: str = "") -> None:
         own = read(etcd, "db-client-tls")
@@ -57,12 +57,12 @@ class User:
         return True
 
     def users(self) -> list[str]:
-        """Who there is."""
+        """Return the user names."""
         stub = rpc_pb2_grpc.AuthStub(self._channel)
         return sorted(stub.UserList(rpc.AuthUserListRequest(), timeout=5, metadata=self._token).users)
 
     def put(self, key: str) -> str:
-        """Empty where it was allowed, else etcd's word."""
+        """Write a key. Return etcd's error, or an empty string on success."""
         try:
             self._kv.Put(rpc.PutRequest(key=key.encode(), value=b"x"), timeout=5, metadata=self._token)
         except grpc.RpcError as error:
@@ -71,7 +71,7 @@ class User:
 
 
 def settled(etcd: Etcd) -> None:
-    """Users and roles are as the present resource says."""
+    """Wait until users and roles match the current spec."""
 
     def said() -> State:
         found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-auth")
@@ -81,7 +81,7 @@ def settled(etcd: Etcd) -> None:
     etcd.settle(3)
 
 
-def test_users_roles_and_passwords_are_as_the_resource_says(etcd: Etcd) -> None:
+def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
     put_password(etcd, "app", FIRST)
     role = {"name": "app", "permissions": [{"key": "/app/", "prefix": True}]}
     auth = {
@@ -92,7 +92,7 @@ def test_users_roles_and_passwords_are_as_the_resource_says(etcd: Etcd) -> None:
     settled(etcd)
 
     with User(etcd) as app:
-        assert app.put("/app/x"), "nobody may do anything without a name"
+        assert app.put("/app/x"), "anonymous requests must be denied"
         assert not app.log_in("app", "wrong")
         assert app.log_in("app", FIRST)
         assert app.put("/app/x") == ""
@@ -123,7 +123,7 @@ def test_users_roles_and_passwords_are_as_the_resource_says(etcd: Etcd) -> None:
             return State(said[0] == "" and "permission denied" in said[1] and said[2] == ["app", "root"], str(said))
 
     eventually(followed, 60)
-    with etcd.clients(secret="db-client-tls"):  # members come and go as ever
+    with etcd.clients(secret="db-client-tls"):  # membership changes still work
         etcd.edit(size=5)
         etcd.settle(5)
         etcd.edit(size=3)
@@ -143,7 +143,7 @@ def test_users_roles_and_passwords_are_as_the_resource_says(etcd: Etcd) -> None:
     assert SECOND not in told
 
 
-def test_without_tls_users_and_roles_are_refused(etcd: Etcd) -> None:
+def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:
     spec = {"size": 1, "version": "3.6.16", "tls": {"mode": "Off"}, "auth": {}}
     etcd.cluster.apply(
         {"apiVersion": etcd.api_version, "kind": etcd.kind, "metadata": {"name": "db"}, "spec": spec}, etcd.namespace

@@ -1,6 +1,6 @@
-"""The end-to-end cases of coreos/etcd-operator, on its own resource type: what its users relied on goes on.
+"""The end-to-end scenarios of coreos/etcd-operator, run against its legacy API.
 
-Its other cases stand elsewhere: TLS in test_tls.py, backup and restore in test_snapshots.py and test_restore.py.
+TLS is covered in test_tls.py, and backup and restore in test_snapshots.py and test_restore.py.
 """
 
 from __future__ import annotations
@@ -46,7 +46,7 @@ def test_members_in_status(etcd_of_2018: Etcd) -> None:
     etcd = etcd_of_2018
     etcd.create(size=3, version=NEW, pod=VOLUMES)
     assert etcd.read()["status"]["members"] == {"ready": ["db-0", "db-1", "db-2"], "unready": []}
-    etcd.edit(paused=True)  # so that it stays as it is for long enough to be seen
+    etcd.edit(paused=True)  # keeps the state stable long enough to observe
     etcd.lose_volume("db-2")
 
     def told() -> State:
@@ -115,7 +115,7 @@ def test_persistent_volumes(etcd_of_2018: Etcd) -> None:
 
 
 def test_operator_restart(etcd_of_2018: Etcd, operator: Installed | Outside) -> None:
-    """In the middle of a resize, and again while a member is gone that it has not seen go."""
+    """Restart during a resize, and again after a member was lost while the operator was down."""
     etcd = etcd_of_2018
     etcd.create(size=3, version=NEW)
     first = etcd.member_ids()
@@ -132,7 +132,7 @@ def test_operator_restart(etcd_of_2018: Etcd, operator: Installed | Outside) -> 
 
 
 def recorded(etcd: Etcd) -> list[dict[str, Any]]:
-    """The objects that release 0.1.0 made, for the resource that is there now."""
+    """Return the objects that release 0.1.0 created, adapted to the current resource."""
     found = {"UID": etcd.read()["metadata"]["uid"], "NAMESPACE": etcd.namespace}
     text = Template(RECORDED.read_text().replace("$(", "$$(")).substitute(found)
     return [*yaml.safe_load_all(text)]

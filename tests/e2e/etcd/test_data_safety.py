@@ -13,7 +13,7 @@ BINDING_SECONDS = 40  # 0.1.0 starts its restore after about 20
 
 
 def exported(found):
-    """An object as a backup tool creates it again: without UID, owners and status."""
+    """Return an object as a backup tool recreates it: without UID, owners and status."""
     metadata = {key: found["metadata"].get(key, {}) for key in ("name", "labels", "annotations")}
     return {"apiVersion": found["apiVersion"], "kind": found["kind"], "metadata": metadata, "spec": found["spec"]}
 
@@ -72,7 +72,7 @@ def test_imported_restore_does_not_run_again(etcd, bucket):
     assert pod_uids(etcd) == pods
 
 
-def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator):
+def test_recreated_pvc_that_binds_slowly_keeps_its_data(etcd, bucket, operator):
     cluster, namespace = etcd.cluster, etcd.namespace
     etcd.create(
         size=1, version=VERSION, storage=STORAGE, snapshots=schedules(bucket), recovery={"quorumLoss": "Rebuild"}
@@ -90,7 +90,7 @@ def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator
         delete(etcd, "v1", CLAIM, "data-db-0")
         cluster.apply(claim, namespace)
         operator.bring_back()
-        time.sleep(BINDING_SECONDS)  # the claim stays Pending while the volume refers to the previous one
+        time.sleep(BINDING_SECONDS)  # the PVC stays Pending while the volume refers to the previous one
         while_pending = etcd.read()["status"]
         release_volume()
         etcd.settle(1)
@@ -100,7 +100,7 @@ def test_recreated_claim_that_binds_slowly_keeps_its_data(etcd, bucket, operator
     assert (conditions["Available"], conditions["Degraded"], conditions.get("DataLost")) == ("False", "True", None)
 
 
-def test_pod_with_the_last_copy_on_a_terminating_claim_is_not_restarted(etcd):
+def test_pod_with_the_last_copy_on_a_terminating_pvc_is_not_restarted(etcd):
     etcd.create(size=1, version=VERSION, storage=STORAGE)
     keys = keys_of(etcd)
     keys.put("key", "only copy")

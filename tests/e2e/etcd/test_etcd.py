@@ -1,4 +1,4 @@
-"""What an administrator does to an etcd cluster, and what befalls one, while a client writes."""
+"""Scaling and failures of an etcd cluster while a client writes."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ OLD, NEW = "3.5.35", "3.6.16"
 STORAGE = {"size": "256Mi"}
 
 
-def test_it_grows_and_shrinks_under_load(etcd: Etcd) -> None:
+def test_cluster_scales_up_and_down_under_load(etcd: Etcd) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     first = etcd.member_ids()
     with etcd.written_to():
@@ -39,7 +39,7 @@ def test_all_pods_killed_at_once_lose_nothing(etcd: Etcd) -> None:
     assert etcd.member_ids() == first
 
 
-def test_a_lost_volume_is_replaced_by_a_new_member(etcd: Etcd) -> None:
+def test_member_with_a_lost_volume_is_replaced(etcd: Etcd) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     first = etcd.member_ids()
     with etcd.written_to():
@@ -49,7 +49,7 @@ def test_a_lost_volume_is_replaced_by_a_new_member(etcd: Etcd) -> None:
     assert (now["db-0"], now["db-2"]) == (first["db-0"], first["db-2"])
 
 
-def test_paused_it_is_left_alone(etcd: Etcd) -> None:
+def test_paused_cluster_is_not_changed(etcd: Etcd) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     first = etcd.member_ids()
     etcd.edit(paused=True)
@@ -58,12 +58,12 @@ def test_paused_it_is_left_alone(etcd: Etcd) -> None:
     time.sleep(15)
     assert etcd.member_ids() == first
     statuses = etcd.pods()["db-2"]["status"].get("containerStatuses", [])
-    assert not any(s["ready"] for s in statuses), "it came back under an ID that it knows nothing of"
+    assert not any(s["ready"] for s in statuses), "the member restarted empty under its old ID"
     etcd.edit(paused=False)
     etcd.settle(3, lambda: etcd.member_ids().get("db-2") not in (None, first["db-2"]))
 
 
-def test_the_cluster_of_2017_replaces_a_deleted_pod_by_a_new_member(etcd_of_2017: Etcd) -> None:
+def test_legacy_cluster_replaces_a_deleted_pod_with_a_new_member(etcd_of_2017: Etcd) -> None:
     etcd = etcd_of_2017
     etcd.create(size=3, version=OLD)
     first = etcd.member_ids()
@@ -73,7 +73,7 @@ def test_the_cluster_of_2017_replaces_a_deleted_pod_by_a_new_member(etcd_of_2017
     assert etcd.read()["status"]["members"]["ready"] == ["db-0", "db-1", "db-2"]
 
 
-def test_when_all_data_in_empty_dirs_is_gone_a_person_is_told_and_nothing_is_formed_anew(etcd_of_2017: Etcd) -> None:
+def test_loss_of_all_empty_dir_data_is_reported_and_no_new_cluster_forms(etcd_of_2017: Etcd) -> None:
     etcd = etcd_of_2017
     etcd.create(size=3, version=OLD)
     first = etcd.member_ids()
@@ -89,7 +89,7 @@ def test_when_all_data_in_empty_dirs_is_gone_a_person_is_told_and_nothing_is_for
     assert etcd.condition("Available")["status"] == "False"
 
 
-def test_without_the_operator_the_cluster_runs_on(etcd: Etcd, operator: Installed | Outside) -> None:
+def test_cluster_keeps_running_without_the_operator(etcd: Etcd, operator: Installed | Outside) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     operator.take_away()
     with etcd.written_to():
@@ -104,4 +104,4 @@ def test_without_the_operator_the_cluster_runs_on(etcd: Etcd, operator: Installe
 
         eventually(back, 120)
     etcd.cluster.delete(etcd.api_version, etcd.kind, etcd.namespace, etcd.name)
-    eventually(lambda: State(not etcd.pods(), f"{[*etcd.pods()]} are there"), 120)
+    eventually(lambda: State(not etcd.pods(), f"remaining pods: {[*etcd.pods()]}"), 120)

@@ -1,6 +1,6 @@
-"""What is measured on a real node. `python -m tests.bench.table` puts it on the page, beside what it is to be.
+"""Benchmarks of real etcd clusters. `python -m tests.bench.table` publishes the results next to their targets.
 
-Only what load cannot change is asserted: a machine that is busy with something else is slow, and nothing is wrong.
+Only properties that do not depend on machine load are asserted.
 """
 
 from __future__ import annotations
@@ -25,20 +25,21 @@ STORAGE = {"size": "256Mi"}
 ROUNDS = 3
 READY_WITHIN = 120  # seconds
 FAILED = 0.001
-"""Of all requests, after their retry: none on a machine at leisure, and the page says how many there were; on one that
-is busy with something else a retry may come too late."""
+"""The share of requests that may fail after a retry. None fail on an idle machine, but on a busy one a retry may come
+too late. The benchmarks page reports the actual number.
+"""
 BUSY = Mix(writes_per_second=200, writers=8)
 
 
 @contextmanager
 def measured(etcd: Etcd, name: str) -> Iterator[Load]:
-    """Clients at work at full rate, and their figures kept under a name."""
+    """Run clients at full rate, and record their metrics under a name."""
     began = time.monotonic()
     with etcd.clients(BUSY) as load:
         began = time.monotonic()
         yield load
         took = time.monotonic() - began
-    # Leaving the block judged them: an acknowledged write that is lost ends the test there.
+    # Leaving the block verified that no acknowledged write was lost.
     table.keep(name, {"took_s": round(took, 1), "lost": 0, **load.figures.summary()})
 
 
@@ -67,13 +68,13 @@ def test_a_resize_under_load(etcd: Etcd) -> None:
 
 
 @pytest.mark.long
-def test_three_members_beside_a_stateful_set_by_hand(etcd: Etcd) -> None:
+def test_creation_time_against_a_plain_stateful_set(etcd: Etcd) -> None:
     hand, operator = [], []
     for round_ in range(ROUNDS):
         hand.append(_seconds(etcd.cluster, etcd.namespace, by_hand(f"hand{round_}", NEW, STORAGE["size"])))
         manifest = {
             "apiVersion": etcd.api_version, "kind": etcd.kind, "metadata": {"name": f"by{round_}"},
-            "spec": {"size": 3, "version": NEW, "storage": STORAGE, "tls": {"mode": "Off"}},  # as by hand
+            "spec": {"size": 3, "version": NEW, "storage": STORAGE, "tls": {"mode": "Off"}},  # like the plain StatefulSet
         }  # fmt: skip
         operator.append(_seconds(etcd.cluster, etcd.namespace, [manifest]))
     figures: dict[str, Any] = {
@@ -87,7 +88,7 @@ def test_three_members_beside_a_stateful_set_by_hand(etcd: Etcd) -> None:
 
 
 def _seconds(cluster: Cluster, namespace: str, manifests: list[dict[str, Any]]) -> float:
-    """From the first apply until all three pods are ready; then all is deleted again."""
+    """Return the seconds from the first apply until three pods are ready, then delete everything."""
     name = manifests[-1]["metadata"]["name"]
     began = time.monotonic()
     for manifest in manifests:

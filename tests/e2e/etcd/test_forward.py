@@ -1,4 +1,4 @@
-"""How the demo and these tests reach pods that speak TLS."""
+"""The port forwarding through which the demo and these tests reach pods that use TLS."""
 
 from __future__ import annotations
 
@@ -12,8 +12,8 @@ from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 VERSION = "3.6.16"
 
 
-def test_the_end_of_a_pod_leaves_no_socket_open(etcd: Etcd) -> None:
-    """Where one is left, its collection is an unraisable warning, which fails the test."""
+def test_pod_termination_leaves_no_socket_open(etcd: Etcd) -> None:
+    """A leaked socket causes an unraisable warning when it is collected, which fails the test."""
     etcd.create(size=1, version=VERSION, storage={"size": "256Mi"}, tls={})
     secret = etcd.cluster.get("v1", "Secret", etcd.namespace, "db-client-tls")
     assert secret is not None

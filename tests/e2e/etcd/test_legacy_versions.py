@@ -1,4 +1,4 @@
-"""Members of the minors that the operators of 2017 and 2018 ran, under their own types, brought up to the present."""
+"""Upgrades from the etcd versions that the CoreOS operators ran, through the legacy APIs."""
 
 from __future__ import annotations
 
@@ -22,17 +22,18 @@ def every_release(kubeconfig: str) -> None:
 
 
 def climb(etcd: Etcd, *versions: str) -> None:
-    """Each in turn, as its users have to."""
+    """Upgrade through each version in turn, as users must."""
     for version in versions:
         etcd.edit(version=version)
         etcd.settle(3, lambda version=version: etcd.read()["status"]["currentVersion"] == version)
         spoken = {(version, version.rpartition(".")[0])}
-        # The last member moves them to the new minor within four seconds. Before 3.5 they do not tell the operator.
+        # The cluster version changes within four seconds of the last member's upgrade. Before 3.5, members do not
+        # report it to the operator.
         eventually(lambda spoken=spoken: State(own_words(etcd) == spoken, f"not {spoken}"), 30)
 
 
 @pytest.mark.long
-def test_a_cluster_of_2017_without_volumes_comes_to_the_present_under_load(etcd_of_2017: Etcd) -> None:
+def test_v1beta1_cluster_without_volumes_upgrades_to_a_current_version_under_load(etcd_of_2017: Etcd) -> None:
     etcd = etcd_of_2017
     etcd.create(size=3, version=LADDER[0])
     first = etcd.member_ids()
@@ -47,7 +48,7 @@ def test_a_cluster_of_2017_without_volumes_comes_to_the_present_under_load(etcd_
 
 
 @pytest.mark.long
-def test_a_backup_of_2017_becomes_a_new_cluster_of_its_own_release(etcd_of_2017: Etcd, bucket: Bucket) -> None:
+def test_v1beta1_backup_restores_to_a_new_cluster_of_the_same_version(etcd_of_2017: Etcd, bucket: Bucket) -> None:
     etcd, backup = etcd_of_2017, backup_of_2017(etcd_of_2017, bucket)
     etcd.create(size=1, version=LADDER[0], backup=backup)
     revision = keys_of(etcd).put("kept", "since 2017")
@@ -61,7 +62,7 @@ def test_a_backup_of_2017_becomes_a_new_cluster_of_its_own_release(etcd_of_2017:
 
 
 @pytest.mark.long
-def test_a_cluster_of_2018_with_volumes_keeps_its_members_on_the_way(etcd_of_2018: Etcd) -> None:
+def test_v1beta2_cluster_with_volumes_keeps_its_members_through_upgrades(etcd_of_2018: Etcd) -> None:
     etcd = etcd_of_2018
     etcd.create(size=3, version=LADDER[1], pod=VOLUMES)
     first = etcd.member_ids()

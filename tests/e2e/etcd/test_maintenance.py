@@ -1,4 +1,4 @@
-"""Space: a reached quota, holes in the database, and volumes that are to be larger."""
+"""Disk space: quota alarms, defragmentation and volume expansion."""
 
 from __future__ import annotations
 
@@ -17,20 +17,20 @@ VERSION = "3.6.16"
 STORAGE = {"size": "256Mi"}
 OFF = {"mode": "Off"}
 MIB = 1 << 20
-AWAY = ("UNAVAILABLE", "DEADLINE_EXCEEDED")  # what a member that rewrites its database gives as an answer
+AWAY = ("UNAVAILABLE", "DEADLINE_EXCEEDED")  # the errors that a member returns while it defragments
 
 
 def fill(etcd: Etcd, mebibytes: int) -> None:
-    """One key, overwritten: all but the last value is history."""
+    """Overwrite one key repeatedly, so that all but the last value can be compacted."""
     members.put(etcd, *((b"big", bytes([i % 256]) * MIB) for i in range(mebibytes)))
 
 
 def sizes(etcd: Etcd) -> dict[str, int]:
-    """MiB of each member's database."""
+    """Return each member's database size in MiB."""
     return {pod: members.status(etcd, pod).db_size // MIB for pod in etcd.pods()}
 
 
-def test_a_reached_quota_is_healed_and_writes_go_on(etcd: Etcd) -> None:
+def test_quota_alarm_is_cleared_and_writes_resume(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF, etcd={"quotaBackend": "16Mi"})
     first = etcd.member_ids()
     with pytest.raises(rpc.AioRpcError, match="space exceeded"):
@@ -50,7 +50,7 @@ def test_a_reached_quota_is_healed_and_writes_go_on(etcd: Etcd) -> None:
     assert etcd.member_ids() == first
 
 
-def test_what_compaction_freed_is_given_back_while_clients_go_on(etcd: Etcd) -> None:
+def test_defragmentation_frees_compacted_space_under_load(etcd: Etcd) -> None:
     wish = {"defragmentation": {"minFreePercent": 50, "minFreeMebibytes": 20}}
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF, maintenance=wish)
     fill(etcd, 60)
@@ -68,7 +68,7 @@ def test_what_compaction_freed_is_given_back_while_clients_go_on(etcd: Etcd) -> 
         eventually(small, 300, "small databases")
         etcd.settle(3)
     print(load.figures.summary())
-    # A slow disk keeps a member away for longer than two tries take; nobody is to be told anything worse than that.
+    # On a slow disk, a member is unavailable for longer than one retry. No other error is acceptable.
     assert [why for why in load.figures.failures if not why.startswith(AWAY) and PROPOSAL_DROPPED not in why] == []
 
 
@@ -77,7 +77,7 @@ def claims(etcd: Etcd) -> list[dict[str, Any]]:
 
 
 @pytest.mark.long
-def test_volumes_grow_while_clients_go_on_and_new_members_get_the_size(etcd: Etcd) -> None:
+def test_volumes_expand_under_load_and_new_members_get_the_new_size(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     pods = {p["metadata"]["uid"] for p in etcd.pods().values()}
     with etcd.clients():
@@ -92,7 +92,7 @@ def test_volumes_grow_while_clients_go_on_and_new_members_get_the_size(etcd: Etc
 
         etcd.settle(3, grown)
         assert {c["status"]["capacity"]["storage"] for c in claims(etcd)} == {"512Mi"}
-        assert {p["metadata"]["uid"] for p in etcd.pods().values()} == pods, "pods were made anew"
+        assert {p["metadata"]["uid"] for p in etcd.pods().values()} == pods, "pods were recreated"
         owners = {o["uid"] for p in etcd.pods().values() for o in p["metadata"]["ownerReferences"]}
         made = etcd.cluster.get("apps/v1", "StatefulSet", etcd.namespace, "db")
         assert made is not None
@@ -103,7 +103,7 @@ def test_volumes_grow_while_clients_go_on_and_new_members_get_the_size(etcd: Etc
     assert pods <= {p["metadata"]["uid"] for p in etcd.pods().values()}
 
 
-def test_a_class_that_does_not_let_volumes_grow_is_told(etcd: Etcd) -> None:
+def test_storage_class_without_expansion_is_reported(etcd: Etcd) -> None:
     found = etcd.cluster.list_("storage.k8s.io/v1", "StorageClass", None)
     default = "storageclass.kubernetes.io/is-default-class"
     base = next(c for c in found if c["metadata"].get("annotations", {}).get(default) == "true")

@@ -1,4 +1,4 @@
-"""Members that are spoiled, taken out or added behind the operator's back, while clients go on."""
+"""Members that are corrupted, or removed or added manually, while clients are running."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ STORAGE = {"size": "256Mi"}
 OFF = {"mode": "Off"}
 
 
-def test_a_member_whose_database_is_spoiled_is_replaced(etcd: Etcd) -> None:
+def test_member_with_a_corrupt_database_is_replaced(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     first = etcd.member_ids()
     with etcd.clients():
@@ -26,7 +26,7 @@ def test_a_member_whose_database_is_spoiled_is_replaced(etcd: Etcd) -> None:
     eventually(lambda: State(etcd.ready() == 3, f"{etcd.ready()} of 3 are ready"), 60)
 
 
-def test_a_member_taken_out_by_hand_comes_back_as_a_learner(etcd: Etcd) -> None:
+def test_manually_removed_member_rejoins_as_a_learner(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     first = etcd.member_ids()
     with etcd.clients():
@@ -37,7 +37,7 @@ def test_a_member_taken_out_by_hand_comes_back_as_a_learner(etcd: Etcd) -> None:
 
 
 @pytest.mark.long
-def test_a_member_added_by_hand_is_told_of_and_left_alone(etcd: Etcd) -> None:
+def test_unmanaged_member_is_reported_and_not_removed(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     first = etcd.member_ids()
     stranger = members.add_stranger(etcd, "http://elsewhere.example:2380")
@@ -57,8 +57,8 @@ def test_a_member_added_by_hand_is_told_of_and_left_alone(etcd: Etcd) -> None:
 
 
 @pytest.mark.long
-def test_a_member_whose_data_differs_is_found_by_etcd_and_replaced(etcd: Etcd) -> None:
-    """While CORRUPT is raised nobody is served: the alarm has to be cleared before anything else takes its time."""
+def test_member_with_inconsistent_data_is_detected_and_replaced(etcd: Etcd) -> None:
+    """etcd serves no requests while the CORRUPT alarm is raised, so it must be cleared before any slow step."""
     etcd.create(size=3, version="3.5.35", storage=STORAGE, tls=OFF)
     first = etcd.member_ids()
     members.put(etcd, (b"sentinel", b"SENTINEL-AAAA"), *((f"k{i}".encode(), b"v") for i in range(50)))

@@ -1,4 +1,4 @@
-"""Snapshots put back, drills, and a lost quorum, with real clusters and a real S3 server."""
+"""Restores, drills and quorum recovery, with real clusters and a real S3 server."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ def schedules(bucket: Bucket, **more: Any) -> list[dict[str, Any]]:
 def ask(
     etcd: Etcd, kind: str, name: str, done: str = "Succeeded", api_version: str = V1, **spec: Any
 ) -> dict[str, Any]:
-    """Make a resource and wait until it is over; returns its status."""
+    """Create a resource, wait until it has finished, and return its status."""
     etcd.cluster.apply(
         {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec}, etcd.namespace
     )
@@ -57,7 +57,7 @@ def recovery(etcd: Etcd) -> dict[str, Any]:
     return found
 
 
-def test_a_snapshot_is_put_back_under_the_same_name_while_clients_are_connected(etcd: Etcd, bucket: Bucket) -> None:
+def test_snapshot_is_restored_in_place_while_clients_are_connected(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
     keys, before = keys_of(etcd), etcd.member_ids()
     keys.put("kept", "before")
@@ -69,7 +69,7 @@ def test_a_snapshot_is_put_back_under_the_same_name_while_clients_are_connected(
         restored = ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
         written = len(busy.acknowledged)
         etcd.settle(3)
-        eventually(lambda: State(len(busy.acknowledged) > written + 10, "the client does not get on"), 60)
+        eventually(lambda: State(len(busy.acknowledged) > written + 10, "the client makes no progress"), 60)
     assert etcd.address() == address
     assert (keys.get("kept"), keys.get("lost")) == ("before", None)
     assert restored["revision"] == taken["revision"] < restored["revisionBefore"]
@@ -108,7 +108,7 @@ def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):
 
 
 @pytest.mark.long
-def test_restore_does_not_wait_for_a_pod_that_never_ends(etcd, bucket):
+def test_restore_does_not_wait_for_a_pod_that_never_terminates(etcd, bucket):
     """A finalizer keeps the pod Terminating, as a dead node does."""
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
     keys = keys_of(etcd)
@@ -143,7 +143,7 @@ def tidied(etcd: Etcd) -> bool:
     return "leftovers" not in found["data"]["recovery"]
 
 
-def test_a_restore_goes_on_where_a_killed_operator_left_it_also_over_tls(
+def test_restore_over_tls_resumes_after_the_operator_is_killed(
     etcd: Etcd, bucket: Bucket, operator: Installed | Outside
 ) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"}, snapshots=schedules(bucket))
@@ -197,7 +197,7 @@ def test_a_new_cluster_starts_from_the_last_snapshot_before_a_revision(etcd: Etc
     copy.settle(3)
 
 
-def test_a_snapshot_that_was_changed_stops_nobody(etcd: Etcd, bucket: Bucket) -> None:
+def test_modified_snapshot_stops_no_member(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket))
     members, pods = etcd.member_ids(), {p["metadata"]["uid"] for p in etcd.pods().values()}
     taken = ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
@@ -212,7 +212,7 @@ def test_a_snapshot_that_was_changed_stops_nobody(etcd: Etcd, bucket: Bucket) ->
 
 
 @pytest.mark.long
-def test_a_drill_proves_a_snapshot_and_finds_one_that_was_cut(etcd: Etcd, bucket: Bucket) -> None:
+def test_drill_verifies_a_snapshot_and_detects_a_truncated_one(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(
         size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket, drill="@every 1m")
     )  # fmt: skip
@@ -232,7 +232,7 @@ def _drilled(etcd: Etcd, status: str, reason: str) -> State:
     return State((found.get("status"), found.get("reason")) == (status, reason), str(found))
 
 
-def test_a_lost_quorum_is_told_and_rebuilt_only_where_that_is_allowed(etcd: Etcd) -> None:
+def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN)
     keys, first = keys_of(etcd), etcd.member_ids()
     keys.put("kept", "yes")
@@ -260,7 +260,7 @@ def test_a_lost_quorum_is_told_and_rebuilt_only_where_that_is_allowed(etcd: Etcd
     assert now["db-0"] != first["db-0"]
 
 
-def test_a_cluster_without_survivors_comes_back_from_the_last_snapshot(etcd: Etcd, bucket: Bucket) -> None:
+def test_cluster_without_survivors_recovers_from_the_last_snapshot(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(
         size=1, version=VERSION, storage=STORAGE, tls=PLAIN, snapshots=schedules(bucket),
         recovery={"quorumLoss": "Rebuild"},
@@ -275,7 +275,7 @@ def test_a_cluster_without_survivors_comes_back_from_the_last_snapshot(etcd: Etc
     assert keys.get("kept") == "before"
 
 
-def test_a_backup_of_2018_is_put_back_as_in_2018(cluster: Cluster, etcd: Etcd, bucket: Bucket) -> None:
+def test_v1beta2_backup_is_restored_through_the_legacy_api(cluster: Cluster, etcd: Etcd, bucket: Bucket) -> None:
     old = Etcd(cluster, etcd.namespace, V1BETA2)
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "512Mi"}}}
     old.create(size=3, version="3.5.35", pod={"persistentVolumeClaimSpec": claim})

@@ -1,4 +1,4 @@
-"""Snapshots of real clusters into a real S3 server: on schedule, by hand, as in 2017 and 2018; and what goes wrong."""
+"""Scheduled, on-demand and legacy snapshots of real clusters to a real S3 server, and their failures."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ def scheduled(bucket: Bucket, every: str = "20s", count: int = 2, prefix: str | 
 
 
 def await_reason(etcd: Etcd, reason: str, type_: str = "SnapshotsSucceed") -> str:
-    """Wait for a condition's reason; returns its message."""
+    """Wait until a condition has this reason, and return its message."""
 
     def state() -> State:
         found = etcd.condition(type_)
@@ -39,7 +39,7 @@ def events(cluster: Cluster, namespace: str, reason: str) -> list[str]:
     return [str(e.get("note", "")) for e in found if e.get("reason") == reason]
 
 
-def test_snapshots_go_on_without_the_operator(etcd: Etcd, bucket: Bucket, operator: Installed | Outside) -> None:
+def test_snapshots_continue_without_the_operator(etcd: Etcd, bucket: Bucket, operator: Installed | Outside) -> None:
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
     await_reason(etcd, "Verified")
     operator.take_away()
@@ -64,7 +64,7 @@ def test_snapshots_go_on_without_the_operator(etcd: Etcd, bucket: Bucket, operat
     assert events(etcd.cluster, etcd.namespace, "SnapshotTaken")
 
 
-def test_one_by_hand_is_what_it_says(etcd: Etcd, bucket: Bucket) -> None:
+def test_on_demand_snapshot_matches_its_status(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=3, version=VERSION)
     with etcd.clients():
         manifest = {
@@ -82,7 +82,7 @@ def test_one_by_hand_is_what_it_says(etcd: Etcd, bucket: Bucket) -> None:
     assert bucket.read(status["key"]) == content, "deleting the resource deletes nothing in S3"
 
 
-def test_one_by_hand_of_a_cluster_with_tls(etcd: Etcd, bucket: Bucket) -> None:
+def test_on_demand_snapshot_of_a_cluster_with_tls(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=1, version=VERSION, tls={"mode": "Own"}, snapshots=scheduled(bucket, every="1h"))
     manifest = {
         "apiVersion": V1, "kind": "EtcdSnapshot", "metadata": {"name": "one"}, "spec": {"clusterName": etcd.name},
@@ -105,7 +105,7 @@ def await_phase(etcd: Etcd, name: str, phase: str) -> dict[str, Any]:
 
 
 @pytest.mark.long
-def test_what_goes_wrong_is_named_and_mended(etcd: Etcd, bucket: Bucket) -> None:
+def test_snapshot_failures_are_reported_and_clear_once_fixed(etcd: Etcd, bucket: Bucket) -> None:
     bucket.remove()
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
     assert bucket.name in await_reason(etcd, "BucketMissing")
@@ -123,11 +123,11 @@ def test_what_goes_wrong_is_named_and_mended(etcd: Etcd, bucket: Bucket) -> None
     etcd.edit(snapshots=[{**scheduled(bucket)[0], "destination": unreachable}])
     await_reason(etcd, "EndpointUnreachable")
     assert any("EndpointUnreachable" in note for note in events(etcd.cluster, etcd.namespace, "SnapshotFailed"))
-    assert bucket.manifests(), "what was good is still there"
+    assert bucket.manifests(), "the last valid schedule must remain"
 
 
 @pytest.mark.long
-def test_two_clusters_on_one_prefix_touch_nothing_of_each_other(etcd: Etcd, bucket: Bucket) -> None:
+def test_two_clusters_on_one_prefix_do_not_touch_each_others_snapshots(etcd: Etcd, bucket: Bucket) -> None:
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket, prefix="shared", count=100))
     await_reason(etcd, "Verified")
     other = Etcd(etcd.cluster, etcd.namespace)
@@ -139,8 +139,8 @@ def test_two_clusters_on_one_prefix_touch_nothing_of_each_other(etcd: Etcd, buck
 
 
 @pytest.mark.long
-def test_backup_and_restore_periodic_of_2018(etcd_of_2018: Etcd, bucket: Bucket) -> None:
-    """EtcdBackup as its users wrote it; the restore of it has a test of its own."""
+def test_periodic_v1beta2_backup(etcd_of_2018: Etcd, bucket: Bucket) -> None:
+    """Uses a legacy EtcdBackup. test_restore.py covers restoring it."""
     etcd = etcd_of_2018
     etcd.create(size=1, version=VERSION)
     s3 = {"path": f"{bucket.name}/a/etcd.backup", "awsSecret": AWS_SECRET, "endpoint": ENDPOINT, "forcePathStyle": True}
@@ -163,12 +163,12 @@ def test_backup_and_restore_periodic_of_2018(etcd_of_2018: Etcd, bucket: Bucket)
     first = bucket.manifests("a/etcd.backup_v")[0]["key"]
     assert re.fullmatch(r"a/etcd\.backup_v\d+_\d{4}-\d\d-\d\d-\d\d:\d\d:\d\d", first)
     eventually(lambda: State(first not in bucket.objects(), "it is still there"), TAKEN_WITHIN, "the first one going")
-    assert len(bucket.manifests("a/etcd.backup_v")) <= 3, "two are kept, and one may have come meanwhile"
+    assert len(bucket.manifests("a/etcd.backup_v")) <= 3, "two are retained, and a third may have been added meanwhile"
     assert "a/etcd.backup" in bucket.objects()
 
 
 def backup_of_2017(etcd: Etcd, bucket: Bucket) -> dict[str, Any]:
-    """The first type knew AWS alone, so the local S3 server's address comes in the AWS file."""
+    """The v1beta1 API has no endpoint field, so the local S3 address goes in the AWS config file."""
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": AWS_SECRET}}
     config = f"[default]\nregion = us-east-1\nendpoint_url = {ENDPOINT}\ns3 =\n    addressing_style = path\n"
     etcd.cluster.apply({**secret, "stringData": {"config": config}}, etcd.namespace)
@@ -176,7 +176,7 @@ def backup_of_2017(etcd: Etcd, bucket: Bucket) -> dict[str, Any]:
     return {"storageType": "S3", "s3": s3, "backupIntervalInSecond": 20, "maxBackups": 2}
 
 
-def test_backups_of_2017_lie_where_they_lay(etcd_of_2017: Etcd, bucket: Bucket) -> None:
+def test_v1beta1_backups_keep_their_legacy_location(etcd_of_2017: Etcd, bucket: Bucket) -> None:
     etcd = etcd_of_2017
     etcd.create(size=1, version=VERSION, backup=backup_of_2017(etcd, bucket))
     await_reason(etcd, "Verified")

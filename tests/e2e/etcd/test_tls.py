@@ -1,4 +1,4 @@
-"""Encrypted clusters: who is let in, and what clients notice while certificates and their authority are changed."""
+"""Clusters with TLS: access control, and the effect of certificate and CA rotation on clients."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from tests.e2e.etcd.conftest import V1BETA2, Etcd, Outside
 from tests.e2e.installed import Installed
 
 VERSION = "3.6.16"
-OLD, WHOLE = "3.1.16", ("svc", "svc.cluster.local")  # members looked each other up by whole names then
+OLD, WHOLE = "3.1.16", ("svc", "svc.cluster.local")  # legacy members addressed each other by fully qualified names
 STORAGE = {"size": "256Mi"}
 CLIENT = "db-client-tls"
 LEAVES = ("db-peer-tls", "db-server-tls", CLIENT)
@@ -44,12 +44,12 @@ def note(etcd: Etcd, **annotations: str) -> None:
 
 
 def await_entrance(etcd: Etcd, credentials: Any) -> None:
-    """A busy machine may need more than one try."""
+    """Wait until a client is accepted. A busy machine may need several attempts."""
     eventually(lambda: State(is_let_in(etcd, credentials), "not let in"), 30)
 
 
 def is_let_in(etcd: Etcd, credentials: Any) -> bool:
-    """Whether a client reads a key."""
+    """Whether a client with these credentials can read a key."""
     target = f"{etcd.address()}:2379"
     options = (("grpc.ssl_target_name_override", f"db-client.{etcd.namespace}.svc"), ("grpc.enable_http_proxy", 0))
     channel = (
@@ -79,8 +79,8 @@ def trusted(etcd: Etcd) -> set[str]:
     return {fact.key_id for fact in parse_chain(read(etcd, CLIENT)["ca.crt"])}
 
 
-def test_only_who_shows_a_certificate_is_let_in_and_no_client_passes_for_a_member(etcd: Etcd) -> None:
-    etcd.create(size=3, version=VERSION, storage=STORAGE, tls={})  # nothing is said, so it is encrypted
+def test_clients_need_a_certificate_and_cannot_connect_as_peers(etcd: Etcd) -> None:
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls={})  # TLS is the default
     own, authority = read(etcd, CLIENT), read(etcd, "db-ca")
     await_entrance(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
     assert not is_let_in(etcd, None)
@@ -101,7 +101,7 @@ def test_only_who_shows_a_certificate_is_let_in_and_no_client_passes_for_a_membe
 
 
 @pytest.mark.long
-def test_a_renewed_certificate_restarts_nobody(etcd: Etcd) -> None:
+def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
     before, pods = (
         {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES},
@@ -118,14 +118,14 @@ def test_a_renewed_certificate_restarts_nobody(etcd: Etcd) -> None:
         eventually(made_anew, 60)
         after = {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
         assert set(after.values()).isdisjoint(before.values())
-        time.sleep(75)  # until the kubelet has brought them into the pods
+        time.sleep(75)  # until the kubelet has updated the mounted Secrets
         etcd.settle(3)
     assert restarted(etcd) == pods
     assert not load.figures.lost_at
 
 
 @pytest.mark.long
-def test_an_authority_is_changed_and_no_request_fails(etcd: Etcd, operator: Installed | Outside) -> None:
+def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | Outside) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
     (old,) = trusted(etcd)
     with etcd.clients(secret=CLIENT) as load:
@@ -154,7 +154,7 @@ def _trust(pod: dict[str, Any]) -> str:
 @pytest.mark.parametrize(
     ("version", "domains"), [("3.5.35", ("svc",)), pytest.param(OLD, WHOLE, marks=pytest.mark.long)]
 )
-def test_the_secrets_of_2018_work_as_they_are_and_a_missing_key_is_named(
+def test_v1beta2_secrets_work_unchanged_and_a_missing_key_is_reported(
     cluster: Any, namespace: str, operator: Any, kubeconfig: str, version: str, domains: tuple[str, ...]
 ) -> None:
     make_images(kubeconfig, f"etcd-{version}")
@@ -198,7 +198,7 @@ def test_the_secrets_of_2018_work_as_they_are_and_a_missing_key_is_named(
     assert not is_let_in(etcd, None)
 
 
-def test_a_cluster_without_tls_stays_so(etcd: Etcd) -> None:
+def test_tls_cannot_be_enabled_on_an_existing_cluster(etcd: Etcd) -> None:
     etcd.create(size=1, version=VERSION, storage=STORAGE, tls={"mode": "Off"})
     pods = restarted(etcd)
     etcd.edit(tls={"mode": "Own"})

@@ -1,4 +1,4 @@
-"""etcd's minors up and down, as real members take them, while clients write, read and watch."""
+"""Minor version upgrades and downgrades of real members, while clients write, read and watch."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 STORAGE = {"size": "256Mi"}
 LADDER = ("3.4.23", "3.5.35", "3.6.16", "3.7.3")
 OLD, NEW, MISSING = "3.5.35", "3.6.16", "3.6.99"
-LONGEST_GAP = 10.0  # seconds, over fifteen restarts; test_figures.py asks for less, of three
+LONGEST_GAP = 10.0  # seconds, over fifteen restarts; test_figures.py has a stricter limit for three
 FAILED = 0.001  # of all requests, after a retry
 
 
 @pytest.fixture(scope="module", autouse=True)
 def every_release(kubeconfig: str) -> None:
-    """The releases of the ladder, and two that stand before a gate."""
+    """Load the releases of the upgrade path, and two that are too old to upgrade from directly."""
     make_images(kubeconfig, *(f"etcd-{version}" for version in (*LADDER, "3.5.21", "3.6.8")))
 
 
@@ -38,7 +38,7 @@ def images(etcd: Etcd) -> set[str]:
 
 
 def own_words(etcd: Etcd) -> set[tuple[str, str]]:
-    """Version, and minor that all have agreed on, as each member itself tells them."""
+    """Return the server version and the cluster version that each member reports."""
     found = set()
     for pod in etcd.pods().values():
         url = f"http://{pod['status']['podIP']}:{CLIENT_PORT}/version"
@@ -49,7 +49,7 @@ def own_words(etcd: Etcd) -> set[tuple[str, str]]:
 
 
 def downgrade_is_closed(etcd: Etcd) -> bool:
-    """etcd finds a further downgrade valid: none is under way."""
+    """Whether no downgrade is in progress, in which case etcd validates a new one."""
 
     async def asked() -> bool:
         channel = rpc.insecure_channel(f"{etcd.address()}:{CLIENT_PORT}")
@@ -68,7 +68,7 @@ def downgrade_is_closed(etcd: Etcd) -> bool:
 
 
 def order(etcd: Etcd, goes: str) -> list[str]:
-    """The pods in the order in which they went, by the events that tell the story."""
+    """Return the pods in the order in which they were restarted, according to the events."""
     events = etcd.cluster.list_("events.k8s.io/v1", "Event", etcd.namespace)
     told = sorted((e["eventTime"], e["note"]) for e in events if e["reason"] == "RestartMember" and goes in e["note"])
     return [note.split()[0] for _, note in told]
@@ -87,7 +87,7 @@ def went_to(etcd: Etcd, version: str) -> Callable[[], bool]:
 
 
 @pytest.mark.long
-def test_the_whole_ladder_up_and_down_again_under_load(etcd: Etcd) -> None:
+def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
     etcd.create(size=3, version=LADDER[0], storage=STORAGE)
     first = etcd.member_ids()
     with etcd.clients() as load:
@@ -117,7 +117,7 @@ def test_the_whole_ladder_up_and_down_again_under_load(etcd: Etcd) -> None:
         ("3.5.35", "3.7.3", "3.6.16", "the way goes by 3.5.35 -> 3.6.16 -> 3.7.3"),
     ],
 )
-def test_what_is_refused_names_a_way_that_can_be_gone(
+def test_rejected_version_change_suggests_a_valid_path(
     etcd: Etcd, start: str, asked: str, between: str, why: str
 ) -> None:
     etcd.create(size=1, version=start, storage=STORAGE)
@@ -136,7 +136,7 @@ def test_what_is_refused_names_a_way_that_can_be_gone(
     assert {said[0] for said in own_words(etcd)} == {asked}
 
 
-def test_an_upgrade_to_an_image_that_is_not_there_stops_at_one_member_and_is_turned_round(etcd: Etcd) -> None:
+def test_upgrade_to_a_missing_image_stops_at_one_member_and_is_reverted(etcd: Etcd) -> None:
     etcd.create(size=3, version=OLD, storage=STORAGE)
     first = etcd.member_ids()
     before = {name: p["metadata"]["uid"] for name, p in etcd.pods().items()}
@@ -163,7 +163,7 @@ def test_an_upgrade_to_an_image_that_is_not_there_stops_at_one_member_and_is_tur
 
 
 @pytest.mark.long
-def test_a_downgrade_is_turned_round_after_its_first_member(etcd: Etcd) -> None:
+def test_downgrade_is_reverted_after_its_first_member(etcd: Etcd) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     first = etcd.member_ids()
     with etcd.clients():
@@ -177,7 +177,7 @@ def test_a_downgrade_is_turned_round_after_its_first_member(etcd: Etcd) -> None:
     assert etcd.member_ids() == first
 
 
-def test_a_snapshot_comes_before_each_minor_where_there_is_a_place_for_it(etcd: Etcd, bucket: Bucket) -> None:
+def test_snapshot_precedes_each_minor_upgrade_if_a_destination_is_set(etcd: Etcd, bucket: Bucket) -> None:
     schedule = {"name": "rarely", "schedule": "@every 24h", "destination": bucket.destination()}
     etcd.create(size=1, version=OLD, storage=STORAGE, snapshots=[schedule])
     etcd.edit(version=NEW)
@@ -191,10 +191,10 @@ def test_a_snapshot_comes_before_each_minor_where_there_is_a_place_for_it(etcd: 
 
 
 @pytest.mark.long
-def test_data_of_the_v2_api_stops_the_first_member_and_the_rest_goes_on(etcd: Etcd) -> None:
+def test_v2_data_stops_the_first_member_and_the_others_keep_running(etcd: Etcd) -> None:
     env = [{"name": "ETCD_ENABLE_V2", "value": "true"}]
     template = {"spec": {"containers": [{"name": "etcd", "env": env}]}}
-    # Every few writes a member puts the v2 data into a file, which is what the next version stumbles over.
+    # Every few writes, a member saves the v2 data to a snapshot file, which the next version rejects.
     etcd.create(size=3, version=OLD, storage=STORAGE, etcd={"snapshotCount": 5}, podTemplate=template)
     put(etcd, 30)
     etcd.edit(version=NEW)
@@ -216,5 +216,5 @@ def put(etcd: Etcd, keys: int) -> None:
     url = f"http://{etcd.address()}:{CLIENT_PORT}/v2/keys/k"
     for number in range(keys):
         request = urllib.request.Request(f"{url}{number}", data=b"value=x", method="PUT")
-        # A Service may lead nowhere yet for a moment after its pods are ready.
+        # A Service may have no endpoints for a moment after its pods are ready.
         eventually(lambda request=request: State(bool(urllib.request.urlopen(request, timeout=5).read()), ""), 30)

@@ -1,4 +1,4 @@
-"""What somebody without an operator would apply: a headless Service and a StatefulSet of three etcd members."""
+"""An etcd cluster without an operator: a headless Service and a StatefulSet with three members."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ from typing import Any
 
 
 def by_hand(name: str, version: str, storage: str) -> list[dict[str, Any]]:
-    """With the probes and the security settings that the operator gives its members; the StatefulSet comes last."""
+    """Return the manifests, with the operator's probes and security settings. The StatefulSet comes last."""
     labels = {"app": "etcd", "etcd_cluster": name}
     members = ",".join(f"{name}-{i}=http://{name}-{i}.{name}:2380" for i in range(3))
     ports = [{"name": "client", "port": 2379}, {"name": "peer", "port": 2380}]

@@ -1,4 +1,4 @@
-"""What happens to the nodes of an application, and what must hold for every application meanwhile."""
+"""Node failure scenarios, and the guarantees that every application must keep during them."""
 
 from __future__ import annotations
 

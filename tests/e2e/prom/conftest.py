@@ -1,4 +1,4 @@
-"""A Prometheus of a test's own, and what it scrapes."""
+"""Fixtures for a Prometheus per test, and for its scrape targets."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ PORT = 9090
 
 
 class Server:
-    """A Prometheus, asked through its HTTP API."""
+    """A Prometheus resource and a client for its HTTP API."""
 
     def __init__(self, cluster: Cluster, namespace: str, name: str = "p") -> None:
         self.cluster = cluster
@@ -24,7 +24,7 @@ class Server:
         self.name = name
 
     def create(self, **spec: Any) -> None:
-        """With all that it selects in its own namespace."""
+        """Create a Prometheus that selects everything in its namespace."""
         selecting: dict[str, Any] = {"serviceMonitorSelector": {}, "podMonitorSelector": {}, "ruleSelector": {}}
         whole = {
             "serviceAccountName": "prometheus",
@@ -36,13 +36,13 @@ class Server:
         self.apply("Prometheus", self.name, whole)
 
     def apply(self, kind: str, name: str, spec: Any) -> None:
-        """A resource of monitoring.coreos.com."""
+        """Apply a monitoring.coreos.com resource."""
         self.cluster.apply(
             {"apiVersion": GROUP, "kind": kind, "metadata": {"name": name}, "spec": spec}, self.namespace
         )
 
     def edit(self, **spec: Any) -> None:
-        """As `kubectl patch --type merge`."""
+        """Apply a merge patch to the spec."""
         self.cluster.patch(GROUP, "Prometheus", self.namespace, self.name, {"spec": spec})
 
     def resource(self) -> dict[str, Any]:
@@ -52,27 +52,27 @@ class Server:
         return found
 
     def pods(self) -> list[dict[str, Any]]:
-        """Its pods, by name."""
+        """Return its pods, sorted by name."""
         return self.cluster.pods(self.namespace, f"prometheus={self.name}")
 
     def ready(self, replicas: int) -> State:
-        """So many pods, all ready, and the status says so too."""
+        """Whether this many pods are ready and the status agrees."""
         pods = self.pods()
         status = self.resource().get("status", {})
         done = len(pods) == replicas and all(map(pod_is_ready, pods)) and status.get("availableReplicas") == replicas
         return State(done, f"{[p['metadata']['name'] for p in pods if pod_is_ready(p)]} ready, status {status}")
 
     def wait(self, replicas: int = 1) -> None:
-        """Until it is ready. Raises NotInTime."""
+        """Wait until the server is ready, or time out."""
         eventually(lambda: self.ready(replicas), READY_WITHIN, f"{replicas} replicas")
 
     def ask(self, path: str, pod: str | None = None, **query: str) -> Any:
-        """The data of an answer."""
+        """Return the `data` of an API response."""
         pod = pod or f"prometheus-{self.name}-0"
         return self.cluster.ask_pod(self.namespace, pod, PORT, path, query=query)["data"]
 
     def query(self, expression: str, pod: str | None = None) -> list[Any]:
-        """An instant query."""
+        """Run an instant query."""
         return list(self.ask("/api/v1/query", pod, query=expression)["result"])
 
     def targets(self, pod: str | None = None) -> dict[str, list[str]]:
@@ -83,16 +83,16 @@ class Server:
         return found
 
     def restarts(self) -> int:
-        """Of all its containers."""
+        """Return the total restart count of its containers."""
         return sum(c["restartCount"] for p in self.pods() for c in p["status"].get("containerStatuses", []))
 
     def configuration(self, pod: str | None = None) -> str:
-        """What it has loaded."""
+        """Return the loaded configuration."""
         return str(self.ask("/api/v1/status/config", pod)["yaml"])
 
 
 def account(cluster: Cluster, namespace: str) -> None:
-    """A ServiceAccount that may find targets in its namespace."""
+    """Create a ServiceAccount that may discover targets in its namespace."""
     rule = {"apiGroups": [""], "resources": ["services", "endpoints", "pods"], "verbs": ["get", "list", "watch"]}
     role = {"apiGroup": "rbac.authorization.k8s.io", "kind": "Role", "name": "prometheus"}
     subject = {"kind": "ServiceAccount", "name": "prometheus", "namespace": namespace}

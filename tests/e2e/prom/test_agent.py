@@ -1,4 +1,4 @@
-"""A real agent scrapes, and a real Prometheus that answers by HTTPS has the samples."""
+"""A real agent scrapes targets and writes the samples to a real Prometheus over HTTPS."""
 
 from __future__ import annotations
 
@@ -12,11 +12,11 @@ from tests.e2e.prom.conftest import Server
 
 SERVICE = "prometheus-operated"
 SECURE = "https:prometheus-p-0"
-"""The pod, as the API server is told to speak TLS with it."""
+"""The pod name with the prefix that makes the API server proxy use TLS."""
 
 
 def give_certificate(server: Server) -> None:
-    """Secret web, for the name by which the agent asks."""
+    """Create the Secret `web` with a certificate for the host name that the agent uses."""
     now = time.time()
     authority = generate_ca("web", now)
     pair = issue_certificate(authority, Subject(common_name="p", names=(SERVICE,), server=True), now, 3600)
@@ -27,7 +27,7 @@ def give_certificate(server: Server) -> None:
     )
 
 
-def test_what_an_agent_scrapes_arrives_by_https(server: Server) -> None:
+def test_agent_writes_its_samples_over_https(server: Server) -> None:
     give_certificate(server)
     certificate = {
         "cert": {"secret": {"name": "web", "key": "tls.crt"}},
@@ -49,7 +49,7 @@ def test_what_an_agent_scrapes_arrives_by_https(server: Server) -> None:
     server.wait()
     desired = f'up{{job="{server.namespace}/agents", prometheus="{server.namespace}/p"}} == 1'
     eventually(lambda: State(bool(server.query(desired, SECURE)), "nothing has arrived yet"), 120)
-    # A reload goes by HTTPS too.
+    # Reloads also use HTTPS.
     server.edit(podMonitorSelector={"matchLabels": None})
     job = f"podMonitor/{server.namespace}/agents/0"
     eventually(lambda: State(job in server.configuration(SECURE), "not loaded yet"), 30)

@@ -1,4 +1,4 @@
-"""A real Alertmanager cluster: a rule fires, the alert finds its team, and members tell each other of silences."""
+"""A real Alertmanager cluster: alerts are routed to their team, and members replicate silences."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ TEAM = {
 
 
 class Alertmanager:
-    """An Alertmanager `a`, asked through its HTTP API."""
+    """An Alertmanager named `a` and a client for its HTTP API."""
 
     def __init__(self, cluster: Cluster, namespace: str) -> None:
         self.cluster = cluster
         self.namespace = namespace
 
     def apply(self, **spec: Any) -> None:
-        """With the AlertmanagerConfigs of its namespace."""
+        """Apply an Alertmanager that selects the AlertmanagerConfigs of its namespace."""
         metadata = {"name": "a"}
         spec = {"alertmanagerConfigSelector": {}, **spec}
         self.cluster.apply(
@@ -32,32 +32,32 @@ class Alertmanager:
         )
 
     def team(self, name: str, spec: Any) -> None:
-        """An AlertmanagerConfig."""
+        """Apply an AlertmanagerConfig."""
         manifest = {"apiVersion": "monitoring.coreos.com/v1alpha1", "kind": "AlertmanagerConfig"}
         self.cluster.apply({**manifest, "metadata": {"name": name}, "spec": spec}, self.namespace)
 
     def pods(self) -> list[dict[str, Any]]:
-        """Its pods, by name."""
+        """Return its pods, sorted by name."""
         return self.cluster.pods(self.namespace, "alertmanager=a")
 
     def ask(self, member: int, path: str, **given: Any) -> Any:
-        """An answer of a member."""
+        """Return a member's API response."""
         return self.cluster.ask_pod(self.namespace, f"alertmanager-a-{member}", PORT, f"/api/v2/{path}", **given)
 
     def together(self, members: int) -> State:
-        """All are ready, and each knows all."""
+        """Whether all members are ready and each lists all peers."""
         ready = sum(map(pod_is_ready, self.pods()))
         if ready != members:
             return State(False, f"{ready} of {members} ready")
         known = [len(self.ask(i, "status")["cluster"].get("peers", [])) for i in range(members)]
-        return State(known == [members] * members, f"they know {known} members")
+        return State(known == [members] * members, f"peer counts: {known}")
 
     def wait(self, members: int) -> None:
-        """Until then. Raises NotInTime."""
-        eventually(lambda: self.together(members), READY_WITHIN, f"{members} members together")
+        """Wait until the members have formed a cluster, or time out."""
+        eventually(lambda: self.together(members), READY_WITHIN, f"a cluster of {members} members")
 
     def silences(self, member: int) -> list[str]:
-        """Comments of those in force."""
+        """Return the comments of the active silences."""
         return [s["comment"] for s in self.ask(member, "silences") if s["status"]["state"] == "active"]
 
 
@@ -67,7 +67,7 @@ def test_a_firing_rule_reaches_its_team(cluster: Cluster, server: Server) -> Non
     alertmanager.team("team", TEAM)
     alertmanager.team("wrong", {**TEAM, "route": {"receiver": "nobody"}})
     server.create(alerting={"alertmanagers": [{"name": "alertmanager-operated", "port": "web"}]})
-    # As an alert about a series of the namespace has them: by that, it belongs to the team.
+    # The namespace label routes the alert to the team, as it would for an alert on a series of that namespace.
     labels = {"severity": "page", "namespace": server.namespace}
     always = {"alert": "Always", "expr": "vector(1)", "labels": labels}
     server.apply("PrometheusRule", "r", {"groups": [{"name": "g", "rules": [always]}]})
@@ -92,14 +92,14 @@ def test_silences_outlive_every_pod(cluster: Cluster, namespace: str) -> None:
         "startsAt": now.isoformat(), "endsAt": (now + timedelta(hours=1)).isoformat(), "createdBy": "me",
     }  # fmt: skip
     alertmanager.ask(0, "silences", method="POST", body=silence)
-    eventually(lambda: State(alertmanager.silences(1) == ["night"], "the other member has not heard"), 30)
+    eventually(lambda: State(alertmanager.silences(1) == ["night"], "the silence is not replicated yet"), 30)
 
     first = {p["metadata"]["uid"] for p in alertmanager.pods()}
     alertmanager.apply(replicas=3)
     alertmanager.wait(3)
-    assert first < {p["metadata"]["uid"] for p in alertmanager.pods()}, "growing restarts nobody"
+    assert first < {p["metadata"]["uid"] for p in alertmanager.pods()}, "scaling up must not restart any pod"
 
-    # Nothing is on a volume here: what a member knows after its restart, the others have told it.
+    # There are no volumes, so a restarted member can only get the silence from its peers.
     alertmanager.apply(replicas=3, podMetadata={"labels": {"changed": "yes"}})
 
     def anew() -> State:

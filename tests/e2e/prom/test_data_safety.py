@@ -12,7 +12,7 @@ TIMEOUT_SECONDS = 90
 
 
 def await_condition(server, type_, status):
-    """For the current generation. Returns the reason."""
+    """Wait for a condition of the current generation, and return its reason."""
 
     def current():
         resource = server.resource()
@@ -28,7 +28,7 @@ def get(server, api_version, kind, name):
     return server.cluster.get(api_version, kind, server.namespace, name)
 
 
-def test_a_pruned_claim_keeps_its_pod_until_it_is_rescued(server, kubectl):
+def test_pruned_pvc_keeps_its_pod_until_it_is_rescued(server, kubectl):
     cluster, namespace = server.cluster, server.namespace
     server.create(storage=STORAGE)
     server.apply("PodMonitor", "itself", ITSELF)
@@ -59,7 +59,7 @@ def test_a_pruned_claim_keeps_its_pod_until_it_is_rescued(server, kubectl):
         (same,) = server.pods()
         assert (same["metadata"]["uid"], same["metadata"].get("deletionTimestamp")) == (pod["metadata"]["uid"], None)
 
-        # The rescue of docs/prometheus.md.
+        # The rescue steps of docs/prometheus/failure-modes.md.
         server.edit(paused=True)
         kubectl("-n", namespace, "delete", "statefulset", STATEFUL_SET, "--cascade=orphan")
         kubectl("-n", namespace, "delete", "pod", POD)

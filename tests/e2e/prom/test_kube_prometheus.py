@@ -1,4 +1,4 @@
-"""A whole cluster under watch, with manifests as kube-prometheus brings them: nothing is pruned, all targets are up."""
+"""Cluster monitoring with manifests in the style of kube-prometheus: no field is pruned and all targets are up."""
 
 from __future__ import annotations
 
@@ -32,8 +32,8 @@ TARGETS = {
     "node-exporter": 1, "kube-state-metrics": 2, "apiserver": 2, "kubelet": 3, "kube-dns": 1,
     "prometheus-k8s": 4, "alertmanager-main": 4,
 }  # fmt: skip
-"""So many targets of each job on a cluster of one node."""
-UP_WITHIN = 300  # seconds; Elasticsearch is in it
+"""The number of targets per job on a single-node cluster."""
+UP_WITHIN = 300  # seconds; includes starting Elasticsearch
 RULES = 100
 
 pytestmark = [pytest.mark.long, pytest.mark.alone]
@@ -45,7 +45,7 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
     cluster.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": NAMESPACE}})
     manifests = [manifest for file in FILES for manifest in manifests_of(file)]
     for manifest in manifests:
-        assert contains(cluster.apply(manifest), manifest), f"of {manifest['metadata']['name']} something was pruned"
+        assert contains(cluster.apply(manifest), manifest), f"fields of {manifest['metadata']['name']} were pruned"
     for kind, spec in (
         ("EtcdCluster", {"size": 1, "version": "3.6.16", **SMALL}),
         ("ElasticsearchCluster", {"version": "8.19.0", "nodeSets": [NODE | SMALL]}),
@@ -59,7 +59,7 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
 
 
 def contains(stored: object, given: object) -> bool:
-    """All that was given is there, whatever else the API server has added."""
+    """Whether the stored object has all given fields. The API server may have added others."""
     if isinstance(given, Mapping):
         return isinstance(stored, Mapping) and all(contains(stored.get(key), value) for key, value in given.items())
     if isinstance(given, list):
@@ -74,7 +74,7 @@ def found(stack: Server) -> Counter[str]:
 
 
 def down(stack: Server) -> list[Any]:
-    """Those that are not, and why."""
+    """Return the targets that are down, with their errors."""
     active = stack.ask("/api/v1/targets")["activeTargets"]
     return [(t["scrapePool"], t["scrapeUrl"], t["lastError"]) for t in active if t["health"] != "up"]
 
@@ -103,7 +103,7 @@ def test_every_rule_is_evaluated(stack: Server) -> None:
     assert stack.query("namespace_workload_pod:kube_pod_owner:relabel")
 
 
-def test_the_operator_has_left_nothing_out(stack: Server) -> None:
+def test_operator_skips_no_resource(stack: Server) -> None:
     conditions = {c["type"]: c for c in stack.resource()["status"]["conditions"]}
     assert conditions["ConfigurationComplete"]["status"] == "True", conditions["ConfigurationComplete"]
     assert stack.restarts() == 0

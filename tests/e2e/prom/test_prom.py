@@ -1,4 +1,4 @@
-"""Real Prometheus servers on a real node: they scrape, reload without a restart, grow, shrink and keep their data."""
+"""Real Prometheus servers: scraping, reloads, scaling and data persistence."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ ITSELF = {
     "podMetricsEndpoints": [{"port": "web"}],
 }
 SERVICE = {"selector": {"matchLabels": {"operated-prometheus": "true"}}, "endpoints": [{"port": "web"}]}
-RELOADED_WITHIN = 8  # seconds, on a busy machine; a kubelet that is not told takes 60 to 90
+RELOADED_WITHIN = 8  # seconds, on a busy machine; the kubelet's periodic sync alone takes 60 to 90
 
 
 def rule(name: str) -> dict[str, Any]:
@@ -32,7 +32,7 @@ def up(server: Server, job: str, count: int = 1, pod: str | None = None) -> Stat
     return State(targets.get(job) == ["up"] * count, f"{job} of {targets}")
 
 
-def test_it_scrapes_what_it_selects(server: Server) -> None:
+def test_selected_targets_are_scraped(server: Server) -> None:
     server.create()
     server.apply("PodMonitor", "itself", ITSELF)
     server.apply("ServiceMonitor", "service", SERVICE)
@@ -47,7 +47,7 @@ def test_it_scrapes_what_it_selects(server: Server) -> None:
     assert server.query('up{job="prometheus-operated"} == 1')
 
 
-def test_a_change_is_loaded_without_a_restart_and_at_once(server: Server) -> None:
+def test_change_is_loaded_promptly_without_a_restart(server: Server) -> None:
     server.create()
     server.wait()
     took = []
@@ -66,7 +66,7 @@ def test_a_change_is_loaded_without_a_restart_and_at_once(server: Server) -> Non
     assert server.ask("/api/v1/status/runtimeinfo")["reloadConfigSuccess"] is True
 
 
-def test_a_configuration_that_outgrows_its_secret_is_divided_and_stays_live(server: Server, cluster: Cluster) -> None:
+def test_configuration_too_large_for_one_secret_is_split_and_stays_live(server: Server, cluster: Cluster) -> None:
     def scraped(*names: str) -> State:
         targets = server.targets()
         return State(targets == {f"podMonitor/{server.namespace}/{name}/0": ["up"] for name in names}, f"{targets}")
@@ -88,7 +88,7 @@ def test_a_configuration_that_outgrows_its_secret_is_divided_and_stays_live(serv
     assert (server.pods()[0]["metadata"]["uid"], server.restarts()) == (pod, 0)
 
 
-def test_one_wrong_monitor_and_rule_keep_nothing_from_loading(server: Server) -> None:
+def test_invalid_monitor_and_rule_do_not_block_the_others(server: Server) -> None:
     server.create()
     server.wait()
     server.apply("PodMonitor", "wrong", {**ITSELF, "podMetricsEndpoints": [{"port": "("}]})
@@ -102,7 +102,7 @@ def test_one_wrong_monitor_and_rule_keep_nothing_from_loading(server: Server) ->
     assert f"{server.namespace}/right" not in message
 
 
-def test_certificates_are_where_jobs_look_for_them_and_rules_see_their_namespace(server: Server) -> None:
+def test_certificates_are_mounted_and_rules_are_limited_to_their_namespace(server: Server) -> None:
     server.create(scrapeConfigSelector={}, enforcedNamespaceLabel="tenant")
     authority = {"configMap": {"name": "kube-root-ca.crt", "key": "ca.crt"}}
     spec = {
@@ -116,7 +116,7 @@ def test_certificates_are_where_jobs_look_for_them_and_rules_see_their_namespace
     server.wait()
 
     def refused() -> State:
-        """The API server knows nobody here: its certificate was believed, then."""
+        """An HTTP error from the API server shows that its certificate was trusted."""
         targets = server.ask("/api/v1/targets")["activeTargets"]
         result = [target["lastError"] for target in targets]
         return State(len(result) == 1 and "HTTP status 40" in result[0], f"{result}")
@@ -136,7 +136,7 @@ def test_resize_up_and_down(server: Server) -> None:
     eventually(lambda: up(server, f"podMonitor/{server.namespace}/itself/0", 3, "prometheus-p-2"), 60)
     server.edit(replicas=2)
     server.wait(2)
-    assert server.pods()[0]["metadata"]["uid"] == first, "the first replica ran on"
+    assert server.pods()[0]["metadata"]["uid"] == first, "the first replica must not restart"
 
 
 def test_data_outlives_its_pod(server: Server, cluster: Cluster) -> None:
@@ -151,7 +151,7 @@ def test_data_outlives_its_pod(server: Server, cluster: Cluster) -> None:
     eventually(lambda: State(bool(server.query(f"a:one @ {began}")), "not there after the restart"), 60)
 
 
-def test_a_change_of_the_pods_goes_one_at_a_time(server: Server) -> None:
+def test_pod_template_change_restarts_one_pod_at_a_time(server: Server) -> None:
     server.create(replicas=2)
     server.wait(2)
     before = {p["metadata"]["uid"] for p in server.pods()}
@@ -170,7 +170,7 @@ def test_a_change_of_the_pods_goes_one_at_a_time(server: Server) -> None:
     assert lowest == 1
 
 
-def test_a_larger_claim_leaves_the_pods_running(server: Server, cluster: Cluster) -> None:
+def test_pvc_expansion_leaves_the_pods_running(server: Server, cluster: Cluster) -> None:
     server.create(storage=STORAGE)
     server.wait()
     pod = server.pods()[0]["metadata"]["uid"]
@@ -194,7 +194,9 @@ def test_a_larger_claim_leaves_the_pods_running(server: Server, cluster: Cluster
     assert server.pods()[0]["metadata"]["uid"] == pod
 
 
-def test_without_its_operator_it_runs_on(server: Server, cluster: Cluster, operators: tuple[Installation, ...]) -> None:
+def test_server_keeps_running_without_the_operator(
+    server: Server, cluster: Cluster, operators: tuple[Installation, ...]
+) -> None:
     installation = next(o for o in operators if o.deployment == "prom-operator")
     server.create()
     server.apply("PodMonitor", "itself", ITSELF)

@@ -1,4 +1,4 @@
-"""A real Prometheus is snapshotted into a real S3 server while it runs, and another one starts with its data."""
+"""A running Prometheus is snapshotted to a real S3 server, and a second one starts from that data."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ DONE_WITHIN = 90  # seconds, on a busy machine
 
 
 def ask_for(server: Server, kind: str, name: str, spec: Any) -> dict[str, Any]:
-    """Make the resource, and wait until it has succeeded; its status."""
+    """Create a resource, wait until it has succeeded, and return its status."""
     manifest = {"apiVersion": V1, "kind": kind, "metadata": {"name": name}, "spec": spec}
     server.cluster.apply(manifest, server.namespace)
 
@@ -37,7 +37,7 @@ def samples(server: Server, until: str) -> dict[str, Any]:
 
 
 def scraped_twice(server: Server) -> State:
-    """`samplesUntil` is in whole seconds, so the last scrape lies just after it: there has to be one before."""
+    """`samplesUntil` is rounded down to seconds and excludes the last scrape, so an earlier one must exist."""
     found = server.ask("/api/v1/query", query=f'sum_over_time(up{{job="{server.namespace}/itself"}}[10m])')["result"]
     return State(any(float(item["value"][1]) >= 2 for item in found), f"scrapes: {found}")
 

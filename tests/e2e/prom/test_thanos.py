@@ -1,4 +1,4 @@
-"""Real Thanos: sidecars that answer a querier and upload blocks, and a ruler that asks it and tells Alertmanager."""
+"""Real Thanos: sidecars serve a querier and upload blocks, and a ruler queries it and sends alerts."""
 
 from __future__ import annotations
 
@@ -17,7 +17,9 @@ from tests.e2e.prom.test_alertmanager import Alertmanager
 from tests.e2e.prom.test_prom import ITSELF, STORAGE
 
 PORT = 10902
-UPLOADED_WITHIN = 360  # seconds; a block of a minute is cut after one and a half, looked for each minute, then sent
+UPLOADED_WITHIN = (
+    360  # seconds; a one-minute block is cut after 90 s, compaction runs every minute, and the upload follows
+)
 RESTARTED_WITHIN = 120  # seconds
 NOBODY = {"matchLabels": {"for": "nobody"}}
 
@@ -30,7 +32,7 @@ def thanos(kubeconfig: str) -> None:
 
 
 class Querier:
-    """`thanos query` over all sidecars of a namespace, which anybody reaches as query:10902."""
+    """`thanos query` over all sidecars of a namespace, reachable at query:10902."""
 
     def __init__(self, cluster: Cluster, namespace: str) -> None:
         self.cluster = cluster
@@ -53,14 +55,14 @@ class Querier:
         return self.cluster.pods(self.namespace, "app=query")
 
     def ask(self, path: str, **query: str) -> Any:
-        """The data of an answer."""
+        """Return the `data` of an API response."""
         return self.cluster.ask_pod(self.namespace, "query", PORT, path, query=query)["data"]
 
     def knows(self, replicas: set[str]) -> State:
-        """It has reached the sidecars of these replicas, by their external labels, and no others."""
+        """Whether the querier has reached exactly the sidecars of these replicas, judged by their external labels."""
         sidecars = self.ask("/api/v1/stores").get("sidecar") or []
         found = {labels["prometheus_replica"] for item in sidecars for labels in item["labelSets"]}
-        return State(found == replicas, f"it knows {found}: {[item['lastError'] for item in sidecars]}")
+        return State(found == replicas, f"the querier has reached {found}: {[item['lastError'] for item in sidecars]}")
 
 
 def secret(server: Server, name: str, text: str) -> None:
@@ -79,7 +81,7 @@ def test_sidecars_answer_a_querier_and_upload_blocks(server: Server, bucket: Buc
     eventually(lambda: querier.knows(replicas), 60)
 
     def seen_once() -> State:
-        """Each target, though both replicas scrape it."""
+        """Each target appears once, although both replicas scrape it."""
         found = querier.ask("/api/v1/query", query="up == 1")["result"]
         pods = sorted(item["metric"]["pod"] for item in found)
         return State(pods == sorted(replicas), f"{found}")
@@ -95,7 +97,7 @@ def test_sidecars_answer_a_querier_and_upload_blocks(server: Server, bucket: Buc
     assert server.restarts() == 0
 
 
-def test_a_ruler_asks_whom_its_secret_names_now_and_tells_alertmanager(cluster: Cluster, server: Server) -> None:
+def test_ruler_follows_its_query_secret_and_alerts_alertmanager(cluster: Cluster, server: Server) -> None:
     alertmanager = Alertmanager(cluster, server.namespace)
     alertmanager.apply()
     server.create(thanos={}, ruleSelector=NOBODY)
@@ -114,20 +116,20 @@ def test_a_ruler_asks_whom_its_secret_names_now_and_tells_alertmanager(cluster: 
     querier = Querier(cluster, server.namespace)
 
     def health(of: str) -> State:
-        """What each ruler says of the rule."""
+        """Check the rule health that each ruler reports."""
         result = []
         for pod in cluster.pods(server.namespace, "thanos-ruler=t"):
             groups = cluster.ask_pod(server.namespace, pod["metadata"]["name"], PORT, "/api/v1/rules")["data"]["groups"]
             result.append([rule["health"] for group in groups for rule in group["rules"]])
         return State(result == [[of]] * 2, f"{result}")
 
-    eventually(lambda: health("err"), READY_WITHIN, "rulers that ask nobody")
+    eventually(lambda: health("err"), READY_WITHIN, "rulers without a query endpoint")
     eventually(lambda: querier.knows({"prometheus-p-0"}), 60)
     secret(server, "asked", asked.format(f"query:{PORT}"))
-    eventually(lambda: health("ok"), RESTARTED_WITHIN, "rulers that ask the querier")
+    eventually(lambda: health("ok"), RESTARTED_WITHIN, "rulers that use the querier")
 
     def told() -> State:
-        """Once, though two rulers say so."""
+        """The alert appears once, although two rulers send it."""
         alerts = [alert["labels"] for alert in alertmanager.ask(0, "alerts")]
         names = [(item["alertname"], item.get("from"), item.get("pod")) for item in alerts]
         return State(names == [("Up", "ruler", "prometheus-p-0")], f"{alerts}")

@@ -1,4 +1,4 @@
-"""Prometheus from 2.42 to 3.5 and back again, as real servers take it: no second is lost, and no sample either."""
+"""Upgrades of real Prometheus servers from 2.42 to 3.5 and back, without downtime or lost samples."""
 
 from __future__ import annotations
 
@@ -14,21 +14,21 @@ from tests.e2e.prom.conftest import Server
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 
 LADDER = ("2.42.0", "2.53.3", "3.5.0")
-BETWEEN = "2.55.1"  # below it, nothing is promised to read what 3.x has written
+BETWEEN = "2.55.1"  # older releases are not guaranteed to read data written by 3.x
 REPLICAS = ("prometheus-p-0", "prometheus-p-1")
-BLOCK_WITHIN = 300  # seconds; one of a minute is cut after one and a half, and looked for each minute
+BLOCK_WITHIN = 300  # seconds; a one-minute block is cut after 90 s, and compaction runs every minute
 ROLLED_WITHIN = 240  # seconds
-SETTLED = 10  # seconds; one that has just started is ready up to 5 s before it is told of its targets
-HOLE = 3.0  # seconds between two scrapes that are a second apart, on a busy machine
+SETTLED = 10  # seconds; a new server is ready up to 5 s before it discovers its targets
+HOLE = 3.0  # seconds between two scrapes at a one-second interval, on a busy machine
 SINCE = {"keep_dropped_targets": "2.47", "scrape_protocols": "2.49", "metric_name_validation_scheme": "3.0"}
-"""Settings that each make a release before refuse its whole configuration."""
+"""The release that introduced each setting. Older releases reject a configuration that contains it."""
 
 pytestmark = pytest.mark.long
 
 
 @pytest.fixture(scope="module", autouse=True)
 def every_release(kubeconfig: str) -> None:
-    """The last one is there on every local cluster."""
+    """Load the releases. Every local cluster already has the last one."""
     make_images(kubeconfig, *(f"prometheus-{version}" for version in (*LADDER[:-1], BETWEEN)))
 
 
@@ -37,7 +37,7 @@ def numbers(version: str) -> tuple[int, ...]:
 
 
 def moment() -> float:
-    """A time up to which all samples are there: one bears the time at which its scrape began, and comes at its end."""
+    """Return a time up to which all samples are stored. A sample is stamped when its scrape starts."""
     now = time.time()
     time.sleep(HOLE)
     return now
@@ -50,13 +50,13 @@ def history(server: Server, pod: str, until: float) -> dict[str, list[list[objec
 
 
 def longest_gap(*replicas: dict[str, list[list[object]]]) -> float:
-    """Seconds without a sample in any of them."""
+    """Return the longest time in seconds during which no replica has a sample."""
     times = sorted({float(str(at)) for item in replicas for values in item.values() for at, _ in values})
     return max(after - before for before, after in itertools.pairwise(times))
 
 
 def go_to(server: Server, version: str) -> dict[str, float]:
-    """Change the version, and see one replica at a time go; for how many seconds each was away."""
+    """Change the version, check that one replica restarts at a time, and return each one's downtime in seconds."""
     pods = server.pods()
     before, names = ({p["metadata"][what] for p in pods} for what in ("uid", "name"))
     away = dict.fromkeys(sorted(names), 0.0)
@@ -67,7 +67,7 @@ def go_to(server: Server, version: str) -> dict[str, float]:
         nonlocal last
         pods = server.pods()
         ready = {p["metadata"]["name"] for p in pods if pod_is_ready(p)}
-        assert ready or len(names) == 1, "both replicas are away at once"
+        assert ready or len(names) == 1, "both replicas are down at once"
         now = time.monotonic()
         for name in names - ready:
             away[name] += now - last
@@ -76,12 +76,12 @@ def go_to(server: Server, version: str) -> dict[str, float]:
         return State(anew and ready == names, f"{sorted(ready)} ready")
 
     eventually(gone, ROLLED_WITHIN, f"Prometheus {version}")
-    server.wait(len(names))  # until it has been ready for long enough, too
+    server.wait(len(names))  # also waits for the minimum ready time
     return away
 
 
 def runs(server: Server, version: str) -> None:
-    """Each replica is of that version, and has taken its configuration with all that the version knows of it."""
+    """Check that each replica runs this version and has loaded every setting that the version supports."""
     for pod in (p["metadata"]["name"] for p in server.pods()):
         assert server.ask("/api/v1/status/buildinfo", pod)["version"] == version
         assert server.ask("/api/v1/status/runtimeinfo", pod)["reloadConfigSuccess"] is True
@@ -90,7 +90,7 @@ def runs(server: Server, version: str) -> None:
         assert {setting for setting in SINCE if f"{setting}:" in result} == known
 
 
-def test_the_ladder_loses_no_sample(server: Server) -> None:
+def test_upgrade_path_loses_no_sample(server: Server) -> None:
     server.create(
         replicas=2, version=f"v{LADDER[0]}", storage=STORAGE, minReadySeconds=SETTLED,
         keepDroppedTargets=5, nameValidationScheme="UTF8",
@@ -112,12 +112,12 @@ def test_the_ladder_loses_no_sample(server: Server) -> None:
     whole = {pod: history(server, pod, time.time()) for pod in REPLICAS}
     alone = {pod: longest_gap(item) for pod, item in whole.items()}
     together = longest_gap(*whole.values())
-    print(f"longest time without a sample: {together:.1f} s; in one replica {alone}, which was away for {away}")
+    print(f"longest time without a sample: {together:.1f} s; per replica: {alone}; downtime: {away}")
     assert together < HOLE
     assert all(alone[pod] < away[pod] + SETTLED for pod in REPLICAS)
 
 
-def test_the_way_back_from_3_is_refused_with_the_step_between_and_then_loses_no_sample(server: Server) -> None:
+def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(server: Server) -> None:
     short = [{"name": f"storage.tsdb.{which}-block-duration", "value": "1m"} for which in ("min", "max")]
     server.create(version=f"v{LADDER[-1]}", storage=STORAGE, additionalArgs=short)
     server.apply("PodMonitor", "itself", ITSELF)

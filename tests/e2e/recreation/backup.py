@@ -93,7 +93,7 @@ def import_shuffled(cluster, manifests, seed):
 
 
 def create(cluster, manifest):
-    """Returns the API server's error, or an empty string."""
+    """Create an object. Return the API server's error, or an empty string."""
     time.sleep(IMPORT_PAUSE_SECONDS)
     path = cluster.path(manifest["apiVersion"], manifest["kind"], manifest["metadata"].get("namespace"))
     try:

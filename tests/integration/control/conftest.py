@@ -1,4 +1,4 @@
-"""The toy operator as a process against a real API server, and the official client as an independent eye."""
+"""Fixtures that run the toy operator against a real API server and check it with the official client."""
 
 from __future__ import annotations
 

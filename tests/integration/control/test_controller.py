@@ -1,4 +1,4 @@
-"""The loop against a real API server: one process of the toy operator, watched from outside."""
+"""The controller against a real API server, tested through a toy operator process."""
 
 from __future__ import annotations
 
@@ -14,9 +14,9 @@ from tests.support.waiting import eventually
 
 
 def writes(api: Any) -> dict[str, str]:
-    """Write requests that the API server has counted for the types that the toy operator writes.
+    """Return the API server's write request counts for the types that the toy operator writes.
 
-    Deletions and refused writes are left out: the namespaces of earlier tests are still being emptied.
+    Deletions and rejected writes are excluded, because the namespaces of earlier tests are still being deleted.
     """
     body = api.rest_client.pool_manager.request("GET", f"{api.configuration.host}/metrics").data.decode()
     counted = (line.rsplit(" ", 1) for line in body.splitlines() if line.startswith("apiserver_request_total"))
@@ -54,7 +54,7 @@ def test_create_edit_drift_and_delete(boxes, start):
     eventually(lambda: boxes.contents("a") is None, seconds=90)  # the garbage collector finds new types every 30 s
 
 
-def test_a_second_look_writes_nothing_and_neither_does_a_restart(api, boxes, start):
+def test_second_reconcile_and_restart_write_nothing(api, boxes, start):
     first = start()
     for name in "abcde":
         boxes.create(name, size=1)
@@ -70,7 +70,7 @@ def test_a_second_look_writes_nothing_and_neither_does_a_restart(api, boxes, sta
     assert writes(api) == before
 
 
-def test_the_story_is_told_in_events(boxes, start):
+def test_actions_are_reported_as_events(boxes, start):
     start()
     boxes.create("told", size=1)
     [event] = eventually(lambda: [e for e in boxes.events("told") if e.reason == "Applied"])
@@ -83,7 +83,7 @@ def test_the_story_is_told_in_events(boxes, start):
     assert boxes.contents("told").data == {"size": "1", "label": ""}
 
 
-def test_the_younger_of_two_with_one_name_waits_and_takes_over_when_the_older_goes(boxes, start):
+def test_newer_resource_with_the_same_name_waits_until_the_older_is_deleted(boxes, start):
     start()
     boxes.create("twin", size=4)
     eventually(lambda: filled(boxes, "twin", 4))
@@ -95,7 +95,7 @@ def test_the_younger_of_two_with_one_name_waits_and_takes_over_when_the_older_go
     eventually(lambda: filled(boxes, "twin", 7))
 
 
-def test_a_change_while_the_operator_was_away_is_found(boxes, start):
+def test_change_made_while_the_operator_was_down_is_reconciled(boxes, start):
     first = start()
     boxes.create("a", size=2)
     eventually(lambda: filled(boxes, "a", 2))
@@ -119,7 +119,7 @@ def test_only_one_of_two_replicas_acts_and_the_other_takes_over(boxes, start):
     eventually(lambda: filled(boxes, "a", 3))
 
 
-def test_an_api_server_that_goes_away_and_comes_back_loses_nothing(boxes, start, relay, tmp_path):
+def test_no_change_is_lost_during_an_api_server_outage(boxes, start, relay, tmp_path):
     operator = start(through=relay.kubeconfig(tmp_path / "kubeconfig"))
     boxes.create("kept", size=1)
     boxes.create("gone", size=1)
@@ -135,7 +135,7 @@ def test_an_api_server_that_goes_away_and_comes_back_loses_nothing(boxes, start,
     assert operator.process.poll() is None
 
 
-def test_an_operator_that_cannot_reach_the_api_server_says_so_in_one_line(tmp_path, relay):
+def test_unreachable_api_server_is_reported_in_one_line(tmp_path, relay):
     relay.close()
     command = [sys.executable, "-m", "tests.toy", "run", "--kubeconfig", relay.kubeconfig(tmp_path / "kubeconfig")]
     ended = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=60, check=False)

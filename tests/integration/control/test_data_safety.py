@@ -105,7 +105,7 @@ def test_a_planted_annotation_is_never_reconciled(user, operator):
 
 
 @pytest.mark.parametrize("kind", [SNAPSHOT, RESTORE], ids=["snapshot", "restore"])
-def test_an_imported_result_comes_back_without_a_new_run(user, operator, kind):
+def test_imported_result_is_restored_without_a_new_run(user, operator, kind):
     first = user.run(kind, "once")
     exported = user.get(kind.resource, "once")
     user.delete(kind.resource, "once")

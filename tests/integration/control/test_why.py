@@ -1,4 +1,4 @@
-"""`why`: a look at what is there, without the operator, and without a trace."""
+"""The `why` command explains a live resource without the operator and without writing anything."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ def why(kubeconfig: str, *arguments: str) -> subprocess.CompletedProcess[str]:
     return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, timeout=60)
 
 
-def test_it_says_what_a_cluster_waits_for_and_what_comes_next(
+def test_why_prints_the_current_state_and_the_next_step(
     kubeconfig: str, boxes: Boxes, start: Any, namespace: str
 ) -> None:
-    process = start()  # which registers the type
+    process = start()  # registers the CRD
     boxes.create("a", size=2)
     eventually(lambda: boxes.contents("a") is not None and boxes.condition("a", "Available").get("status") == "True")
     at_rest = why(kubeconfig, "-n", namespace, "a")
@@ -35,10 +35,10 @@ def test_it_says_what_a_cluster_waits_for_and_what_comes_next(
     found = json.loads(held.stdout)
     assert found["reasons"] == ["Empty: Box b is being filled"]
     assert [step["action"] for step in found["steps"]] == ["apply"]
-    assert boxes.contents("b") is None, "it was only looked at"
+    assert boxes.contents("b") is None, "why must not write anything"
 
 
-def test_what_is_not_there_is_said_in_one_line(kubeconfig: str, boxes: Boxes, start: Any, namespace: str) -> None:
+def test_missing_resource_is_reported_in_one_line(kubeconfig: str, boxes: Boxes, start: Any, namespace: str) -> None:
     start()
     missing = why(kubeconfig, "-n", namespace, "nobody")
     assert (missing.returncode, missing.stdout.strip()) == (1, "")

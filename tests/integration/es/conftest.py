@@ -1,4 +1,4 @@
-"""The Elasticsearch operator as a process against a real API server; no pod ever runs there."""
+"""Fixtures that run the Elasticsearch operator against a real API server without nodes."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def namespace(api: Any) -> Iterator[str]:
 
 @pytest.fixture
 def operator(kubeconfig: str, namespace: str, tmp_path: Path) -> Iterator[Path]:
-    """The operator, at work in the test's namespace; its log."""
+    """Run the operator in the test's namespace, and yield its log."""
     log = tmp_path / "operator.log"
     command = [
         sys.executable, "-m", "es_operator", "run", "--kubeconfig", kubeconfig, "--namespace", namespace,
@@ -56,7 +56,7 @@ def operator(kubeconfig: str, namespace: str, tmp_path: Path) -> Iterator[Path]:
 
 
 class Clusters:
-    """Elasticsearch clusters of one namespace and what is made of them, through the official client."""
+    """The Elasticsearch clusters of one namespace and their objects, accessed through the official client."""
 
     def __init__(self, api: Any, namespace: str) -> None:
         self._custom = official.CustomObjectsApi(api)
@@ -85,7 +85,7 @@ class Clusters:
         return next((c for c in conditions if c["type"] == kind), {})
 
     def refused(self, name: str, group: str = HUB) -> str:
-        """The reason for which the resource was not accepted."""
+        """Return the reason for which the resource was rejected."""
         accepted = self.condition(name, "Accepted", group)
         return accepted.get("reason", "") if accepted.get("status") == "False" else ""
 
@@ -93,7 +93,7 @@ class Clusters:
         return {s.metadata.name: s for s in self.apps.list_namespaced_stateful_set(self.namespace).items}
 
     def owned(self, name: str) -> list[Any]:
-        """Everything that was made for one cluster."""
+        """Return all objects that were created for one cluster."""
         selector = f"app.kubernetes.io/managed-by=es-operator,app.kubernetes.io/instance={name}"
         lists = (
             self.apps.list_namespaced_stateful_set, self.apps.list_namespaced_deployment,
@@ -114,7 +114,7 @@ def clusters(api: Any, namespace: str, operator: Path) -> Clusters:
 
 
 def status_of(call: Callable[[], Any]) -> int:
-    """The HTTP status with which the API server refuses; fails where it does not."""
+    """Return the HTTP status with which the API server rejects a call. Fails if the call succeeds."""
     with pytest.raises(ApiException) as refused:
         call()
     return int(refused.value.status)

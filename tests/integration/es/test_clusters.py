@@ -1,4 +1,4 @@
-"""What becomes of resources on a real API server, which keeps our schemas, defaults and canonical forms."""
+"""Reconciliation against a real API server, which applies schemas, defaults and canonical forms."""
 
 from __future__ import annotations
 
@@ -36,7 +36,7 @@ def test_a_resource_becomes_a_cluster(clusters: Clusters) -> None:
     assert frozen == "c-es-all-0,c-es-all-1,c-es-all-2"
 
 
-def test_a_second_look_writes_nothing(clusters: Clusters) -> None:
+def test_second_reconcile_writes_nothing(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     _there(clusters, "c-es-all")
     time.sleep(3)
@@ -61,7 +61,7 @@ def test_more_nodes_and_a_changed_template(clusters: Clusters) -> None:
     eventually(changed)
 
 
-def test_masters_do_not_join_while_the_first_election_is_on(clusters: Clusters) -> None:
+def test_masters_are_not_added_during_the_first_election(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     _there(clusters, "c-es-all")
     clusters.edit("c", nodeSets=[{"name": "all", "count": 5}])
@@ -69,8 +69,8 @@ def test_masters_do_not_join_while_the_first_election_is_on(clusters: Clusters) 
     assert clusters.stateful_sets()["c-es-all"].spec.replicas == 3
 
 
-def test_a_first_master_that_never_ran_makes_room_though_it_has_a_volume(clusters: Clusters) -> None:
-    """As StorageClasses give them that do not wait for a pod's place."""
+def test_initial_master_that_never_ran_is_replaced_although_it_has_a_volume(clusters: Clusters) -> None:
+    """A StorageClass with Immediate binding provisions the volume before the pod is scheduled."""
     core, namespace = clusters.core, clusters.namespace
     storage = {"size": "1Gi", "storageClassName": "by-hand"}
     clusters.create("c", version="8.19.0", nodeSets=[{"name": "first", "count": 1, "storage": storage}])
@@ -101,15 +101,15 @@ def test_a_first_master_that_never_ran_makes_room_though_it_has_a_volume(cluster
         core.delete_persistent_volume(namespace)
 
 
-def test_fewer_nodes_never_without_draining(clusters: Clusters) -> None:
+def test_scale_down_never_skips_draining(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=[*NODE_SETS, {"name": "d", "count": 2, "roles": ["data"]}])
     _there(clusters, "c-es-all", "c-es-d")
     clusters.edit("c", nodeSets=[*NODE_SETS, {"name": "d", "count": 1, "roles": ["data"]}])
     time.sleep(2)
-    assert clusters.stateful_sets()["c-es-d"].spec.replicas == 2, "nobody can say that the nodes are empty"
+    assert clusters.stateful_sets()["c-es-d"].spec.replicas == 2, "the operator cannot confirm that the nodes are empty"
 
 
-def test_what_was_taken_away_by_hand_comes_back(clusters: Clusters) -> None:
+def test_manually_deleted_objects_are_recreated(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     _there(clusters, "c-es-all")
     eventually(lambda: len(clusters.owned("c")) == 5)
@@ -117,7 +117,7 @@ def test_what_was_taken_away_by_hand_comes_back(clusters: Clusters) -> None:
     eventually(lambda: len(clusters.owned("c")) == 5)
 
 
-def test_the_example_of_2017_comes_up_where_its_zones_and_volumes_do_not_exist(clusters: Clusters) -> None:
+def test_legacy_example_is_created_where_its_zones_and_storage_classes_do_not_exist(clusters: Clusters) -> None:
     spec = yaml.safe_load(EXAMPLE.read_text())["spec"]
     clusters.create("example", OLD, **spec)
     sets = _there(clusters, *(f"es-{r}-example-us-east-1{z}" for r in ("master", "data") for z in "cde"))
@@ -132,7 +132,7 @@ def test_the_example_of_2017_comes_up_where_its_zones_and_volumes_do_not_exist(c
     assert (clients.metadata.name, clients.spec.replicas) == ("es-client-example", 3)
 
 
-def test_zones_get_their_classes_where_the_provisioner_is_not_known_to_be_gone(clusters: Clusters) -> None:
+def test_zones_get_storage_classes_unless_the_provisioner_is_known_to_be_removed(clusters: Clusters) -> None:
     zone = f"zone-{clusters.namespace}"
     spec = {
         "master-node-replicas": 3, "data-node-replicas": 1, "elastic-search-image": "elasticsearch:8.19.0",
@@ -160,7 +160,7 @@ def test_zones_get_their_classes_where_the_provisioner_is_not_known_to_be_gone(c
         {"nodeSets": [{"name": "all", "storage": {"size": "some"}}]},
     ],
 )
-def test_the_schema_refuses_what_can_never_be_right(clusters: Clusters, spec: dict[str, Any]) -> None:
+def test_schema_rejects_invalid_specs(clusters: Clusters, spec: dict[str, Any]) -> None:
     assert status_of(lambda: clusters.create("c", version="8.19.0", **spec)) == 422
 
 
@@ -192,7 +192,7 @@ def test_a_missing_secret_is_waited_for(clusters: Clusters) -> None:
     eventually(lambda: clusters.condition("c", "Accepted").get("status") == "True")
 
 
-def test_a_claim_never_shrinks(clusters: Clusters) -> None:
+def test_pvc_never_shrinks(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=[{"name": "all", "storage": {"size": "4Gi"}}])
     before = _there(clusters, "c-es-all")["c-es-all"].metadata.generation
     clusters.edit("c", nodeSets=[{"name": "all", "heap": "1g", "storage": {"size": "2Gi"}}])
@@ -202,7 +202,7 @@ def test_a_claim_never_shrinks(clusters: Clusters) -> None:
     eventually(lambda: not clusters.refused("c"))
 
 
-def test_two_resources_of_one_name(clusters: Clusters) -> None:
+def test_two_resources_with_the_same_name(clusters: Clusters) -> None:
     clusters.create("twin", version="8.19.0", nodeSets=NODE_SETS)
     _there(clusters, "twin-es-all")
     time.sleep(1.1)  # creation times are whole seconds
@@ -214,7 +214,7 @@ def test_two_resources_of_one_name(clusters: Clusters) -> None:
     _there(clusters, "es-master-twin-default")
 
 
-def test_paused_is_left_alone(clusters: Clusters) -> None:
+def test_paused_cluster_is_not_changed(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, paused=True)
     eventually(lambda: clusters.condition("c", "Paused").get("status") == "True")
     assert clusters.owned("c") == []

@@ -1,4 +1,4 @@
-"""Certificates, users, and what stands beside a cluster, on a real API server; no pod ever runs there."""
+"""Certificates, users and add-ons, against a real API server without nodes."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ def secrets(clusters: Clusters) -> dict[str, dict[str, bytes]]:
     return {s.metadata.name: {k: base64.b64decode(v) for k, v in (s.data or {}).items()} for s in found}
 
 
-def test_secrets_are_there_before_the_pods_that_mount_them_and_stay_as_they_are(clusters: Clusters) -> None:
+def test_secrets_are_created_before_the_pods_and_stay_unchanged(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     eventually(lambda: "c-es-all" in clusters.stateful_sets())
     assert secrets(clusters).keys() == SECRETS
@@ -39,7 +39,7 @@ def test_secrets_are_there_before_the_pods_that_mount_them_and_stay_as_they_are(
     assert secrets(clusters) == before
 
 
-def test_a_deleted_secret_is_made_anew_with_another_password(clusters: Clusters) -> None:
+def test_deleted_secret_is_recreated_with_a_new_password(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     eventually(lambda: "c-es-all" in clusters.stateful_sets())
     before = secrets(clusters)
@@ -60,7 +60,7 @@ def test_a_deleted_secret_is_made_anew_with_another_password(clusters: Clusters)
     assert after["c-es-ca"] == before["c-es-ca"]
 
 
-def test_no_password_is_where_everybody_reads_it(clusters: Clusters, operator: Any) -> None:
+def test_passwords_appear_only_in_secrets(clusters: Clusters, operator: Any) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     eventually(lambda: "c-es-all" in clusters.stateful_sets())
     held = [v.decode() for name, data in secrets(clusters).items() for k, v in data.items() if k == "password"]
@@ -71,7 +71,7 @@ def test_no_password_is_where_everybody_reads_it(clusters: Clusters, operator: A
         assert not any(password in text for text in observed)
 
 
-def test_a_cluster_without_tls_has_neither_certificates_nor_users_and_says_so(clusters: Clusters) -> None:
+def test_cluster_without_tls_has_no_certificates_or_users_and_reports_it(clusters: Clusters) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, tls={"mode": "Off"})
     eventually(lambda: clusters.condition("c", "Encrypted").get("reason") == "TurnedOff")
     assert secrets(clusters).keys() == {KEYSTORE}
@@ -80,7 +80,7 @@ def test_a_cluster_without_tls_has_neither_certificates_nor_users_and_says_so(cl
     assert secrets(clusters).keys() == {KEYSTORE}
 
 
-def test_kibana_and_cerebro_come_and_go(clusters: Clusters) -> None:
+def test_kibana_and_cerebro_are_created_and_deleted(clusters: Clusters) -> None:
     kibana = {"image": "docker.elastic.co/kibana/kibana:8.19.0"}
     clusters.create("old", OLD, **TODAY, kibana=kibana, cerebro={"image": "lmenezes/cerebro:0.9.4"})
 
@@ -103,7 +103,7 @@ def test_kibana_and_cerebro_come_and_go(clusters: Clusters) -> None:
     assert clusters.condition("old", "FieldsNotActedOn", OLD) == {}
 
 
-def test_who_may_connect(clusters: Clusters) -> None:
+def test_network_policy_limits_who_may_connect(clusters: Clusters) -> None:
     near = {"namespaceSelector": {"matchLabels": {"team": "search"}}}
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, networkPolicy={"http": [near]})
 

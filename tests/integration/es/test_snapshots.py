@@ -1,4 +1,4 @@
-"""Schedules, snapshots by hand and restores on a real API server: what is made of them, and what is said."""
+"""The objects and status of schedules, on-demand snapshots and restores, against a real API server."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def jobs(clusters: Clusters) -> dict[str, list[str]]:
 
 
 def client_of(clusters: Clusters) -> str:
-    """The S3 client that the schedule's runs ask the nodes to use."""
+    """Return the name of the S3 client that scheduled snapshots use."""
     found = cron_jobs(clusters).get("c-es-snapshot-hourly")
     if found is None:
         return ""
@@ -75,7 +75,7 @@ def test_changed_keys_change_the_keystore_and_no_template(clusters: Clusters) ->
     assert "hunter-2" not in str(clusters.read("c")) + str(clusters.core.list_namespaced_event(clusters.namespace))
 
 
-def test_a_schedule_comes_and_goes_with_its_entry(clusters: Clusters) -> None:
+def test_schedule_is_created_and_deleted_with_its_entry(clusters: Clusters) -> None:
     give_keys(clusters, "k")
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, snapshots=[HOURLY])
     eventually(lambda: "c-es-snapshot-hourly" in cron_jobs(clusters))
@@ -86,8 +86,8 @@ def test_a_schedule_comes_and_goes_with_its_entry(clusters: Clusters) -> None:
     eventually(lambda: cron_jobs(clusters) == {})
 
 
-def test_a_drill_comes_and_goes_and_is_applied_once(clusters: Clusters) -> None:
-    """The API server writes a quantity its own way, and adds defaults: no reason to apply it again."""
+def test_drill_is_applied_once_and_deleted_with_its_entry(clusters: Clusters) -> None:
+    """The API server normalizes quantities and adds defaults, which must not cause another apply."""
     give_keys(clusters, "k")
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, snapshots=[{**HOURLY, "drill": "@daily"}])
     made = eventually(lambda: cron_jobs(clusters).get("c-es-drill-snapshot-hourly"))
@@ -100,7 +100,7 @@ def test_a_drill_comes_and_goes_and_is_applied_once(clusters: Clusters) -> None:
     eventually(lambda: set(cron_jobs(clusters)) == {"c-es-snapshot-hourly"})
 
 
-def test_one_by_hand_says_what_it_waits_for(clusters: Clusters) -> None:
+def test_on_demand_snapshot_reports_what_it_waits_for(clusters: Clusters) -> None:
     create(clusters, "ElasticsearchSnapshot", "one", clusterName="c")
     eventually(
         lambda: "no Elasticsearch cluster c" in status(clusters, "ElasticsearchSnapshot", "one").get("message", "")
@@ -113,7 +113,7 @@ def test_one_by_hand_says_what_it_waits_for(clusters: Clusters) -> None:
     assert {"--index=logs-*", "--label=two"} <= set(made[0])
 
 
-def test_a_restore_makes_the_cluster_of_its_template(clusters: Clusters) -> None:
+def test_restore_creates_the_cluster_from_its_template(clusters: Clusters) -> None:
     give_keys(clusters, "k")
     template = {"version": "8.19.0", "nodeSets": NODE_SETS}
     create(clusters, "ElasticsearchRestore", "again", clusterName="c", source={"destination": PLACE}, template=template)
@@ -122,10 +122,10 @@ def test_a_restore_makes_the_cluster_of_its_template(clusters: Clusters) -> None
     )
     waits = eventually(lambda: status(clusters, "ElasticsearchRestore", "again").get("message"))
     assert "elected" in waits or "is made" in waits
-    assert clusters.read("c")["metadata"].get("ownerReferences") is None, "it outlives the restore"
+    assert clusters.read("c")["metadata"].get("ownerReferences") is None, "the cluster must outlive the restore"
 
 
 @pytest.mark.parametrize("place", [{"bucket": "Capital"}, {"bucket": "b", "endpoint": "s3:7070"}, {}])
-def test_a_place_that_can_be_none_is_refused_by_the_schema(clusters: Clusters, place: dict[str, str]) -> None:
+def test_schema_rejects_an_invalid_destination(clusters: Clusters, place: dict[str, str]) -> None:
     wrong = {**HOURLY, "destination": place}
     assert status_of(lambda: clusters.create("c", version="8.19.0", nodeSets=NODE_SETS, snapshots=[wrong])) == 422

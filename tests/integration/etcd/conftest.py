@@ -1,4 +1,4 @@
-"""The etcd operator as a process against a real API server; no pod ever runs there."""
+"""Fixtures that run the etcd operator against a real API server without nodes."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from tests.support.waiting import eventually
 ROOT = Path(__file__).parents[3]
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
 BY_HAND = "by-hand"
-"""A StorageClass that nobody provides: its claims get the volumes that a test makes, or none."""
+"""A StorageClass without a provisioner. Its PVCs bind only to volumes that a test creates."""
 OWNED = (
     ("apps/v1", "StatefulSet"), ("v1", "Service"), ("v1", "ConfigMap"), ("policy/v1", "PodDisruptionBudget"),
 )  # fmt: skip
@@ -41,7 +41,7 @@ def namespace(cluster: Cluster) -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def operator(kubeconfig: str, namespace: str, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Path]:
-    """The operator, at work in the tests' namespace; its log."""
+    """Run the operator in the tests' namespace, and yield its log."""
     log = tmp_path_factory.mktemp("operator") / "log"
     command = [
         sys.executable, "-m", "etcd_operator", "run", "--kubeconfig", kubeconfig, "--namespace", namespace,
@@ -58,14 +58,14 @@ def operator(kubeconfig: str, namespace: str, tmp_path_factory: pytest.TempPathF
 
 
 class Etcds:
-    """The etcd clusters of one namespace, and what is made of them."""
+    """The etcd clusters of one namespace and their objects."""
 
     def __init__(self, cluster: Cluster, namespace: str) -> None:
         self.cluster = cluster
         self.namespace = namespace
 
     def create(self, name: str, api_version: str = V1, **spec: Any) -> dict[str, Any]:
-        """Raises what the API server says where it refuses."""
+        """Create a cluster. Raises the API server's error if it is rejected."""
         kind = "Cluster" if api_version == V1BETA1 else "EtcdCluster"
         if api_version == V1:
             spec.setdefault("tls", {"mode": "Off"})
@@ -86,7 +86,7 @@ class Etcds:
         return next((c for c in conditions if c["type"] == type_), {})
 
     def owned(self, name: str) -> dict[str, dict[str, Any]]:
-        """By kind and name."""
+        """Return a cluster's objects by kind and name."""
         selector = f"app.kubernetes.io/instance={name},app.kubernetes.io/managed-by=etcd-operator"
         return {
             f"{kind}/{found['metadata']['name']}": found
@@ -99,7 +99,7 @@ class Etcds:
 
     @contextmanager
     def volume(self, name: str, size: str) -> Iterator[None]:
-        """A volume of the class BY_HAND, once the only claim of a cluster has it."""
+        """Create a volume of MANUAL_CLASS, and wait until the cluster's only PVC is bound to it."""
         volume = {
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{self.namespace}-{name}"},
             "spec": {
@@ -116,7 +116,7 @@ class Etcds:
             self.cluster.delete("v1", "PersistentVolume", None, f"{self.namespace}-{name}")
 
     def complete(self, name: str) -> dict[str, dict[str, Any]]:
-        """Wait until all objects of a cluster are there."""
+        """Wait until all objects of a cluster exist."""
         eventually(lambda: len(self.owned(name)) == 5, lambda: [*self.owned(name)])
         return self.owned(name)
 

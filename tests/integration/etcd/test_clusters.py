@@ -1,4 +1,4 @@
-"""What becomes of resources on a real API server, which keeps our schemas, defaults and canonical forms."""
+"""Reconciliation against a real API server, which applies schemas, defaults and canonical forms."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ REFUSED_BY_US = {
     "self-hosted": "SelfHostedNotSupported",
     "tls": "TLSNotSupported",
 }
-"""What a schema cannot say; all other hostile manifests are refused by the API server."""
+"""The hostile manifests that a schema cannot detect. The API server rejects all others."""
 
 
 @pytest.mark.parametrize(("api_version", "name"), [(V1, "v1"), (V1BETA2, "v1beta2"), (V1BETA1, "v1beta1")])
@@ -67,7 +67,7 @@ def test_an_edit_reaches_the_stateful_set(etcds: Etcds) -> None:
     eventually(requests)
 
 
-def test_the_size_waits_for_the_first_start(etcds: Etcds) -> None:
+def test_resize_waits_for_bootstrap(etcds: Etcds) -> None:
     etcds.create("early", size=3, version="3.6.16")
     before = etcds.complete("early")
     etcds.edit("early", size=5)
@@ -78,7 +78,7 @@ def test_the_size_waits_for_the_first_start(etcds: Etcds) -> None:
     assert after["ConfigMap/early-members"]["data"] == before["ConfigMap/early-members"]["data"]
 
 
-def test_a_second_look_writes_nothing(etcds: Etcds) -> None:
+def test_second_reconcile_writes_nothing(etcds: Etcds) -> None:
     etcds.create("idle", size=3, version="3.6.16")
     etcds.complete("idle")
     _at_rest(lambda: etcds.read("idle")["metadata"]["resourceVersion"])
@@ -88,7 +88,7 @@ def test_a_second_look_writes_nothing(etcds: Etcds) -> None:
     assert _versions(etcds, "idle") == before
 
 
-def test_what_others_change_or_delete_is_put_right(etcds: Etcds) -> None:
+def test_changed_and_deleted_objects_are_restored(etcds: Etcds) -> None:
     etcds.create("damaged", size=3, version="3.6.16")
     etcds.complete("damaged")
     ours = etcds.owned("damaged")["Service/damaged-client"]["spec"]["selector"]
@@ -100,7 +100,7 @@ def test_what_others_change_or_delete_is_put_right(etcds: Etcds) -> None:
     eventually(lambda: etcds.owned("damaged")["Service/damaged-client"]["spec"]["selector"] == ours)
 
 
-def test_two_groups_with_one_name_do_not_fight(etcds: Etcds) -> None:
+def test_resources_with_the_same_name_in_two_groups_do_not_conflict(etcds: Etcds) -> None:
     etcds.create("twins", size=3, version="3.6.16")
     uid = etcds.complete("twins")["StatefulSet/twins"]["metadata"]["ownerReferences"][0]["uid"]
     time.sleep(1.1)  # creation times have whole seconds
@@ -136,7 +136,7 @@ def test_volumes_never_shrink(etcds: Etcds) -> None:
         assert found["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "2Gi"
 
 
-def test_a_deleted_resource_takes_its_objects_and_leaves_its_volumes(etcds: Etcds) -> None:
+def test_deleting_a_resource_deletes_its_objects_and_keeps_its_volumes(etcds: Etcds) -> None:
     storage = {"size": "1Gi", "storageClassName": BY_HAND}
     etcds.create("gone", size=1, version="3.6.16", storage=storage)
     etcds.complete("gone")
@@ -152,7 +152,7 @@ def test_a_deleted_resource_takes_its_objects_and_leaves_its_volumes(etcds: Etcd
         eventually(lambda: "earlier cluster" in etcds.condition("gone", "Available").get("message", ""))
 
 
-def test_a_paused_resource_is_left_alone(etcds: Etcds) -> None:
+def test_paused_resource_is_not_changed(etcds: Etcds) -> None:
     etcds.create("paused", size=3, version="3.6.16", paused=True)
     eventually(lambda: etcds.read("paused").get("status", {}).get("phase") == "Paused")
     assert etcds.owned("paused") == {}
@@ -160,7 +160,7 @@ def test_a_paused_resource_is_left_alone(etcds: Etcds) -> None:
     etcds.complete("paused")
 
 
-def test_a_pod_monitor_comes_as_soon_as_they_are_served(etcds: Etcds) -> None:
+def test_pod_monitor_is_created_once_its_crd_is_served(etcds: Etcds) -> None:
     etcds.create("monitored", size=1, version="3.6.16")
     etcds.complete("monitored")
     types = subprocess.run(
@@ -174,7 +174,7 @@ def test_a_pod_monitor_comes_as_soon_as_they_are_served(etcds: Etcds) -> None:
     assert found["spec"]["selector"]["matchLabels"].items() <= labels.items()
 
 
-def test_what_was_done_is_told_in_events(etcds: Etcds) -> None:
+def test_actions_are_reported_as_events(etcds: Etcds) -> None:
     etcds.create("told", size=3, version="3.6.16")
     etcds.complete("told")
 
@@ -186,7 +186,7 @@ def test_what_was_done_is_told_in_events(etcds: Etcds) -> None:
 
 
 @pytest.mark.parametrize("path", sorted(HOSTILE.glob("*.yaml")), ids=lambda p: p.stem)
-def test_hostile_manifests_are_refused(etcds: Etcds, path: Path) -> None:
+def test_hostile_manifests_are_rejected(etcds: Etcds, path: Path) -> None:
     manifest = yaml.safe_load(path.read_text())
     name, api_version = manifest["metadata"]["name"], manifest["apiVersion"]
     reason = REFUSED_BY_US.get(path.stem)
@@ -206,7 +206,7 @@ def _pod_monitor(etcds: Etcds, name: str) -> dict[str, Any] | None:
 
 
 def _versions(etcds: Etcds, name: str) -> dict[str, tuple[str, ...]]:
-    """What changes with a write of ours; the status of a StatefulSet is its controller's."""
+    """Return the values that change when the operator writes, ignoring the status of the StatefulSet."""
     return {
         at: tuple(m["time"] for m in found["metadata"]["managedFields"] if m["manager"] == "etcd-operator")
         for at, found in etcds.owned(name).items()
@@ -214,7 +214,7 @@ def _versions(etcds: Etcds, name: str) -> dict[str, tuple[str, ...]]:
 
 
 def _at_rest(value: Callable[[], Any]) -> None:
-    """Wait until it stays the same."""
+    """Wait until the value stops changing."""
     last = [None, 0.0]
 
     def still() -> bool:

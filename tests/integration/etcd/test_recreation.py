@@ -1,4 +1,4 @@
-"""What cannot be changed is made anew, where nothing is lost with it and the API server takes the next one."""
+"""Immutable objects are recreated, provided that no data is lost and the API server accepts the replacement."""
 
 from __future__ import annotations
 
@@ -11,11 +11,11 @@ from tests.support.waiting import eventually
 
 
 def asked_for(claims: list[dict[str, Any]]) -> set[tuple[str, str]]:
-    """Class and size."""
+    """Return the storage class and size of each PVC."""
     return {(c["spec"].get("storageClassName", ""), c["spec"]["resources"]["requests"]["storage"]) for c in claims}
 
 
-def test_a_first_class_and_size_that_were_mistyped_are_corrected_by_an_edit(etcds: Etcds) -> None:
+def test_mistyped_initial_class_and_size_are_corrected_by_an_edit(etcds: Etcds) -> None:
     etcds.create("typo", size=3, version="3.6.16", storage={"size": "80Gi", "storageClassName": "fats"})
     before = etcds.complete("typo")
     eventually(lambda: len(etcds.claims("typo")) == 3)
@@ -33,8 +33,8 @@ def test_a_first_class_and_size_that_were_mistyped_are_corrected_by_an_edit(etcd
     assert {p["metadata"]["ownerReferences"][0]["uid"] for p in pods} == {uid}
 
 
-def test_a_stateful_set_stays_when_the_next_one_would_be_refused(etcds: Etcds) -> None:
-    """A policy that came since: its pods would have nobody who makes them anew."""
+def test_stateful_set_is_kept_if_its_replacement_would_be_rejected(etcds: Etcds) -> None:
+    """An admission policy added later would otherwise leave the pods without a controller."""
     name = f"{etcds.namespace}-no-tape"
     policy = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": name}}
     here = {"matchLabels": {"kubernetes.io/metadata.name": etcds.namespace}}
@@ -73,7 +73,7 @@ def test_a_stateful_set_stays_when_the_next_one_would_be_refused(etcds: Etcds) -
 
 
 def _is_refused(etcds: Etcds, probe: dict[str, Any]) -> bool:
-    """A policy takes some seconds to be in force."""
+    """Whether the policy rejects the probe. A new policy takes a few seconds to be enforced."""
     pod = {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "c", "image": "i"}]}}
     claim = {
         "metadata": {"name": "data"},
@@ -91,7 +91,7 @@ def _is_refused(etcds: Etcds, probe: dict[str, Any]) -> bool:
     return False
 
 
-def test_a_job_whose_pod_cannot_start_is_made_anew_when_its_cause_was_corrected(etcds: Etcds) -> None:
+def test_job_whose_pod_cannot_start_is_recreated_once_the_cause_is_fixed(etcds: Etcds) -> None:
     etcds.create("kept", size=1, version="3.6.16")
     etcds.complete("kept")
     source = {"destination": {"bucket": "backups"}}

@@ -1,4 +1,4 @@
-"""A client, and a namespace of its own for each test."""
+"""Fixtures for a client and for a namespace per test."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ Requests = list[tuple[str, str]]
 
 @pytest.fixture
 def requests() -> Requests:
-    """The requests of `client`: method and code."""
+    """The method and status code of each request that `client` makes."""
     return []
 
 

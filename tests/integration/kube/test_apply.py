@@ -1,4 +1,4 @@
-"""What the API server makes of manifests: none of its ways of writing them down is a difference."""
+"""Server-side apply against a real API server, whose normalization must not count as drift."""
 
 from __future__ import annotations
 
@@ -41,14 +41,14 @@ def writes(requests: list[tuple[str, str]]) -> int:
 
 
 @pytest.mark.parametrize("manifest", MANIFESTS, ids=lambda m: f"{m['kind']}-{m['metadata']['name']}")
-async def test_what_was_applied_is_as_wanted(client: Client, namespace: str, manifest: Json) -> None:
+async def test_applied_objects_match_the_desired_state(client: Client, namespace: str, manifest: Json) -> None:
     wanted = with_applied_hash(in_namespace(manifest, namespace))
     await client.apply(wanted, "test")
     live = await client.get_as(resource_of(manifest), namespace, manifest["metadata"]["name"], RawObject)
     assert list(differences(wanted, live)) == []
 
 
-async def test_a_second_look_at_everything_makes_no_request(
+async def test_second_reconcile_makes_no_request(
     client: Client, namespace: str, requests: list[tuple[str, str]]
 ) -> None:
     stores = {resource_of(m): body_store() for m in MANIFESTS}
@@ -62,10 +62,10 @@ async def test_a_second_look_at_everything_makes_no_request(
     assert requests == []
 
 
-async def test_applying_the_same_again_leaves_the_version(client: Client, namespace: str) -> None:
-    """So also an apply that was not needed (after a restart, say) sets nothing off.
+async def test_repeated_apply_keeps_the_resource_version(client: Client, namespace: str) -> None:
+    """An unnecessary apply, such as one after a restart, must not trigger anything.
 
-    Of what controllers write a status to meanwhile, the generation tells it.
+    For objects whose status a controller writes meanwhile, the generation is compared.
     """
     for manifest in MANIFESTS:
         wanted = with_applied_hash(in_namespace(manifest, namespace))
@@ -75,7 +75,7 @@ async def test_applying_the_same_again_leaves_the_version(client: Client, namesp
             assert first.metadata.resource_version == again.metadata.resource_version, manifest["kind"]
 
 
-async def test_a_field_no_longer_wanted_goes(client: Client, namespace: str) -> None:
+async def test_field_that_is_no_longer_desired_is_removed(client: Client, namespace: str) -> None:
     applier = Applier(client, "test", {})
     await applier.apply(config_map(namespace, a="1", b="2"))
     await applier.apply(config_map(namespace, a="1"))
@@ -83,7 +83,7 @@ async def test_a_field_no_longer_wanted_goes(client: Client, namespace: str) -> 
     assert live["data"] == {"a": "1"}
 
 
-async def test_a_key_of_string_data_no_longer_wanted_goes(client: Client, namespace: str) -> None:
+async def test_string_data_key_that_is_no_longer_desired_is_removed(client: Client, namespace: str) -> None:
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "x", "namespace": namespace}}
     applier = Applier(client, "test", {})
     await applier.apply({**secret, "stringData": {"a": "1", "b": "2"}})
@@ -92,7 +92,7 @@ async def test_a_key_of_string_data_no_longer_wanted_goes(client: Client, namesp
     assert live["data"] == {"a": "MQ=="}
 
 
-async def test_what_others_add_stays_and_what_they_change_is_put_right(client: Client, namespace: str) -> None:
+async def test_foreign_additions_are_kept_and_foreign_changes_are_reverted(client: Client, namespace: str) -> None:
     applier = Applier(client, "test", {}, clock=iter(range(0, 10**6, 1000)).__next__)
     await applier.apply(config_map(namespace, a="1"))
     patch = {"metadata": {"labels": {"theirs": "yes"}}, "data": {"theirs": "yes"}}
@@ -113,7 +113,7 @@ async def test_an_immutable_field_is_invalid(client: Client, namespace: str) -> 
         await client.apply({**wanted, "spec": wanted["spec"] | {"serviceName": "another"}}, "test")
 
 
-async def test_a_refused_secret_is_not_quoted(client: Client, namespace: str) -> None:
+async def test_rejected_secret_is_not_quoted(client: Client, namespace: str) -> None:
     manifest = {
         "apiVersion": "v1",
         "kind": "Secret",
@@ -127,7 +127,7 @@ async def test_a_refused_secret_is_not_quoted(client: Client, namespace: str) ->
     assert raised.value.__cause__ is None
 
 
-async def test_what_somebody_else_made_under_the_name_is_left_alone(client: Client, namespace: str) -> None:
+async def test_foreign_object_with_the_same_name_is_not_changed(client: Client, namespace: str) -> None:
     theirs = await client.create(config_map(namespace, a="theirs"))
     with pytest.raises(NameTaken, match="ConfigMap x already exists"):
         await Applier(client, "test", {CONFIG_MAP: body_store()}).apply(config_map(namespace, a="ours"))
@@ -135,10 +135,10 @@ async def test_what_somebody_else_made_under_the_name_is_left_alone(client: Clie
 
 
 @pytest.mark.parametrize(("version", "had_owner"), [("data.triad.dev/v1", True), ("monitoring.coreos.com/v1", False)])
-async def test_what_an_operator_made_before_is_taken_over(
+async def test_object_of_a_previous_operator_is_adopted(
     client: Client, namespace: str, version: str, had_owner: bool
 ) -> None:
-    """Of the same resource; or for a type that came from somebody else, whose operator may name no owner."""
+    """This applies to objects of the same resource, and to third-party types, whose operator may set no owner."""
     owner = {"apiVersion": version, "kind": "Any", "name": "owner", "uid": "1"}
     owned = {"name": "x", "namespace": namespace, "ownerReferences": [owner]}
     await client.create(config_map(namespace, a="theirs") | ({"metadata": owned} if had_owner else {}))

@@ -1,4 +1,4 @@
-"""The client against a real API server: TLS, preconditions, refusals."""
+"""The client against a real API server: TLS, preconditions and errors."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ def other_authority(tmp_path: Path) -> bytes:
     return made.read_bytes()
 
 
-async def test_a_server_with_another_authority_is_not_talked_to(kubeconfig: str, other_authority: bytes) -> None:
+async def test_server_with_an_untrusted_ca_is_rejected(kubeconfig: str, other_authority: bytes) -> None:
     async with Client(msgspec.structs.replace(load_client_config(kubeconfig), ca_data=other_authority)) as client:
         with pytest.raises(Unreachable, match="certificate verify failed"):
             await client.get(POD, "default", "x")
 
 
-async def test_a_server_with_another_name_is_not_talked_to(kubeconfig: str) -> None:
+async def test_server_with_the_wrong_name_is_rejected(kubeconfig: str) -> None:
     async with Client(
         msgspec.structs.replace(load_client_config(kubeconfig), server_name="elsewhere.example")
     ) as client:
@@ -37,7 +37,7 @@ async def test_a_server_with_another_name_is_not_talked_to(kubeconfig: str) -> N
             await client.get(POD, "default", "x")
 
 
-async def test_a_deletion_is_held_back_by_its_preconditions(client: Client, namespace: str) -> None:
+async def test_preconditions_block_a_deletion(client: Client, namespace: str) -> None:
     manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x", "namespace": namespace}}
     made = msgspec.json.decode(await client.create(manifest), type=Object)
     with pytest.raises(Conflict):
@@ -53,7 +53,7 @@ async def test_a_deletion_is_held_back_by_its_preconditions(client: Client, name
     assert not await client.delete(CONFIG_MAP, namespace, "x")
 
 
-async def test_a_patch_of_what_changed_since_is_a_conflict(client: Client, namespace: str) -> None:
+async def test_patch_of_a_changed_object_is_a_conflict(client: Client, namespace: str) -> None:
     manifest = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "x", "namespace": namespace}}
     made = msgspec.json.decode(await client.create(manifest), type=Object)
     patch = {"metadata": {"resourceVersion": made.metadata.resource_version}, "data": {"a": "1"}}
@@ -62,7 +62,7 @@ async def test_a_patch_of_what_changed_since_is_a_conflict(client: Client, names
         await client.merge_patch(CONFIG_MAP, namespace, "x", patch | {"data": {"a": "2"}})
 
 
-async def test_a_status_is_patched_by_itself(client: Client, namespace: str) -> None:
+async def test_status_is_patched_separately(client: Client, namespace: str) -> None:
     manifest = {
         "apiVersion": "apps/v1",
         "kind": "StatefulSet",
@@ -80,7 +80,7 @@ async def test_a_status_is_patched_by_itself(client: Client, namespace: str) -> 
     assert answer["spec"]["replicas"] == 0
 
 
-async def test_refusals_have_classes(client: Client, kubeconfig: str, namespace: str) -> None:
+async def test_errors_map_to_exception_classes(client: Client, kubeconfig: str, namespace: str) -> None:
     with pytest.raises(NotFound, match="404 NotFound: 404 page not found"):
         await client.list_(Resource("nowhere.example", "v1", "Thing", "things"), namespace, Object)
     with pytest.raises(Invalid, match=r"metadata\.name"):

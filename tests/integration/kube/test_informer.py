@@ -1,4 +1,4 @@
-"""Following a real API server, also through a connection that breaks all the time."""
+"""Informers against a real API server, including over a connection that keeps breaking."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ async def following(
 
 async def until(true: Callable[[], Any], seconds: float = 20) -> None:
     async with asyncio.timeout(seconds):
-        while not true():  # noqa: ASYNC110 - the state of a store is waited for
+        while not true():  # noqa: ASYNC110 - polls the state of a store
             await asyncio.sleep(0.01)
 
 
@@ -55,7 +55,7 @@ def names(informer: Informer[Any]) -> list[str]:
     return sorted(o.metadata.name for o in informer.store.all())
 
 
-async def test_created_changed_and_deleted_are_told_once_each(client: Client, namespace: str) -> None:
+async def test_create_update_and_delete_are_each_reported_once(client: Client, namespace: str) -> None:
     await client.apply(config_map(namespace, "before"), "test")
     async with following(client, [namespace]) as informer:
         told: list[tuple[bool, bool]] = []
@@ -68,7 +68,7 @@ async def test_created_changed_and_deleted_are_told_once_each(client: Client, na
         assert told == [(False, True), (True, True), (True, False)]
 
 
-async def test_the_answer_of_a_write_is_not_told_again_by_the_watch(client: Client, namespace: str) -> None:
+async def test_watch_does_not_repeat_the_response_of_a_write(client: Client, namespace: str) -> None:
     async with following(client, [namespace]) as informer:
         told: list[str] = []
         informer.on_change.append(lambda old, new: told.append(new.metadata.name if new else "-"))
@@ -80,7 +80,7 @@ async def test_the_answer_of_a_write_is_not_told_again_by_the_watch(client: Clie
         assert told == [f"x{number:02}" for number in range(20)] + ["last"]
 
 
-async def test_what_no_longer_matches_the_selector_goes(client: Client, namespace: str) -> None:
+async def test_object_that_stops_matching_the_selector_is_removed(client: Client, namespace: str) -> None:
     async with following(client, [namespace]) as informer:
         await client.apply(config_map(namespace, "x"), "test")
         await until(lambda: names(informer) == ["x"])
@@ -116,7 +116,7 @@ async def test_many_pages(client: Client, namespace: str, monkeypatch: pytest.Mo
     assert int(version) >= max(int(o.metadata.resource_version) for o in items)
 
 
-async def test_a_version_long_gone_is_gone(client: Client, namespace: str) -> None:
+async def test_expired_resource_version_is_gone(client: Client, namespace: str) -> None:
     with pytest.raises(Gone):
         async for _ in client.watch(CONFIG_MAP, namespace, Object, "1"):
             pass
@@ -125,11 +125,11 @@ async def test_a_version_long_gone_is_gone(client: Client, namespace: str) -> No
 async def test_the_server_sends_bookmarks_and_ends_the_watch(
     client: Client, namespace: str, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    # The server sends one two seconds before the end that the client asked for.
+    # The server sends a bookmark two seconds before the timeout that the client requested.
     monkeypatch.setattr(client_module, "WATCH_SECONDS", (6, 6))
     _, version = await client.list_(CONFIG_MAP, namespace, Object)
     bookmarks: list[Bookmark] = []
-    for _ in range(3):  # a busy server may be late for it
+    for _ in range(3):  # a busy server may miss it
         seen = [event async for event in client.watch(CONFIG_MAP, namespace, Object, version, OURS)]
         bookmarks += [e for e in seen if isinstance(e, Bookmark)]
         if bookmarks:
@@ -142,9 +142,9 @@ async def test_the_server_sends_bookmarks_and_ends_the_watch(
 async def test_nothing_is_lost_while_connections_break(
     client: Client, kubeconfig: str, namespace: str, seed: int, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Random writes while the informer's connections are cut all the time; what it knows ends as the server has it.
+    """Write at random while the informer's connections are cut repeatedly.
 
-    And the changes it told, taken one after another, lead there too.
+    Both its cache and a replay of the changes that it reported must end up equal to the server's state.
     """
     monkeypatch.setattr(informer_module, "INITIAL_BACKOFF_SECONDS", 0.005)
     monkeypatch.setattr(informer_module, "MAX_BACKOFF_SECONDS", 0.01)

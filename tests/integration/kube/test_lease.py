@@ -1,4 +1,4 @@
-"""Electing a leader on a real API server, and the Lease as other tools read it."""
+"""Leader election against a real API server, and the Lease as other tools read it."""
 
 from __future__ import annotations
 
@@ -45,7 +45,9 @@ async def test_leadership_passes_on_at_shutdown(client: Client, namespace: str) 
     assert released["leaseDurationSeconds"] == 1
 
 
-async def test_who_is_cut_off_stops_before_the_other_begins(client: Client, kubeconfig: str, namespace: str) -> None:
+async def test_partitioned_leader_stops_before_the_next_one_starts(
+    client: Client, kubeconfig: str, namespace: str
+) -> None:
     clock = asyncio.get_running_loop().time
     at: dict[str, float] = {}
     began = asyncio.Event()
@@ -71,7 +73,7 @@ async def test_who_is_cut_off_stops_before_the_other_begins(client: Client, kube
     assert at["one lost"] < at["two leads"]
 
 
-async def test_two_that_write_at_once_do_not_both_win(client: Client, namespace: str) -> None:
+async def test_concurrent_candidates_do_not_both_win(client: Client, namespace: str) -> None:
     leads: list[str] = []
     tasks = [
         asyncio.create_task(election(client, namespace, f"r{n}").run(lambda n=n: leads.append(f"r{n}"), leads.clear))

@@ -1,4 +1,4 @@
-"""Random AlertmanagerConfigs, made from their types: every field is set now and then, mostly to something sound."""
+"""Random AlertmanagerConfigs, generated from their types. Every field is set occasionally, usually to a valid value."""
 
 from __future__ import annotations
 
@@ -24,12 +24,12 @@ SOUND: dict[str, Any] = {
 NEEDED = {
     "apiKey", "apiSecret", "botToken", "corpID", "token", "tokenID", "userKey", "webhookURL", "webhookUrl",
 }  # fmt: skip
-"""Set always: an integration is of no use without."""
+"""Fields that are always set, because an integration is useless without them."""
 SECRETS = {"k": "secret", "url": " https://h.example.com/s \n"}
 
 
 def manifests_of(type_: Any, name: str = "") -> st.SearchStrategy[Any]:
-    """JSON that a type takes, and some that it does not."""
+    """Return a strategy for JSON values of a type, including some invalid ones."""
     match type_:
         case types.Metadata(type=inner):
             return manifests_of(inner, name)
@@ -56,7 +56,7 @@ def manifests_of(type_: Any, name: str = "") -> st.SearchStrategy[Any]:
 
 
 def _seldom(this: st.SearchStrategy[Any], else_: st.SearchStrategy[Any]) -> st.SearchStrategy[Any]:
-    """One time in sixty: so that a good part of what is made is sound as a whole."""
+    """Draw `this` once in sixty times, so that many generated configurations are entirely valid."""
     return st.integers(0, 60).flatmap(lambda n: this if n == 17 else else_)
 
 
@@ -66,7 +66,7 @@ def _struct(type_: types.StructType) -> st.SearchStrategy[dict[str, Any]]:
         fields.keys() & (set(SOUND) - {"proxyUrl"} | NEEDED)
     )
     rest = sorted(fields.keys() - always)
-    # Few of the others: most pairs of credentials exclude each other, and so do other fields.
+    # Set few optional fields, because most credentials and some other fields are mutually exclusive.
     chosen = (
         st.lists(st.sampled_from(rest), max_size=1 if type_.cls is HttpConfig else 4, unique=True)
         if rest
@@ -84,7 +84,7 @@ _INTEGRATIONS = {f.encode_name: f.type for f in _RECEIVER.fields if f.encode_nam
 
 @st.composite
 def specs(draw: st.DrawFn) -> dict[str, Any]:
-    """The spec of an AlertmanagerConfig whose names mostly lead somewhere."""
+    """Draw an AlertmanagerConfig spec whose references usually resolve."""
     kinds = draw(st.lists(st.sampled_from(sorted(_INTEGRATIONS)), max_size=2, unique=True))
     receiver = {"name": "r0", **{kind: draw(manifests_of(_INTEGRATIONS[kind], kind)) for kind in kinds}}
     route = draw(manifests_of(_SPEC["route"], "route"))

@@ -1,4 +1,4 @@
-"""The Prometheus operator as a process against a real API server, and the official client as an independent eye."""
+"""Fixtures that run the Prometheus operator against a real API server and check it with the official client."""
 
 from __future__ import annotations
 
@@ -50,21 +50,21 @@ class Process:
             raise
 
     def stop(self) -> None:
-        """End it."""
+        """Stop the process."""
         if self.process.poll() is None:
             self.process.terminate()
             self.process.wait(20)
         self._file.close()
 
     def writes(self) -> int:
-        """Write requests that it has made."""
+        """Return the number of write requests that the operator has made."""
         with urllib.request.urlopen(f"http://{self.address}/metrics", timeout=5) as answer:
             text = answer.read().decode()
         return int(sum(float(count) for _, count in _REQUESTS.findall(text)))
 
 
 class Space:
-    """A namespace, and what is in it."""
+    """A namespace and its objects."""
 
     def __init__(self, api: Any, name: str) -> None:
         self.name = name
@@ -74,13 +74,13 @@ class Space:
         self._events = official.EventsV1Api(api)
 
     def create(self, kind: str, name: str, spec: Any, **labels: str) -> Any:
-        """A resource of monitoring.coreos.com/v1."""
+        """Create a monitoring.coreos.com/v1 resource."""
         metadata = {"name": name, "labels": labels}
         body = {"apiVersion": f"{GROUP}/v1", "kind": kind, "metadata": metadata, "spec": spec}
         return self._custom.create_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], body)
 
     def edit(self, kind: str, name: str, patch: Any) -> Any:
-        """A merge patch."""
+        """Apply a merge patch."""
         return self._custom.patch_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name, patch)
 
     def report(self, kind: str, name: str, condition: Any) -> None:
@@ -89,30 +89,30 @@ class Space:
         self._custom.patch_namespaced_custom_object_status(GROUP, "v1", self.name, PLURALS[kind], name, patch)
 
     def read(self, kind: str, name: str) -> Any:
-        """The resource."""
+        """Return a resource."""
         return self._custom.get_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name)
 
     def delete(self, kind: str, name: str) -> None:
-        """Take it away."""
+        """Delete a resource."""
         self._custom.delete_namespaced_custom_object(GROUP, "v1", self.name, PLURALS[kind], name)
 
     def condition(self, name: str, type_: str) -> dict[str, Any]:
-        """A condition of a Prometheus; empty while there is none."""
+        """Return a condition of a Prometheus, or an empty dict."""
         conditions = self.read("Prometheus", name).get("status", {}).get("conditions", [])
         condition: dict[str, Any] = next((c for c in conditions if c["type"] == type_), {})
         return condition
 
     def configuration(self, name: str = "p") -> str:
-        """The configuration as its pods would read it; empty while there is none."""
+        """Return the configuration as its pods would read it, or an empty string."""
         secret = found(lambda: self.core.read_namespaced_secret(f"prometheus-{name}", self.name))
         return gzip.decompress(base64.b64decode(secret.data["prometheus.yaml.gz"])).decode() if secret else ""
 
     def stateful_set(self, name: str = "prometheus-p") -> Any:
-        """None while there is none."""
+        """Return a StatefulSet, or None."""
         return found(lambda: self.apps.read_namespaced_stateful_set(name, self.name))
 
     def events(self, name: str) -> list[str]:
-        """Reasons and notes."""
+        """Return the type, reason and note of each event about an object."""
         listed = self._events.list_namespaced_event(self.name, field_selector=f"regarding.name={name}")
         return [f"{e.type} {e.reason}: {e.note}" for e in listed.items]
 
@@ -133,7 +133,7 @@ class Space:
 
 
 def found(read: Callable[[], Any]) -> Any:
-    """What is read, or None where it is not there."""
+    """Return the result of `read`, or None if the object does not exist."""
     try:
         return read()
     except official.ApiException as error:
@@ -151,7 +151,7 @@ def api(kubeconfig: str) -> Iterator[Any]:
 
 @pytest.fixture
 def spaces(api: Any) -> Iterator[Callable[..., Space]]:
-    """Makes namespaces."""
+    """A factory for namespaces."""
     made: list[Space] = []
 
     def make(**labels: str) -> Space:
@@ -172,7 +172,7 @@ def space(spaces: Callable[..., Space]) -> Space:
 
 @pytest.fixture
 def start(tmp_path: Path, kubeconfig: str) -> Iterator[Callable[..., Process]]:
-    """Starts operators for some namespaces."""
+    """A factory that starts an operator for the given namespaces."""
     running: list[Process] = []
 
     def run(*spaces: Space) -> Process:

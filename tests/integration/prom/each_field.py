@@ -1,4 +1,4 @@
-"""Whichever field one resource adds, each release of Prometheus takes the whole configuration: promtool judges."""
+"""Check with promtool that each Prometheus release accepts the configuration, whichever field a resource adds."""
 
 from __future__ import annotations
 
@@ -43,14 +43,14 @@ def check(version: str, folder: Path, texts: dict[str, str]) -> None:
 
 
 def assert_monitor_fields_accepted(version: str, tmp_path: Path) -> None:
-    """All in one file, where one that is wrong costs all others."""
+    """Check all variants in one file, where a single invalid one would break all others."""
     monitors = [
         manifest(kind, field, spec)
         for kind, type_ in MONITORS.items()
         for field, spec in field_variants(kind, type_).items()
     ]
     text = configuration(version, COMMON["Prometheus"], *monitors)
-    assert text.count("job_name:") > len(monitors) / 2, "too many are left out to tell much"
+    assert text.count("job_name:") > len(monitors) / 2, "too many variants are skipped for the test to be meaningful"
     check(version, tmp_path, {"all": text})
 
 
@@ -58,5 +58,5 @@ def assert_server_fields_accepted(version: str, tmp_path: Path) -> None:
     specs = field_variants("Prometheus", PrometheusSpec)
     texts = {field: configuration(version, spec) for field, spec in specs.items()}
     taken = {field: text for field, text in texts.items() if text}
-    assert len(taken) > len(specs) / 2, "too many are refused to tell much"
+    assert len(taken) > len(specs) / 2, "too many variants are rejected for the test to be meaningful"
     check(version, tmp_path, taken)

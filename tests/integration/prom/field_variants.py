@@ -1,4 +1,4 @@
-"""Sound resources with one more field: each that a type knows, where it can stand."""
+"""Variants of valid resources, each with one more field of its type."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from tests.parity.cases import COMMON, SECRET, cases
 
 Path = tuple[str, ...]
 Grown = tuple[int, Path, Any]
-"""How much of the path stood there before, the path, and the whole."""
+"""The length of the path prefix that already existed, the path, and the resulting value."""
 
 VALID = {
     "region": "fr-par", "service": "VPS", "files": "/a/*.json", "path": "/p", "pathPrefix": "/p", "scrapeTimeout": "1s",
@@ -27,9 +27,9 @@ TIMES = ("duration", "interval", "timeout", "tolerance", "period", "delay", "win
 
 @cache
 def field_variants(kind: str, spec: type) -> dict[str, dict[str, Any]]:
-    """Specs of a kind, by the field that was added to a case of the comparison with prometheus-operator.
+    """Return specs of a kind, keyed by the field that was added to a parity case.
 
-    Of all cases, each field is added to the one that says most about what is around it.
+    Each field is added to the case that already has the longest part of its path.
     """
     best: dict[Path, Grown] = {}
     known = types.type_info(spec)
@@ -42,7 +42,7 @@ def field_variants(kind: str, spec: type) -> dict[str, dict[str, Any]]:
 
 
 def _variants(type_: Any, name: str, given: Any, path: Path) -> Iterator[Grown]:
-    """`given` with one more field; where nothing is given, all that can stand there."""
+    """Yield `given` with one more field, or every possible value if nothing is given."""
     match _bare(type_):
         case types.StructType(cls=cls) if issubclass(cls, SecretKey | SecretOrConfigMap):
             if given is None:
@@ -73,7 +73,7 @@ def _bare(type_: Any) -> Any:
 
 
 def _minimal(type_: Any, name: str) -> Any:
-    """The least that a type takes, and that means something."""
+    """Return the smallest meaningful value of a type."""
     match _bare(type_):
         case types.StructType(cls=cls) if issubclass(cls, SecretKey):
             return {"name": SECRET, "key": KEYS.get(name, "token")}

@@ -1,4 +1,4 @@
-"""A real Prometheus on loopback that scrapes itself each second, and its data in words that can be compared."""
+"""A real Prometheus on loopback that scrapes itself every second."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ scrape_configs:
 
 
 class Prometheus(Process):
-    """One server; without `scrapes` it only answers from the data that it finds."""
+    """One server. Without `scrapes`, it only serves its existing data."""
 
     def __init__(self, folder: Path, *, scrapes: bool = True, admin: bool = True) -> None:
         port = free_port()

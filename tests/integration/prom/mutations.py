@@ -1,4 +1,4 @@
-"""Sound resources with something wrong in them, at any place."""
+"""Valid resources with random mutations."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ anything = words | st.integers(-1, 3) | st.sampled_from([2**63, 2**64, True, Fal
 VALID_CASES = [
     case for case in cases() if not case.of_agents and any(name == "v3-5-0" for _, name in case.prometheuses)
 ]
-"""Those with a Prometheus of the release that promtool is of."""
+"""The cases with a Prometheus of the same release as promtool."""
 
 
 def _paths(tree: Any, path: Path = ()) -> Iterator[Path]:
-    """Where something stands, below the top."""
+    """Yield the path of every value below the root."""
     if path:
         yield path
     if isinstance(tree, dict):
@@ -34,7 +34,7 @@ def _paths(tree: Any, path: Path = ()) -> Iterator[Path]:
 
 
 def _changed(manifest: Manifest, path: Path, value: Any, as_key: bool) -> Manifest:
-    """With a value, or a key, put in the place of what stands there."""
+    """Return the manifest with the value or the key at a path replaced."""
     whole = copy.deepcopy(manifest)
     parent = whole["spec"]
     for step in path[:-1]:
@@ -49,12 +49,12 @@ def _changed(manifest: Manifest, path: Path, value: Any, as_key: bool) -> Manife
 
 @st.composite
 def mutated(draw: st.DrawFn) -> Case:
-    """A case of the comparison with prometheus-operator, with up to three places changed."""
+    """Draw a parity case with up to three mutations."""
     case = draw(st.sampled_from(VALID_CASES))
     desired = [item for item in case.manifests if item["kind"] != "Prometheus" or item["spec"].get("version") == LATEST]
     others = [i for i, item in enumerate(desired) if item.get("spec") and item["kind"] != "Prometheus"]
     for _ in range(draw(st.integers(1, 3))):
-        # Mostly monitors: a Prometheus that is refused tells nothing.
+        # Mutate mostly monitors, because a rejected Prometheus produces nothing to check.
         i = draw(st.sampled_from([i for i, item in enumerate(desired) if item.get("spec")] + others * 3))
         places = list(_paths(desired[i]["spec"]))
         path = draw(st.sampled_from(places))

@@ -1,4 +1,4 @@
-"""Random monitors and rules: sound ones, wrong ones, and those that somebody wrote to break things."""
+"""Random monitors and rules: valid, invalid and hostile."""
 
 from __future__ import annotations
 
@@ -56,12 +56,12 @@ booleans = st.none() | st.booleans()
 
 
 def some(**fields: st.SearchStrategy[Any]) -> st.SearchStrategy[dict[str, Any]]:
-    """A mapping with any of these fields; what is None is left out."""
+    """Return a strategy for mappings with any subset of these fields, omitting None values."""
     return st.fixed_dictionaries({}, optional=fields).map(lambda d: {k: v for k, v in d.items() if v is not None})
 
 
 def few(most: int, **fields: st.SearchStrategy[Any]) -> st.SearchStrategy[dict[str, Any]]:
-    """A mapping with at most so many of these fields: so that a good part of what is made is sound."""
+    """Return a strategy for mappings with at most `most` of these fields, so that many results are valid."""
     chosen = st.lists(st.sampled_from(sorted(fields)), max_size=most, unique=True)
     made = chosen.flatmap(lambda names_: st.fixed_dictionaries({name: fields[name] for name in names_}))
     return made.map(lambda d: {k: v for k, v in d.items() if v is not None})
@@ -164,7 +164,7 @@ selectors = some(
 
 
 def monitor_specs(ends: str) -> st.SearchStrategy[dict[str, Any]]:
-    """Specs whose endpoints stand under this name."""
+    """Return a strategy for specs whose endpoints are under this key."""
     lists = st.lists(endpoints, max_size=2)
     required = st.fixed_dictionaries({"selector": selectors, ends: lists})
     return st.tuples(few(2, targetLabels=st.lists(words, max_size=2), **monitor_fields), required).map(

@@ -1,4 +1,4 @@
-"""Alertmanagers on a real API server without nodes: what teams write comes through, and wrong things stay out."""
+"""Alertmanagers against a real API server without nodes: valid configuration is applied, invalid is skipped."""
 
 from __future__ import annotations
 
@@ -20,18 +20,18 @@ TEAM = {"route": {"receiver": "us"}, "receivers": [{"name": "us", "webhookConfig
 
 
 class Alerting:
-    """An Alertmanager `a` and AlertmanagerConfigs of a namespace."""
+    """An Alertmanager named `a` and the AlertmanagerConfigs of its namespace."""
 
     def __init__(self, space: Space, api: Any) -> None:
         self.space = space
         self._custom = official.CustomObjectsApi(api)
 
     def create(self, **spec: Any) -> None:
-        """The Alertmanager, with all AlertmanagerConfigs of its namespace."""
+        """Create the Alertmanager, selecting all AlertmanagerConfigs of its namespace."""
         self._create("v1", "Alertmanager", "a", {"replicas": 0, "alertmanagerConfigSelector": {}, **spec})
 
     def team(self, name: str, spec: Any, version: str = "v1alpha1") -> Any:
-        """An AlertmanagerConfig, as the API server answers."""
+        """Create an AlertmanagerConfig and return the API server's response."""
         return self._create(version, "AlertmanagerConfig", name, spec)
 
     def _create(self, version: str, kind: str, name: str, spec: Any) -> Any:
@@ -40,12 +40,12 @@ class Alerting:
         return self._custom.create_namespaced_custom_object(GROUP, version, self.space.name, plural, body)
 
     def configuration(self) -> str:
-        """As its members would read it; empty while there is none."""
+        """Return the configuration as the members would read it, or an empty string."""
         secret = found(lambda: self.space.core.read_namespaced_secret("alertmanager-a-generated", self.space.name))
         return gzip.decompress(base64.b64decode(secret.data["alertmanager.yaml.gz"])).decode() if secret else ""
 
     def condition(self, type_: str) -> dict[str, Any]:
-        """Of the Alertmanager."""
+        """Return a condition of the Alertmanager."""
         live = self._custom.get_namespaced_custom_object(GROUP, "v1", self.space.name, "alertmanagers", "a")
         return next((c for c in live.get("status", {}).get("conditions", []) if c["type"] == type_), {})
 
@@ -56,7 +56,7 @@ def alerting(space: Space, api: Any, start: Start) -> Alerting:
     return Alerting(space, api)
 
 
-def test_teams_come_with_their_credentials_in_either_version(alerting: Alerting) -> None:
+def test_configs_of_both_api_versions_are_merged_with_their_credentials(alerting: Alerting) -> None:
     alerting.create()
     eventually(lambda: "null" in alerting.configuration())
     kept = alerting.team("one", TEAM)
@@ -69,7 +69,7 @@ def test_teams_come_with_their_credentials_in_either_version(alerting: Alerting)
     assert f"name: {space.name}/two/n" in alerting.configuration()
 
 
-def test_the_own_configuration_changes_and_a_wrong_one_changes_nothing(alerting: Alerting) -> None:
+def test_base_configuration_is_updated_unless_it_is_invalid(alerting: Alerting) -> None:
     space = alerting.space
 
     def say(receiver: str, desired: str) -> dict[str, Any]:
@@ -88,7 +88,7 @@ def test_the_own_configuration_changes_and_a_wrong_one_changes_nothing(alerting:
     eventually(lambda: alerting.condition("Accepted")["status"] == "True")
 
 
-def test_a_second_look_writes_nothing(alerting: Alerting, start: Start) -> None:
+def test_second_reconcile_writes_nothing(alerting: Alerting, start: Start) -> None:
     storage = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}}
     alerting.create(storage=storage, limits={"maxSilences": 5})
     alerting.team("one", {**TEAM, "receivers": [{"name": "us"}]})

@@ -1,4 +1,4 @@
-"""The alerts that we ship ring when they should, and not otherwise: promtool plays the time series."""
+"""Check with promtool and simulated time series that the shipped alerts fire exactly when they should."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ MONITORING = Path(__file__).parents[3] / "deploy" / "monitoring"
 PLAYED = Path(__file__).parent / "alerts"
 DOCUMENTED = Path(__file__).parents[3] / "docs" / "monitoring.md"
 
-pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, promtool is built first
+pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
 
 def alerts_of(text: str) -> set[str]:

@@ -1,4 +1,4 @@
-"""Whatever AlertmanagerConfigs say, Alertmanager takes the configuration: amtool is the judge."""
+"""Check with amtool that Alertmanager accepts the configuration generated from any AlertmanagerConfigs."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.integration.prom.test_promtool import folder, slow  # noqa: F401 - a 
 from tests.support.prom.alertmanager import cluster, config_text
 from tests.support.prom.observations import alertmanager_config
 
-pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, amtool is built first
+pytestmark = pytest.mark.timeout(1500)  # without a cache, amtool is built first
 
 
 @pytest.fixture(scope="session")

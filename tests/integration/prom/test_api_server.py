@@ -1,4 +1,4 @@
-"""Against a real API server without nodes: what is made, when it is made again, and what is left alone."""
+"""The objects that the operator creates, recreates and leaves unchanged, against a real API server without nodes."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ def jobs(space: Space, name: str = "p") -> int:
     return space.configuration(name).count("job_name:")
 
 
-def test_create_touch_and_take_away(space: Space, start: Start) -> None:
+def test_create_update_and_delete(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", SELECTING)
     space.create("ServiceMonitor", "m", MONITOR, team="a")
@@ -50,7 +50,7 @@ def test_the_status(space: Space, start: Start) -> None:
     assert space.condition("p", "ConfigurationComplete")["status"] == "True"
 
 
-def test_a_wrong_monitor_is_named_and_the_rest_stays_live(space: Space, start: Start) -> None:
+def test_invalid_monitor_is_reported_and_the_rest_stays_live(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", SELECTING)
     space.create("ServiceMonitor", "right", MONITOR, team="a")
@@ -67,7 +67,7 @@ def test_a_wrong_monitor_is_named_and_the_rest_stays_live(space: Space, start: S
     eventually(lambda: space.condition("p", "ConfigurationComplete")["status"] == "True" and jobs(space) == 2)
 
 
-def test_a_wrong_rule_is_named_and_the_rest_stays_live(space: Space, start: Start) -> None:
+def test_invalid_rule_is_reported_and_the_rest_stays_live(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", SELECTING)
     space.create("PrometheusRule", "right", {"groups": [{"name": "g", "rules": [{"record": "a", "expr": "1"}]}]})
@@ -81,7 +81,7 @@ def test_a_wrong_rule_is_named_and_the_rest_stays_live(space: Space, start: Star
     eventually(lambda: "PrometheusRule" in space.condition("p", "ConfigurationComplete").get("message", ""))
 
 
-def test_secrets_come_change_and_go(space: Space, start: Start) -> None:
+def test_configuration_follows_created_changed_and_deleted_secrets(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", SELECTING)
     space.create("ServiceMonitor", "m", {**MONITOR, "endpoints": [{"port": "web", "basicAuth": BASIC}]}, team="a")
@@ -97,7 +97,7 @@ def test_secrets_come_change_and_go(space: Space, start: Start) -> None:
     assert "first" not in "".join(space.events("p")) + str(space.read("Prometheus", "p"))
 
 
-def test_other_namespaces_by_their_labels(spaces: Callable[..., Space], start: Start) -> None:
+def test_other_namespaces_are_selected_by_label(spaces: Callable[..., Space], start: Start) -> None:
     home, away = spaces(), spaces()
     start(home, away)
     everywhere = {
@@ -113,7 +113,7 @@ def test_other_namespaces_by_their_labels(spaces: Callable[..., Space], start: S
     eventually(lambda: "scrape_configs: []" in home.configuration())
 
 
-def test_a_second_look_writes_nothing(space: Space, start: Start) -> None:
+def test_second_reconcile_writes_nothing(space: Space, start: Start) -> None:
     first = start(space)
     space.create(
         "Prometheus", "p", {**SELECTING, "storage": STORAGE, "podMetadata": {"labels": {"x": "y"}}, "shards": 2}
@@ -135,7 +135,7 @@ def test_a_second_look_writes_nothing(space: Space, start: Start) -> None:
     assert space.versions() == before
 
 
-def test_what_somebody_changes_is_put_right(space: Space, start: Start) -> None:
+def test_manual_changes_are_reverted(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", {**SELECTING, "replicas": 0})
     eventually(space.stateful_set)
@@ -160,7 +160,7 @@ def test_paused(space: Space, start: Start) -> None:
     eventually(lambda: jobs(space) == 1)
 
 
-def test_a_refused_edit_changes_nothing(space: Space, start: Start) -> None:
+def test_rejected_edit_changes_nothing(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", {**SELECTING, "storage": STORAGE})
     eventually(space.stateful_set)
@@ -172,7 +172,7 @@ def test_a_refused_edit_changes_nothing(space: Space, start: Start) -> None:
     eventually(lambda: space.condition("p", "Accepted")["status"] == "True")
 
 
-def test_a_larger_claim_makes_the_stateful_set_anew(space: Space, start: Start) -> None:
+def test_larger_pvc_recreates_the_stateful_set(space: Space, start: Start) -> None:
     start(space)
     space.create("Prometheus", "p", {**SELECTING, "storage": STORAGE})
     before = eventually(space.stateful_set)
@@ -197,7 +197,7 @@ def test_fewer_shards(space: Space, start: Start) -> None:
     assert space.stateful_set() is not None
 
 
-def test_many_share_one_service_and_none_has_a_finalizer(space: Space, start: Start) -> None:
+def test_servers_share_one_service_and_have_no_finalizer(space: Space, start: Start) -> None:
     start(space)
     for i in range(5):
         space.create("Prometheus", f"p{i}", SELECTING)
@@ -216,7 +216,7 @@ def test_many_share_one_service_and_none_has_a_finalizer(space: Space, start: St
     assert space.stateful_set("prometheus-p1") is not None
 
 
-def test_crds_of_somebody_else_are_left_alone(space: Space, start: Start, api: Any) -> None:
+def test_foreign_crds_are_not_changed(space: Space, start: Start, api: Any) -> None:
     extensions = official.ApiextensionsV1Api(api)
     name, label = "servicemonitors.monitoring.coreos.com", "app.kubernetes.io/managed-by"
     start(space).stop()
@@ -251,13 +251,13 @@ def test_nothing_that_users_write_is_pruned(space: Space, start: Start) -> None:
 
 
 def images(space: Space) -> list[str]:
-    """What the pods of the StatefulSet are to run; none while it is made anew."""
+    """Return the images in the StatefulSet's pod template, or none while it is being recreated."""
     found = space.stateful_set()
     return [container.image for container in found.spec.template.spec.containers] if found is not None else []
 
 
-def test_a_stateful_set_of_prometheus_operator_is_taken_over(space: Space, start: Start) -> None:
-    """Its pods stay until an edit changes them. `make parity` has prometheus-operator itself make it."""
+def test_stateful_set_of_prometheus_operator_is_adopted(space: Space, start: Start) -> None:
+    """Its pods keep running until an edit changes them. `make parity` tests this with the real prometheus-operator."""
     labels = {
         "app.kubernetes.io/name": "prometheus", "app.kubernetes.io/managed-by": "prometheus-operator",
         "app.kubernetes.io/instance": "p", "prometheus": "p", "operator.prometheus.io/shard": "0",

@@ -8,9 +8,9 @@ from tests.integration.prom.each_field import assert_monitor_fields_accepted, as
 pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
 
-def test_of_monitors(tmp_path):
+def test_monitor_fields_are_accepted(tmp_path):
     assert_monitor_fields_accepted(PROMETHEUS_VERSION, tmp_path)
 
 
-def test_of_a_prometheus(tmp_path):
+def test_prometheus_fields_are_accepted(tmp_path):
     assert_server_fields_accepted(PROMETHEUS_VERSION, tmp_path)

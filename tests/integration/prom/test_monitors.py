@@ -1,4 +1,4 @@
-"""Who wrote a monitor is told of it on a real API server; and configurations that are the user's stay theirs."""
+"""The status and events of monitors, and unmanaged configurations, against a real API server."""
 
 from __future__ import annotations
 
@@ -19,13 +19,13 @@ RIGHT = {"selector": {}, "endpoints": [{"port": "web"}]}
 
 
 def said(space: Space, name: str) -> dict[str, Any]:
-    """What the Prometheus says of a ServiceMonitor; empty while it says nothing."""
+    """Return the status that the Prometheus reports for a ServiceMonitor, or an empty dict."""
     bindings = space.read("ServiceMonitor", name).get("status", {}).get("bindings", [])
     return bindings[0]["conditions"][0] if bindings else {}
 
 
 def at_rest(process: Process) -> int:
-    """How often it has written, once it has not for two seconds."""
+    """Wait until the operator has not written for two seconds, and return its write count."""
     written, since = process.writes(), time.monotonic()
     while time.monotonic() - since < 2:
         time.sleep(0.2)
@@ -34,7 +34,7 @@ def at_rest(process: Process) -> int:
     return written
 
 
-def test_a_monitor_is_told_why_it_is_left_out(space: Space, start: Callable[..., Process]) -> None:
+def test_skipped_monitor_reports_the_reason(space: Space, start: Callable[..., Process]) -> None:
     process = start(space)
     space.create("ServiceMonitor", "wrong", WRONG)
     space.create("ServiceMonitor", "right", RIGHT)
@@ -53,7 +53,7 @@ def test_a_monitor_is_told_why_it_is_left_out(space: Space, start: Callable[...,
     assert at_rest(process) == before
 
 
-def test_a_configuration_of_ones_own_is_left_alone(space: Space, start: Callable[..., Process]) -> None:
+def test_unmanaged_configuration_is_not_changed(space: Space, start: Callable[..., Process]) -> None:
     own = base64.b64encode(gzip.compress(b"global: {}\n")).decode()
     secret = {"metadata": {"name": "prometheus-mine"}, "data": {"prometheus.yaml.gz": own}}
     space.core.create_namespaced_secret(space.name, secret)

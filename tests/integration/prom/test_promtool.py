@@ -1,6 +1,6 @@
-"""Whatever is selected, Prometheus takes the configuration: promtool is the judge.
+"""Check with promtool that Prometheus accepts the configuration generated from any selected resources.
 
-One wrong resource must cost its owner only, never the others: so everything here is thrown together at random.
+An invalid resource must affect only its owner, so the tests combine resources at random.
 """
 
 from __future__ import annotations
@@ -25,7 +25,7 @@ from tests.parity.cases import Case
 from tests.parity.ours import written
 from tests.support.prom.observations import EVERYTHING, Cluster, applied, config_text, prometheus, resource
 
-pytestmark = pytest.mark.timeout(1500)  # where nothing is cached, promtool is built first
+pytestmark = pytest.mark.timeout(1500)  # without a cache, promtool is built first
 
 SECRET_DATA = {"k": "c2VjcmV0"}
 # No shrinking: promtool takes a tenth of a second, and its message names the line.
@@ -88,7 +88,7 @@ def test_any_monitors(
 ) -> None:
     if version < "v3":
         for spec in (*services, *pods):
-            spec.pop("scrapeClassicHistograms", None)  # has another name in 2.x, which a promtool of 3.x does not know
+            spec.pop("scrapeClassicHistograms", None)  # has a different name in 2.x, which promtool 3.x does not accept
     manifests = numbered("ServiceMonitor", services) + numbered("PodMonitor", pods)
     plan = world({"version": version}, manifests).plan()
     assert not plan.refused
@@ -108,8 +108,8 @@ def test_any_prometheus(promtool: str, folder: Path, spec: dict[str, Any], servi
 
 @slow
 @given(mutated())
-def test_anything_wrong_anywhere(promtool: str, folder: Path, case: Case) -> None:
-    """Every feature that is compared with prometheus-operator, with something else in some places."""
+def test_any_mutated_parity_case(promtool: str, folder: Path, case: Case) -> None:
+    """Covers every feature of the parity cases, with some values replaced."""
     (output,) = written(case).values()
     event("refused" if not output.configuration else "taken")
     if output.configuration:

@@ -1,4 +1,4 @@
-"""Snapshots and restores as their Jobs run them, with a real Prometheus and a real S3 server on loopback."""
+"""The snapshot and restore Job entry points, with a real Prometheus and a real S3 server on loopback."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ ROOT = Path(__file__).parents[3]
 
 
 class Programs:
-    """Runs the programs; options override those of an ordinary run."""
+    """Runs the entry points. Options override the defaults."""
 
     def __init__(self, folder: Path, server: Prometheus, s3: S3) -> None:
         self.folder, self.server, self.s3 = folder, server, s3
 
     def begin(self, command: str, **options: Any) -> subprocess.Popen[bytes]:
-        """Without waiting for its end."""
+        """Start a run without waiting for it."""
         self._message = self.folder / "termination-log"
         self._message.unlink(missing_ok=True)
         given = {"bucket": self.s3.bucket, "s3-endpoint": self.s3.url, "credentials": self.s3.keys} | options
@@ -39,31 +39,33 @@ class Programs:
         return subprocess.Popen(command_, cwd=ROOT)
 
     def end(self, process: subprocess.Popen[bytes]) -> dict[str, Any]:
-        """What it said, with its exit code."""
+        """Wait for a run, and return its termination message and exit code."""
         try:
             code = process.wait(90)
         finally:
             process.kill()
-        assert self._message.exists(), f"it ended with {code} and no message; its log is in the captured stderr"
+        assert self._message.exists(), (
+            f"the program exited with {code} and no termination message; see the captured stderr"
+        )
         return {**json.loads(self._message.read_text()), "exit": code}
 
     def snapshot(self, **options: Any) -> dict[str, Any]:
-        """One run for the server."""
+        """Run one snapshot of the server."""
         return self.end(self.begin("snapshot", **self.ordinary(), **options))
 
     def ordinary(self) -> dict[str, Any]:
-        """Options of every snapshot."""
+        """The default options of a snapshot."""
         return {
             "url": self.server.url, "data": self.server.data, "prefix": "m/p/shard-0", "owner": "m/p", "label": "s",
             "patience": 1,
         }  # fmt: skip
 
     def restore(self, data: Path, **options: Any) -> dict[str, Any]:
-        """One run for a volume."""
+        """Run one restore into a volume."""
         return self.end(self.begin("restore", **{"data": data, "prefix": "m/p", **options}))
 
     def left(self) -> list[str]:
-        """What is still in the server's folder of snapshots."""
+        """Return what remains in the server's snapshots directory."""
         folder = self.server.data / "snapshots"
         return sorted(p.name for p in folder.iterdir()) if folder.exists() else []
 
@@ -90,9 +92,9 @@ def programs(tmp_path: Path, server: Prometheus, s3: S3) -> Programs:
     return Programs(tmp_path, server, s3)
 
 
-def test_a_new_server_answers_from_a_snapshot_as_the_old_one(programs: Programs, tmp_path: Path) -> None:
+def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: Path) -> None:
     s3 = programs.s3
-    time.sleep(2)  # some samples more
+    time.sleep(2)  # collect a few more samples
     result = programs.snapshot(owner_uid="u")
     assert result["exit"] == 0
     assert programs.left() == [], "hard links would keep old blocks on the disk"
@@ -102,7 +104,7 @@ def test_a_new_server_answers_from_a_snapshot_as_the_old_one(programs: Programs,
     again = Prometheus(tmp_path / "again", scrapes=False)
     assert programs.restore(again.data) == {"key": key, "exit": 0}
     assert programs.restore(again.data) == {"key": key, "exit": 0}, (
-        "its pod may be cut off before anybody has read that"
+        "the pod may be terminated before the result is read"
     )
     again.start()
     try:
@@ -115,7 +117,7 @@ def test_a_new_server_answers_from_a_snapshot_as_the_old_one(programs: Programs,
     assert programs.restore(again.data)["reason"] == "VolumeNotEmpty", "a server has run there"
 
 
-def test_what_is_wrong_is_named_and_leaves_nothing(programs: Programs, tmp_path: Path) -> None:
+def test_failure_is_reported_and_leaves_nothing_behind(programs: Programs, tmp_path: Path) -> None:
     wrong = tmp_path / "wrong"
     wrong.mkdir()
     (wrong / "access-key").write_text(ACCESS)
@@ -138,7 +140,7 @@ def test_what_is_wrong_is_named_and_leaves_nothing(programs: Programs, tmp_path:
     assert programs.restore(empty, shards=2)["reason"] == "OtherShards"
 
 
-def test_a_volume_keeps_its_prefix_when_the_resource_and_the_claim_are_recreated(tmp_path: Path, s3: S3) -> None:
+def test_volume_keeps_its_prefix_when_the_resource_and_the_pvc_are_recreated(tmp_path: Path, s3: S3) -> None:
     server = Prometheus(tmp_path / "server")
     server.start()
     try:
@@ -154,7 +156,7 @@ def test_a_volume_keeps_its_prefix_when_the_resource_and_the_claim_are_recreated
         server.stop()
 
 
-def test_a_server_without_its_admin_api_is_left_alone(tmp_path: Path, s3: S3) -> None:
+def test_server_without_the_admin_api_is_not_changed(tmp_path: Path, s3: S3) -> None:
     server = Prometheus(tmp_path / "server", admin=False)
     server.start()
     try:
@@ -168,7 +170,7 @@ def test_retention_is_by_schedule_and_a_damaged_snapshot_is_not_restored(program
     keys = []
     for _ in range(3):
         keys.append(programs.snapshot(owner_uid="u", schedule="s", keep=2)["taken"][0])
-        time.sleep(1)  # keys hold seconds
+        time.sleep(1)  # keys have a resolution of one second
     tars = [k for k in programs.s3.files() if k.endswith(".tar")]
     assert tars == keys[1:]
     newest = programs.s3.path(keys[-1])
@@ -182,7 +184,7 @@ def test_retention_is_by_schedule_and_a_damaged_snapshot_is_not_restored(program
     assert programs.restore(into, key=keys[1])["exit"] == 0
 
 
-def test_a_tar_of_anything_else_writes_nothing_outside(programs: Programs, tmp_path: Path) -> None:
+def test_unexpected_archive_writes_nothing_outside_the_volume(programs: Programs, tmp_path: Path) -> None:
     key = programs.snapshot(owner_uid="u")["taken"][0]
     hostile = tmp_path / "hostile.tar"
     (tmp_path / "file").write_text("x")

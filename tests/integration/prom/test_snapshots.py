@@ -1,4 +1,4 @@
-"""PrometheusSnapshot and PrometheusRestore on a real API server: what it takes, what is made of them, what is said."""
+"""The validation, objects and status of PrometheusSnapshot and PrometheusRestore, against a real API server."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ SERVER = {"replicas": 1, "storage": STORAGE, "enableAdminAPI": True}
 
 
 class Wishes:
-    """Resources of data.triad.dev in one namespace."""
+    """The data.triad.dev resources of one namespace."""
 
     def __init__(self, api: Any, space: Space) -> None:
         self.batch = official.BatchV1Api(api)
@@ -46,11 +46,11 @@ def wishes(api: Any, space: Space, start: Callable[..., Process]) -> Wishes:
     return Wishes(api, space)
 
 
-def test_it_waits_with_a_reason_and_goes_on_when_that_is_mended(wishes: Wishes) -> None:
+def test_snapshot_waits_with_a_reason_and_continues_once_it_is_fixed(wishes: Wishes) -> None:
     space = wishes.space
     space.create("Prometheus", "p", {**SERVER, "enableAdminAPI": False})
     wishes.create("PrometheusSnapshot", "one", prometheusName="p", destination=PLACE)
-    # The Prometheus may be seen after its snapshot, which looks again every half minute.
+    # The operator may see the Prometheus after its snapshot, which is requeued every 30 seconds.
     eventually(
         lambda: "enableAdminAPI" in wishes.status("PrometheusSnapshot", "one").get("message", ""),
         lambda: wishes.status("PrometheusSnapshot", "one"), 60,
@@ -65,7 +65,7 @@ def test_it_waits_with_a_reason_and_goes_on_when_that_is_mended(wishes: Wishes) 
     eventually(lambda: wishes.status("PrometheusSnapshot", "one")["message"] == waits, seconds=60)
 
 
-def test_a_schedule_and_a_restore_become_objects_that_the_api_server_takes(wishes: Wishes) -> None:
+def test_api_server_accepts_the_objects_of_a_schedule_and_a_restore(wishes: Wishes) -> None:
     space = wishes.space
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s3"}, "stringData": {"access-key": "a"}})
     space.create("Prometheus", "p", {**SERVER, "shards": 2})
@@ -91,7 +91,7 @@ def test_a_schedule_and_a_restore_become_objects_that_the_api_server_takes(wishe
         {"retention": {"count": 0}},
     ],
 )
-def test_what_makes_no_sense_is_refused_by_the_schema(wishes: Wishes, wrong: dict[str, Any]) -> None:
+def test_schema_rejects_invalid_specs(wishes: Wishes, wrong: dict[str, Any]) -> None:
     with pytest.raises(official.ApiException) as refused:
         wishes.create("PrometheusSnapshot", "one", **{"prometheusName": "p", "destination": PLACE, **wrong})
     assert refused.value.status == 422

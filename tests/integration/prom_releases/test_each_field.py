@@ -8,9 +8,9 @@ from tests.integration.prom.each_field import assert_monitor_fields_accepted, as
 pytestmark = [pytest.mark.timeout(1500), pytest.mark.parametrize("version", OLDER_PROMETHEUSES)]
 
 
-def test_of_monitors(version, tmp_path):
+def test_monitor_fields_are_accepted(version, tmp_path):
     assert_monitor_fields_accepted(version, tmp_path)
 
 
-def test_of_a_prometheus(version, tmp_path):
+def test_prometheus_fields_are_accepted(version, tmp_path):
     assert_server_fields_accepted(version, tmp_path)

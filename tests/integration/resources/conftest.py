@@ -1,4 +1,4 @@
-"""The sample's CRDs in a real API server, registered as an operator does it; gone afterwards."""
+"""Fixtures that register the sample CRDs as an operator does, and delete them afterwards."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from common.resources.register import register
 from tests.support.kube.sample_types import KIND, OLD_KIND
 
 OLD = dataclasses.replace(OLD_KIND, resource=Resource("old.sample.triad.dev", "v1", "Sample", "samples"), storage=True)
-"""A type from before there were schemas, in a group of its own."""
+"""A legacy type without a schema, in its own group."""
 
 
 @pytest.fixture
@@ -36,7 +36,7 @@ def api(kubeconfig: str) -> Iterator[Any]:
 
 @pytest.fixture(scope="module")
 def registered(kubeconfig: str) -> Iterator[None]:
-    """Once for a module: the API server holds a create up for two seconds after a CRD was established."""
+    """Register once per module, because the API server delays creates for two seconds after a CRD is established."""
     crds = build_crds([KIND, OLD])
 
     async def with_client(act: Callable[[Client], Awaitable[None]]) -> None:

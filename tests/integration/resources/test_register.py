@@ -1,4 +1,4 @@
-"""Registration at start, against a real API server."""
+"""CRD registration at startup, against a real API server."""
 
 from __future__ import annotations
 
@@ -42,7 +42,7 @@ async def live(client: Client, name: str = NAME) -> dict[str, Any]:
     return found
 
 
-async def test_a_resource_can_be_made_as_soon_as_it_returns(client: Client) -> None:
+async def test_resource_can_be_created_as_soon_as_registration_returns(client: Client) -> None:
     await register(client, [OURS], MANAGER)
     manifest = {
         "apiVersion": "sample.triad.dev/v1", "kind": "Sample", "metadata": {"name": "a", "namespace": "default"},
@@ -51,7 +51,7 @@ async def test_a_resource_can_be_made_as_soon_as_it_returns(client: Client) -> N
     assert await client.create(manifest, KIND.resource)
 
 
-async def test_a_second_time_writes_nothing(client: Client) -> None:
+async def test_second_registration_writes_nothing(client: Client) -> None:
     await register(client, [OURS], MANAGER)
     before = await live(client)
     await register(client, [OURS], MANAGER)
@@ -63,13 +63,13 @@ async def test_two_replicas_may_start_at_once(client: Client) -> None:
     assert (await live(client))["spec"]["versions"][0]["name"] == "v1"
 
 
-async def test_an_older_one_grows(client: Client) -> None:
+async def test_older_crd_is_upgraded(client: Client) -> None:
     await register(client, [build_crd([KIND])], MANAGER)
     await register(client, [OURS], MANAGER)
     assert [v["name"] for v in (await live(client))["spec"]["versions"]] == ["v1", "v1beta1"]
 
 
-async def test_what_somebody_took_out_of_it_is_mended(client: Client) -> None:
+async def test_manually_removed_part_of_a_crd_is_restored(client: Client) -> None:
     await register(client, [OURS], MANAGER)
     versions = (await live(client))["spec"]["versions"]
     del versions[0]["schema"]["openAPIV3Schema"]["properties"]["spec"]["properties"]["paused"]
@@ -79,7 +79,7 @@ async def test_what_somebody_took_out_of_it_is_mended(client: Client) -> None:
     assert "paused" in spec["properties"]
 
 
-async def test_somebody_elses_is_left_alone(client: Client, caplog: pytest.LogCaptureFixture) -> None:
+async def test_foreign_crd_is_not_changed(client: Client, caplog: pytest.LogCaptureFixture) -> None:
     caplog.set_level(logging.INFO, "common.resources.register")
     theirs = copy.deepcopy(build_crd([KIND]))
     del theirs["metadata"]["labels"]
@@ -90,7 +90,7 @@ async def test_somebody_elses_is_left_alone(client: Client, caplog: pytest.LogCa
     assert [record.message for record in caplog.records] == ["CRD left as it is"]
 
 
-async def test_a_newer_operators_is_left_alone(client: Client) -> None:
+async def test_crd_of_a_newer_operator_is_not_changed(client: Client) -> None:
     newer = build_crd([dataclasses.replace(KIND, revision=9), OLD_KIND])
     await register(client, [newer], MANAGER)
     before = await live(client)
@@ -98,7 +98,7 @@ async def test_a_newer_operators_is_left_alone(client: Client) -> None:
     assert (await live(client))["metadata"] == before["metadata"]
 
 
-async def test_one_that_is_being_deleted_is_not_trusted(client: Client) -> None:
+async def test_terminating_crd_is_not_treated_as_installed(client: Client) -> None:
     await register(client, [OURS], MANAGER)
     await client.merge_patch(CRD, None, NAME, {"metadata": {"finalizers": ["triad.dev/test"]}})
     await client.delete(CRD, None, NAME)
@@ -110,7 +110,7 @@ async def test_one_that_is_being_deleted_is_not_trusted(client: Client) -> None:
 
 
 async def may(client: Client, *verbs: str) -> None:
-    """What the user `sample` may do with CRDs, and nothing else."""
+    """Grant the user `sample` exactly these verbs on CRDs."""
     named = {"apiVersion": f"{RBAC}/v1", "metadata": {"name": "sample-crds"}}
     rules = [{"apiGroups": [CRD.group], "resources": [CRD.plural], "verbs": list(verbs)}]
     user = {"kind": "User", "name": "sample", "apiGroup": RBAC}
@@ -122,7 +122,7 @@ async def may(client: Client, *verbs: str) -> None:
 
 @pytest.fixture
 async def restricted(client: Client, kubeconfig: str) -> AsyncIterator[Client]:
-    """As an operator that was given no more than some namespaces."""
+    """A client with the permissions of an operator that is limited to some namespaces."""
     access = load_client_config(kubeconfig)
     access.user = "sample"
     async with Client(access) as connection:
@@ -131,11 +131,11 @@ async def restricted(client: Client, kubeconfig: str) -> AsyncIterator[Client]:
     await client.delete(CLUSTER_ROLE, None, "sample-crds")
 
 
-async def test_without_the_right_to_read_crds_they_are_taken_as_installed(restricted: Client) -> None:
+async def test_crds_are_assumed_installed_without_read_permission(restricted: Client) -> None:
     await register(restricted, [OURS], MANAGER)
 
 
-async def test_without_the_right_to_change_them_they_stay_as_they_are(client: Client, restricted: Client) -> None:
+async def test_crds_stay_unchanged_without_update_permission(client: Client, restricted: Client) -> None:
     await register(client, [build_crd([KIND])], MANAGER)
     before = await live(client)
     await may(client, "get", "list", "watch")
@@ -144,7 +144,7 @@ async def test_without_the_right_to_change_them_they_stay_as_they_are(client: Cl
     assert (await live(client))["metadata"] == before["metadata"]
 
 
-async def test_without_the_right_to_make_them_they_must_be_there(client: Client, restricted: Client) -> None:
+async def test_crds_must_exist_without_create_permission(client: Client, restricted: Client) -> None:
     await may(client, "get", "list", "watch")
     await until_allowed(restricted)
     with pytest.raises(Forbidden):
@@ -152,7 +152,7 @@ async def test_without_the_right_to_make_them_they_must_be_there(client: Client,
 
 
 async def until_allowed(restricted: Client) -> None:
-    """The authorizer learns of a new role by a watch of its own."""
+    """Wait until the authorizer, which has its own watch, has seen the new role."""
     async with asyncio.timeout(10):
         while True:
             try:
@@ -163,7 +163,7 @@ async def until_allowed(restricted: Client) -> None:
                 return
 
 
-async def test_a_name_that_is_taken_is_told(client: Client) -> None:
+async def test_name_conflict_is_reported(client: Client) -> None:
     await register(client, [OURS], MANAGER)
     same_kind = dataclasses.replace(KIND, resource=Resource("sample.triad.dev", "v1", "Sample", "specimens"))
     try:

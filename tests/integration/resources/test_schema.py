@@ -1,4 +1,4 @@
-"""What the emitted schemas make a real API server do."""
+"""The behaviour of a real API server with the generated schemas."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ async def test_defaults_are_stored_and_unknown_fields_dropped(client: Client) ->
     }
 
 
-async def test_the_api_server_and_decode_agree_on_what_is_right(client: Client) -> None:
+async def test_api_server_and_decode_accept_the_same_specs(client: Client) -> None:
     for number, spec in enumerate(RIGHT):
         stored = await created(client, name=f"right-{number}", **spec)
         resource = decode(KIND, stored)
@@ -52,7 +52,7 @@ async def test_the_api_server_and_decode_agree_on_what_is_right(client: Client) 
         assert resource.spec == decode(KIND, {**stored, "spec": {**VALID, **spec}}).spec
 
 
-async def test_the_api_server_and_decode_agree_on_what_is_wrong(client: Client) -> None:
+async def test_api_server_and_decode_reject_the_same_specs(client: Client) -> None:
     for number, (spec, _) in enumerate(WRONG):
         with pytest.raises(Invalid):
             await created(client, name=f"wrong-{number}", **spec)
@@ -67,12 +67,12 @@ async def test_the_api_server_and_decode_agree_on_what_is_wrong(client: Client) 
         ({"sets": [{"name": "a"}, {"name": "a"}]}, "Duplicate value"),
     ],
 )
-async def test_what_is_wrong_is_said(client: Client, spec: dict[str, Any], message: str) -> None:
+async def test_validation_error_names_the_problem(client: Client, spec: dict[str, Any], message: str) -> None:
     with pytest.raises(Invalid, match=message):
         await created(client, **spec)
 
 
-async def test_what_a_type_without_a_schema_was_given_comes_through(client: Client) -> None:
+async def test_schemaless_type_preserves_its_fields(client: Client) -> None:
     spec: dict[str, Any] = {"size": None, "zones": ["a"], "data-volume-size": "1Gi", "Scheduler": {"x": [1]}}
     spec["snapshot"] = {"y": None}
     stored = await created(client, OLD, **spec)
@@ -86,7 +86,7 @@ def as_kubectl_asks(api: Any, path: str) -> Any:
     return json.loads(answer.read())
 
 
-async def test_columns_show_how_it_is(client: Client, api: Any) -> None:
+async def test_printer_columns_show_the_state(client: Client, api: Any) -> None:
     await created(client, name="a")
     table = as_kubectl_asks(api, "/apis/sample.triad.dev/v1/namespaces/default/samples")
     assert [(c["name"], c["priority"]) for c in table["columnDefinitions"]] == [
@@ -108,7 +108,7 @@ async def test_scale_and_status_are_subresources(client: Client, api: Any) -> No
     assert custom.get_namespaced_custom_object_scale(*at)["status"]["replicas"] == 2
 
 
-async def test_people_can_read_about_the_fields(client: Client, api: Any) -> None:
+async def test_field_descriptions_are_published(client: Client, api: Any) -> None:
     crd = official.ApiextensionsV1Api(api).read_custom_resource_definition("samples.sample.triad.dev")
     schema = crd.spec.versions[0].schema.open_apiv3_schema
     assert schema.description == "A sample of everything."

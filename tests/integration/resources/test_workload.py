@@ -1,4 +1,4 @@
-"""What common.workload makes, as the API server's own admission sees it."""
+"""The API server's admission accepts the shared workload manifests."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ from common.workload.names import labels, selector
 
 @pytest.fixture
 async def namespace(client: Client) -> AsyncIterator[str]:
-    """One that enforces the restricted Pod Security Standard."""
+    """A namespace that enforces the restricted Pod Security Standard."""
     name = f"workload-{uuid.uuid4().hex[:8]}"
     enforced = {"pod-security.kubernetes.io/enforce": "restricted"}
     manifest = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name, "labels": enforced}}
@@ -42,13 +42,13 @@ def pod(namespace: str, pod_context: dict[str, Any], container_context: dict[str
     }
 
 
-async def test_restricted_pod_security_takes_our_pods(client: Client, namespace: str) -> None:
+async def test_restricted_pod_security_admits_our_pods(client: Client, namespace: str) -> None:
     with pytest.raises(Forbidden, match="PodSecurity"):
         await client.create(pod(namespace, {}, {}), POD)
     assert await client.create(pod(namespace, pod_security(1000, 0), container_security(read_only_root=False)), POD)
 
 
-async def test_a_disruption_budget_is_taken(client: Client, namespace: str) -> None:
+async def test_disruption_budget_is_accepted(client: Client, namespace: str) -> None:
     ours = labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "a")
     metadata = {"name": "a", "namespace": namespace, "labels": ours}
     budget = disruption_budget(metadata, selector("etcd", "EtcdCluster.data.triad.dev", "a"), 1)

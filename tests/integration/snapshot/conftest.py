@@ -1,4 +1,4 @@
-"""A real etcd, a real S3 server, and the snapshot program as the Jobs run it."""
+"""Fixtures for a real etcd, a real S3 server, and the snapshot Job entry point."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ class Run:
         self.process = subprocess.Popen(command, cwd=ROOT, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
 
     def end(self) -> dict[str, Any]:
-        """Wait for it; what it said, with its exit code."""
+        """Wait for the run, and return its termination message and exit code."""
         _, self.log = self.process.communicate(timeout=120)
         said: dict[str, Any] = json.loads(self._message.read_text()) if self._message.exists() else {}
         return {**said, "exit": self.process.returncode}
@@ -55,7 +55,7 @@ def s3(tmp_path: Path) -> Iterator[S3]:
 
 
 class Snapshots:
-    """Runs the program; options override those of an ordinary run."""
+    """Runs the entry point. Options override the defaults."""
 
     def __init__(self, folder: Path, etcd: Etcd, s3: S3) -> None:
         self._folder = folder

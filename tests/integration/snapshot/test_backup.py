@@ -21,7 +21,7 @@ from tests.support.servers import ACCESS, S3, Etcd
 
 
 def status(etcd: Etcd, file: Path) -> dict[str, int]:
-    """What etcd's own tool says of a snapshot; it fails where the checksum is wrong."""
+    """Return the snapshot status from etcd's own tool, which fails on a wrong checksum."""
     words = [str(etcd.etcdutl), "snapshot", "status", str(file), "--write-out=json"]
     found: dict[str, int] = json.loads(subprocess.run(words, check=True, capture_output=True).stdout)
     return found
@@ -32,7 +32,7 @@ def restores(etcd: Etcd, file: Path, into: Path) -> bool:
     return subprocess.run(words, capture_output=True).returncode == 0
 
 
-def test_a_snapshot_is_what_etcds_own_tool_takes_for_one(snapshots: Snapshots, tmp_path: Path) -> None:
+def test_etcd_tooling_accepts_the_snapshot(snapshots: Snapshots, tmp_path: Path) -> None:
     etcd, s3 = snapshots.etcd, snapshots.s3
     etcd.fill(30)
     said = snapshots.take()
@@ -61,7 +61,7 @@ def test_the_revision_is_exact_after_a_compaction_too(snapshots: Snapshots, dele
 
 
 def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None:
-    """What a member says before or after is another one by then; also the tree has some levels here."""
+    """The member's revision differs before and after the snapshot. The B+tree also has several levels here."""
     etcd, over = snapshots.etcd, threading.Event()
     etcd.fill(3000, 300)
 
@@ -88,7 +88,7 @@ def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None
         ({"etcd_url": f"http://127.0.0.1:{free_port()}"}, "EtcdUnreachable", 1),
     ],
 )
-def test_what_is_wrong_is_named_and_nothing_is_written(
+def test_failure_is_reported_and_nothing_is_written(
     snapshots: Snapshots, options: dict[str, str], reason: str, code: int
 ) -> None:
     said = snapshots.take(**options)
@@ -96,7 +96,7 @@ def test_what_is_wrong_is_named_and_nothing_is_written(
     assert snapshots.s3.files() == []
 
 
-def test_wrong_keys_are_named_and_never_shown(snapshots: Snapshots, tmp_path: Path) -> None:
+def test_wrong_keys_are_reported_and_never_shown(snapshots: Snapshots, tmp_path: Path) -> None:
     wrong = tmp_path / "wrong"
     wrong.mkdir()
     (wrong / "access-key").write_text(ACCESS)
@@ -108,7 +108,7 @@ def test_wrong_keys_are_named_and_never_shown(snapshots: Snapshots, tmp_path: Pa
     assert "not-the-secret" not in json.dumps(said)
 
 
-def test_the_aws_files_of_old_secrets_are_read(snapshots: Snapshots, tmp_path: Path) -> None:
+def test_aws_files_of_legacy_secrets_are_read(snapshots: Snapshots, tmp_path: Path) -> None:
     folder = tmp_path / "aws"
     folder.mkdir()
     secret = (snapshots.s3.keys / "secret-key").read_text().strip()
@@ -119,7 +119,7 @@ def test_the_aws_files_of_old_secrets_are_read(snapshots: Snapshots, tmp_path: P
     assert said["taken"][0].startswith("etcd.backup_v1_20")
 
 
-def test_another_clusters_prefix_is_left_alone(snapshots: Snapshots, tmp_path: Path) -> None:
+def test_prefix_of_another_cluster_is_not_changed(snapshots: Snapshots, tmp_path: Path) -> None:
     assert snapshots.take()["exit"] == 0
     before = snapshots.s3.files()
     (tmp_path / "other").mkdir()
@@ -134,9 +134,9 @@ def test_another_clusters_prefix_is_left_alone(snapshots: Snapshots, tmp_path: P
     assert snapshots.s3.files() == before
 
 
-def test_a_resource_made_anew_on_the_same_data_goes_on(snapshots: Snapshots) -> None:
+def test_resource_recreated_on_the_same_data_keeps_its_prefix(snapshots: Snapshots) -> None:
     assert snapshots.take()["exit"] == 0
-    time.sleep(1)  # keys hold seconds
+    time.sleep(1)  # keys have a resolution of one second
     said = snapshots.take(owner_uid="uid-of-the-new-resource", keep=1)
     assert (said["exit"], said["deleted"]) == (0, 1)
 
@@ -156,7 +156,7 @@ def test_a_single_backup_never_overwrites_another_clusters(snapshots: Snapshots,
     assert snapshots.s3.path("etcd.backup").read_bytes() == before
 
 
-def test_retention_counts_only_what_is_good_and_its_own(snapshots: Snapshots) -> None:
+def test_retention_counts_only_its_own_complete_snapshots(snapshots: Snapshots) -> None:
     s3 = snapshots.s3
     keys = []
     for _ in range(4):
@@ -166,16 +166,18 @@ def test_retention_counts_only_what_is_good_and_its_own(snapshots: Snapshots) ->
     time.sleep(1)
     truncated = s3.path(keys[3])
     truncated.write_bytes(truncated.read_bytes()[:-100])
-    s3.path(keys[0] + ".json").unlink()  # as if it had been cut off before its manifest
+    s3.path(keys[0] + ".json").unlink()  # simulates an upload that was interrupted before its manifest
     said = snapshots.take(keep=2)
     newest = said["taken"][0]
     assert said["deleted"] == 1
     assert [row[0] for row in said["newest"]] == [newest, keys[2]]
     left = {k for k in s3.files() if not k.endswith(".json")}
-    assert left == {keys[0], keys[2], keys[3], by_hand, newest}, "what is not good is neither counted nor deleted"
+    assert left == {keys[0], keys[2], keys[3], by_hand, newest}, (
+        "incomplete snapshots must be neither counted nor deleted"
+    )
 
 
-def test_the_last_good_one_stays_however_old(snapshots: Snapshots) -> None:
+def test_last_complete_snapshot_is_kept_regardless_of_age(snapshots: Snapshots) -> None:
     said = snapshots.take(max_age=0)
     assert (said["exit"], said.get("deleted", 0), len(said["newest"])) == (0, 0, 1)
 
@@ -201,7 +203,7 @@ def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots:
     time.sleep(longest + 1)
     good = snapshots.take(longest=longest)
     assert good["exit"] == 0
-    assert s3.half_uploads() == [], "a later run gives up what a killed one left"
+    assert s3.half_uploads() == [], "a later run must abort the upload of a killed run"
 
 
 def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
@@ -216,7 +218,7 @@ def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
     assert s3.half_uploads() == []
 
 
-def test_a_pod_that_is_told_to_end_gives_up_its_upload(snapshots: Snapshots) -> None:
+def test_terminated_pod_aborts_its_upload(snapshots: Snapshots) -> None:
     etcd, s3 = snapshots.etcd, snapshots.s3
     etcd.fill(200, 500_000)
     run = snapshots.begin()
@@ -228,7 +230,7 @@ def test_a_pod_that_is_told_to_end_gives_up_its_upload(snapshots: Snapshots) -> 
     assert s3.half_uploads() == []
 
 
-def test_a_full_disk_in_the_middle_is_named_and_leaves_nothing(etcd: Etcd, tmp_path: Path) -> None:
+def test_full_disk_during_upload_is_reported_and_leaves_nothing(etcd: Etcd, tmp_path: Path) -> None:
     small = tmp_path / "small"
     small.mkdir()
     subprocess.run(["mount", "-t", "tmpfs", "-o", "size=20m", "tmpfs", str(small)], check=True)
@@ -247,14 +249,14 @@ def test_a_full_disk_in_the_middle_is_named_and_leaves_nothing(etcd: Etcd, tmp_p
 
 
 def test_memory_does_not_grow_with_the_database(s3: S3, tmp_path: Path, request: pytest.FixtureRequest) -> None:
-    """The Job's limit is 256 MiB, and 150 MB are what a database of 2 GB may take; one of 400 MB shows any growth.
+    """The Job's limit is 256 MiB, and a 2 GB database may take 150 MB. A 400 MB database reveals any growth.
 
-    Most piles up where etcd is far, so that much is under way, and S3 takes it more slowly than it comes.
+    Buffering peaks when etcd has high latency, so that much data is in flight, and S3 is slower than etcd.
     """
     etcd = Etcd(tmp_path)
     request.addfinalizer(etcd.stop)
     with relayed_url(etcd.port, round_trip=0.1) as etcd_url, relayed_url(s3.port, round_trip=0.1) as s3_url:
-        etcd.start(f"--advertise-client-urls={etcd_url}")  # the program goes where the member says it is
+        etcd.start(f"--advertise-client-urls={etcd_url}")  # the program connects to the member's advertised URL
         etcd.fill(800, 500_000)
         run = Snapshots(tmp_path, etcd, s3).begin(etcd_url=etcd_url, s3_endpoint=s3_url)
         most = 0
@@ -268,7 +270,7 @@ def test_memory_does_not_grow_with_the_database(s3: S3, tmp_path: Path, request:
 
 
 def peak_kib(pid: int) -> int:
-    """The most that a process has had in memory so far; 0 for one that has ended."""
+    """Return a process's peak memory so far, or 0 if it has exited."""
     try:
         found = re.search(r"VmHWM:\s+(\d+) kB", Path(f"/proc/{pid}/status").read_text())
     except OSError:

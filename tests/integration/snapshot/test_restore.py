@@ -1,4 +1,4 @@
-"""A member's volume restored as its init containers do it: the real programs, a real etcdutl, killed anywhere."""
+"""Restoring a member's volume as its init containers do, with the real programs and etcdutl, killed at any point."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ ID, POD = "abc", "db-0"
 
 
 class Volume:
-    """The volume of a member, and the containers of its pod in their order."""
+    """A member's volume and the containers of its pod, in order."""
 
     def __init__(self, folder: Path, snapshots: Snapshots, etcd: Etcd, chosen: dict[str, Any]) -> None:
         self.folder = folder / "volume"
@@ -54,11 +54,11 @@ class Volume:
         ]
 
     def start(self, pending: str = f"{ID} {POD}") -> bool:
-        """All of them; false where one fails."""
+        """Run all containers. Return False if one fails."""
         return all(subprocess.run(c, cwd=ROOT, capture_output=True).returncode == 0 for c in self.containers(pending))
 
     def start_and_kill(self, after: float) -> None:
-        """The node loses its power after this many seconds."""
+        """Simulate a power loss after this many seconds."""
         until = time.monotonic() + after
         for words in self.containers():
             process = subprocess.Popen(words, cwd=ROOT, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
@@ -70,7 +70,7 @@ class Volume:
                 return
 
     def keys(self, name: str) -> int:
-        """How many keys etcd finds in a data folder of the volume."""
+        """Return the number of keys that etcd finds in a data directory of the volume."""
         url, peer = (f"http://127.0.0.1:{free_port()}" for _ in range(2))
         words = [
             str(self._etcd.etcdutl.with_name("server")), f"--data-dir={self.folder / name}",
@@ -108,7 +108,7 @@ def choose(snapshots: Snapshots, folder: Path, *words: str) -> dict[str, Any]:
 
 @pytest.fixture
 def volume(snapshots: Snapshots, etcd: Etcd, tmp_path: Path) -> Volume:
-    """With a member's old data of five keys, and a snapshot of forty in the bucket."""
+    """A volume with five old keys, and a snapshot with forty keys in the bucket."""
     etcd.fill(5, 10)
     folder = tmp_path / "volume"
     folder.mkdir()
@@ -149,15 +149,13 @@ def test_a_pod_that_is_not_to_be_restored_keeps_its_data(volume: Volume, pending
     assert volume.keys("data") == 5
 
 
-def test_a_pod_whose_record_is_an_old_one_waits(volume: Volume) -> None:
+def test_pod_with_a_stale_restore_record_waits(volume: Volume) -> None:
     assert not volume.start("")
     assert not volume.start("another db-0")
     assert volume.keys("data") == 5
 
 
-def test_an_object_that_changed_since_it_was_chosen_is_refused(
-    volume: Volume, snapshots: Snapshots, tmp_path: Path
-) -> None:
+def test_object_that_changed_after_selection_is_rejected(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
     object_ = snapshots.s3.path(volume._chosen["key"])
     body = bytearray(object_.read_bytes())
     body[len(body) // 2] ^= 1
@@ -167,11 +165,13 @@ def test_an_object_that_changed_since_it_was_chosen_is_refused(
     assert choose(snapshots, tmp_path, "--prefix=default/db")["reason"] == "ChecksumMismatch"
 
 
-def test_retention_leaves_what_is_put_back(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
-    """All members may have stopped for it, and no other holds what this one does."""
+def test_retention_keeps_a_snapshot_that_is_being_restored(
+    volume: Volume, snapshots: Snapshots, tmp_path: Path
+) -> None:
+    """All members may have stopped for the restore, and no other snapshot has the same data."""
     chosen = volume._chosen["key"]
     for kept in (True, False):
-        time.sleep(1)  # keys hold seconds
+        time.sleep(1)  # keys have a resolution of one second
         assert snapshots.take(keep=1)["exit"] == 0
         assert snapshots.s3.path(chosen).exists() is kept
         if kept:
@@ -180,7 +180,7 @@ def test_retention_leaves_what_is_put_back(volume: Volume, snapshots: Snapshots,
     assert not snapshots.s3.path(chosen + HOLD_SUFFIX).exists()
 
 
-def test_who_may_only_read_restores_all_the_same(snapshots: Snapshots, tmp_path: Path) -> None:
+def test_restore_works_with_read_only_credentials(snapshots: Snapshots, tmp_path: Path) -> None:
     key = snapshots.take()["taken"][0]
     snapshots.s3.stop()
     snapshots.s3.may_only_read()
@@ -189,7 +189,7 @@ def test_who_may_only_read_restores_all_the_same(snapshots: Snapshots, tmp_path:
     assert not snapshots.s3.path(key + HOLD_SUFFIX).exists()
 
 
-def test_what_cannot_be_restored_is_refused_in_a_word(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
+def test_unrestorable_snapshot_is_rejected_with_a_reason(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
     told = [
         choose(snapshots, tmp_path, *words)["reason"]
         for words in (
@@ -203,8 +203,8 @@ def test_what_cannot_be_restored_is_refused_in_a_word(volume: Volume, snapshots:
     assert choose(snapshots, tmp_path, "--key=alien")["reason"] in ("ChecksumMismatch", "NotAnEtcdSnapshot")
 
 
-def test_an_etcd_that_asks_who_is_there_is_known_by_what_it_tells_everybody(etcd: Etcd) -> None:
-    """Users and roles are part of the data, and nobody beside a drill or a rebuild knows root's password."""
+def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> None:
+    """Users and roles are part of the data, and a drill or a rebuild does not know the root password."""
     etcd.fill(3, 10)
     etcd.ctl("user", "add", "root:secret")
     etcd.ctl("user", "grant-role", "root", "root")

@@ -48,7 +48,7 @@ def install(kubeconfig, namespace):
 
 @pytest.fixture(scope="package")
 def user(kubeconfig, namespace, install):
-    """Returns the user of a name, at work in the watched namespace."""
+    """Return a function that impersonates a named user in the watched namespace."""
     operators = f"{namespace}-operators"
     prefix = f"triad.{operators}.triad"
     tenant = ["admin", f"{prefix}.edit-alertmanagerconfigs"]

@@ -130,9 +130,9 @@ def go_version() -> str:
     return run(["go", "env", "GOVERSION"]).strip()
 
 
-def build_all(wanted: Iterable[Build]) -> None:
+def build_all(requested: Iterable[Build]) -> None:
     """Build everything that is not cached, and print the estimated remaining time."""
-    missing = [build for build in wanted if not build.built() and not _download(build)]
+    missing = [build for build in requested if not build.built() and not _download(build)]
     schedule = Schedule([(f"building {build.module}", build.seconds) for build in missing])
     for build in missing:
         schedule.run(partial(_build_unless_built, build))

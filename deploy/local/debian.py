@@ -85,8 +85,10 @@ def unpack(packages: Iterable[str], folder: Path, release: str = "") -> Path:
 
 def _of_release(name: str, folder: Path) -> list[str]:
     """Return apt options for another Debian release, with the same mirror and separate package lists."""
-    wanted = "$(CODENAME) $(REPO_URI)"
-    known = run(["apt-get", "indextargets", "--format", wanted, "Identifier: Packages", "Component: main"]).splitlines()
+    columns = "$(CODENAME) $(REPO_URI)"
+    known = run(
+        ["apt-get", "indextargets", "--format", columns, "Identifier: Packages", "Component: main"]
+    ).splitlines()
     own = [line.split() for line in known if "-" not in line.split()[0]]  # not bookworm-security and the like
     if not own or own[0][0] == name:
         return []

@@ -18,9 +18,9 @@ YEAR = 365 * 86400.0  # seconds
 def _certificates() -> dict[str, str]:
     """Return real certificates, because both operators parse them. They become files, not configuration text."""
     now = time.time()
-    authority = generate_ca("parity", now)
-    pair = issue_certificate(authority, Subject(common_name="prometheus", client=True), now, YEAR)
-    return {"ca": authority.certificate.decode(), "cert": pair.certificate.decode(), "key": pair.key.decode()}
+    ca = generate_ca("parity", now)
+    pair = issue_certificate(ca, Subject(common_name="prometheus", client=True), now, YEAR)
+    return {"ca": ca.certificate.decode(), "cert": pair.certificate.decode(), "key": pair.key.decode()}
 
 
 def credentials(namespace: str) -> list[dict[str, Any]]:

@@ -26,17 +26,17 @@ def written(case: Case) -> dict[str, Output]:
     """Return the output of each Prometheus."""
     places = {item["metadata"]["name"]: item["metadata"].get("labels", {}) for item in case.namespaces}
     cluster = Cluster(namespaces=places)
-    held: dict[At, Mapping[str, str]] = {}
+    stored: dict[At, Mapping[str, str]] = {}
     for manifest in (*credentials(case.namespace), *case.objects):
         if manifest["kind"] in ("Secret", "ConfigMap"):
             at = (manifest["kind"], manifest["metadata"]["namespace"], manifest["metadata"]["name"])
-            held[at] = _data(manifest)
+            stored[at] = _data(manifest)
             cluster.secret_there(at[2], namespace=at[1], kind=at[0])
         else:
             cluster.put(_stored(manifest))
     found = {}
     for kind, name in case.prometheuses:
-        plan = _settled(cluster, kind, name, case.namespace, held)
+        plan = _settled(cluster, kind, name, case.namespace, stored)
         found[name] = _output(plan, names.AGENT if kind == "PrometheusAgent" else names.SERVER, name)
     return found
 
@@ -54,14 +54,14 @@ def _stored(manifest: Manifest) -> Manifest:
     return {**manifest, "metadata": metadata}
 
 
-def _settled(cluster: Cluster, kind: str, name: str, namespace: str, held: Mapping[At, Mapping[str, str]]) -> Plan:
+def _settled(cluster: Cluster, kind: str, name: str, namespace: str, stored: Mapping[At, Mapping[str, str]]) -> Plan:
     """Return the plan once all referenced objects have been read."""
     plan = cluster.plan(name, namespace, kind)
     desired: tuple[Reference, ...] = next(
         (step.action.references for step in plan.steps if isinstance(step.action, ReadReferences)), ()
     )
     for reference in desired:
-        data = held[reference.source, reference.namespace, reference.name]
+        data = stored[reference.source, reference.namespace, reference.name]
         metadata = {
             "name": reference.name, "namespace": reference.namespace, "uid": f"uid-{reference.name}",
             "resourceVersion": "1",

@@ -160,7 +160,9 @@ def test_edit_rolls_out_our_pods_and_swapping_back_restores_theirs(
     with prometheus_operator(server.kubeconfig, tmp_path / "theirs-again.log"):
         eventually(lambda: stack.reloaders() == theirs, stack.reloaders, SLOW)
         eventually(stack.at_rest, stack.versions, SLOW)
-    assert {name: uid for name, (uid, *_) in stack.pods().items()} == made, "it would take the pods down"
+    assert {name: uid for name, (uid, *_) in stack.pods().items()} == made, (
+        "recreating a StatefulSet would stop its pods"
+    )
     with our_operator(server.kubeconfig, tmp_path / "ours-again.log"):
         stack.until_kept()
         assert stack.reloaders() == theirs

@@ -45,18 +45,18 @@ def chosen() -> list[str]:
 
 def named(names: Iterable[str]) -> list[Recipe]:
     """Return the named recipes in order, without duplicates."""
-    wanted: list[str] = []
+    requested: list[str] = []
     for name in names:
         match name:
             case "default":
-                wanted += DEFAULT
+                requested += DEFAULT
             case "none":
                 continue
             case _:
-                wanted.append(name)
-    if unknown := sorted(set(wanted) - set(RECIPES)):
+                requested.append(name)
+    if unknown := sorted(set(requested) - set(RECIPES)):
         raise Trouble(f"no such image: {', '.join(unknown)}; there are {', '.join(RECIPES)}")
-    return [RECIPES[name] for name in dict.fromkeys(wanted)]
+    return [RECIPES[name] for name in dict.fromkeys(requested)]
 
 
 def builds(recipes: Iterable[Recipe]) -> list[Build]:

@@ -173,8 +173,8 @@ def downloaded(group: str, artifact: str, pinned: str) -> Path:
     with locked("downloads", cache_folder() / "locks"):
         if not path.exists() or file_digest(path) != pinned:
             folder.mkdir(parents=True, exist_ok=True)
-            wanted = f"-Dartifact={group}:{artifact}:zip"
-            run(["mvn", "-q", "-B", "dependency:copy", wanted, f"-DoutputDirectory={folder}"], timeout=900)
+            coordinates = f"-Dartifact={group}:{artifact}:zip"
+            run(["mvn", "-q", "-B", "dependency:copy", coordinates, f"-DoutputDirectory={folder}"], timeout=900)
             if (digest := file_digest(path)) != pinned:
                 path.unlink()
                 raise Trouble(f"{artifact} has the digest {digest}, but {pinned} is pinned")

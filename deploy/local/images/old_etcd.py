@@ -48,9 +48,9 @@ def of_conda_forge(version: str) -> Image:
 
 
 def _check(program: Path, version: str) -> None:
-    said = run([program, "--version"]).splitlines()[0]
-    if version not in said:
-        raise Trouble(f"Expected etcd {version}, but found: {said}")
+    reported = run([program, "--version"]).splitlines()[0]
+    if version not in reported:
+        raise Trouble(f"Expected etcd {version}, but found: {reported}")
 
 
 def _image(version: str, *layers: Layer) -> Image:

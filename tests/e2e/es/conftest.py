@@ -16,7 +16,7 @@ from deploy.install.elastic import Login, login
 from deploy.install.waiting import State, eventually
 from tests.chaos.clients import INDEX, SHARDS, ElasticsearchWriter
 from tests.chaos.writer import Writer
-from tests.e2e.es.plain import PlainWriter, Refusal, Rest, Watch
+from tests.e2e.es.rest_client import HealthMonitor, PlainWriter, RequestError, RestClient
 
 V1 = "data.triad.dev/v1"
 KIND = "ElasticsearchCluster"
@@ -38,14 +38,14 @@ class Search:
 
     def create(self, *node_sets: dict[str, Any], **spec: Any) -> None:
         """Create the cluster and wait until it has settled."""
-        wanted = {"version": "8.19.0", "nodeSets": [NODE | s for s in node_sets], **spec}
-        manifest = {"apiVersion": V1, "kind": KIND, "metadata": {"name": self.name}, "spec": wanted}
+        desired = {"version": "8.19.0", "nodeSets": [NODE | s for s in node_sets], **spec}
+        manifest = {"apiVersion": V1, "kind": KIND, "metadata": {"name": self.name}, "spec": desired}
         self.cluster.apply(manifest, self.namespace)
         self.settle()
 
     def edit(self, *node_sets: dict[str, Any], **spec: Any) -> None:
-        wanted = {"nodeSets": [NODE | s for s in node_sets], **spec} if node_sets else spec
-        self.cluster.patch(V1, KIND, self.namespace, self.name, {"spec": wanted})
+        desired = {"nodeSets": [NODE | s for s in node_sets], **spec} if node_sets else spec
+        self.cluster.patch(V1, KIND, self.namespace, self.name, {"spec": desired})
 
     def apply(self, kind: str, name: str, spec: dict[str, Any]) -> None:
         """Apply another resource in the cluster's namespace."""
@@ -71,12 +71,12 @@ class Search:
             status = found.get("status", {})
             conditions = {c["type"]: c for c in status.get("conditions", [])}
             words = "; ".join(f"{t} {c['status']} {c['reason']}: {c['message']}" for t, c in conditions.items())
-            wanted = sum(s["count"] for s in found["spec"]["nodeSets"])
-            rests = (status.get("phase"), status.get("health"), status.get("nodes")) == ("Running", "green", wanted)
+            desired = sum(s["count"] for s in found["spec"]["nodeSets"])
+            rests = (status.get("phase"), status.get("health"), status.get("nodes")) == ("Running", "green", desired)
             observed = status.get("observedGeneration") == found["metadata"]["generation"]
             still = conditions.get("Progressing", {}).get("status") == "False"
-            said = bool(observed and rests and still and len(self.ready()) == wanted)
-            return State(said and also() and self.answers() == ("green", wanted), words)
+            reported = bool(observed and rests and still and len(self.ready()) == desired)
+            return State(reported and also() and self.answers() == ("green", desired), words)
 
         eventually(settled, SETTLED_WITHIN, f"{self.name} to settle")
 
@@ -84,7 +84,7 @@ class Search:
         """Return the health and the number of nodes that Elasticsearch reports."""
         try:
             health = self.rest().ask("GET", "/_cluster/health?timeout=5s")
-        except (Refusal, OSError) as error:
+        except (RequestError, OSError) as error:
             return type(error).__name__, 0
         return health["status"], health["number_of_nodes"]
 
@@ -122,9 +122,9 @@ class Search:
         """Return the login of the elastic user, or None if security is disabled."""
         return login(self.cluster, V1, self.namespace, self.name)
 
-    def rest(self) -> Rest:
+    def rest(self) -> RestClient:
         """Return a plain HTTP client, which works with every version, unlike the official one."""
-        return Rest(self.address(), self.login())
+        return RestClient(self.address(), self.login())
 
     def nodes(self) -> dict[str, str]:
         """Role letters of the nodes that have joined, by name."""
@@ -136,7 +136,7 @@ class Search:
         return str(self.read()["status"]["clusterUUID"])
 
     @contextmanager
-    def written_to(self, run: str = "e2e") -> Iterator[Writing]:
+    def written_to(self, run: str = "e2e") -> Iterator[WriterThread]:
         """Index documents during the block, then check that every acknowledged document exists."""
         with self.client() as client:  # on a busy machine, creating an index takes longer than the writer's timeout
             client.options(request_timeout=120).indices.create(
@@ -148,12 +148,12 @@ class Search:
             yield writing
 
     @contextmanager
-    def watched(self, index: str, writer: Writer | None = None) -> Iterator[Watch]:
+    def watched(self, index: str, writer: Writer | None = None) -> Iterator[HealthMonitor]:
         """Index documents and poll health every second. The cluster must never turn red or change its UUID."""
         rest, copies = self.rest(), {"number_of_shards": SHARDS, "number_of_replicas": 1}
         rest.ask("PUT", f"/{index}", {"settings": copies}, timeout=60)
         rest.ask("GET", "/_cluster/health?wait_for_status=green&timeout=120s", timeout=150)
-        watch = Watch(rest)
+        watch = HealthMonitor(rest)
         watch.start()
         try:
             with _nothing_lost(writer or PlainWriter(rest, index)):
@@ -166,8 +166,8 @@ class Search:
 
 
 @contextmanager
-def _nothing_lost(writer: Writer) -> Iterator[Writing]:
-    writing = Writing(writer)
+def _nothing_lost(writer: Writer) -> Iterator[WriterThread]:
+    writing = WriterThread(writer)
     writing.start()
     try:
         yield writing
@@ -179,7 +179,7 @@ def _nothing_lost(writer: Writer) -> Iterator[Writing]:
     assert writing.result["acknowledged"] > 0, writing.result
 
 
-class Writing(threading.Thread):
+class WriterThread(threading.Thread):
     """Runs a writer in its own event loop."""
 
     def __init__(self, writer: Writer) -> None:

@@ -120,7 +120,7 @@ def test_edit_restarts_one_node_at_a_time_and_a_bad_edit_stops_at_the_first(sear
         condition = search.condition("ElasticsearchStarts")
         return State("unknown setting [no.such.setting]" in condition.get("message", ""), str(condition))
 
-    eventually(shown, 240, "the message must quote the Elasticsearch error")
+    eventually(shown, 240, "the Elasticsearch error in the status")
     assert len(search.ready()) == 1, "the other pod must not restart"
     search.edit(config={"no.such.setting": None})
     search.settle()

@@ -13,7 +13,7 @@ from common.kube.quantity import to_bytes
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import SECRET, Bucket
 from tests.e2e.es.conftest import SETTLED_WITHIN, Search
-from tests.e2e.es.plain import Refusal
+from tests.e2e.es.rest_client import RequestError
 
 pytestmark = pytest.mark.long
 
@@ -21,7 +21,7 @@ ONE = {"name": "all", "count": 1}
 DESCRIPTOR = "name=empty\ndescription=Nothing\nversion=1\nelasticsearch.version=8.19.0\njava.version=17\n"
 
 
-def says(search: Search, condition: str, words: str) -> None:
+def await_message(search: Search, condition: str, words: str) -> None:
     def state() -> State:
         message = search.condition(condition).get("message", "")
         return State(words in message, message)
@@ -59,7 +59,7 @@ def test_plugins_are_installed_and_a_missing_one_is_reported_and_reverted(search
     search.create({**ONE, "podTemplate": {"spec": pod}}, plugins=plugins)
     assert search.rest().ask("GET", "/_cat/plugins?format=json&h=component") == [{"component": "empty"}]
     search.edit(plugins=["nonesuch"])
-    says(search, "ElasticsearchStarts", "the plugin nonesuch cannot be installed: ERROR")
+    await_message(search, "ElasticsearchStarts", "the plugin nonesuch cannot be installed: ERROR")
     search.edit(plugins=plugins)
     search.settle()
 
@@ -71,7 +71,7 @@ def test_nodes_load_the_current_secure_settings(search: Search, bucket: Bucket) 
     repository = {"type": "s3", "settings": {**place, "client": "own"}}
     put(search, "Secret", "own", data=right | {"s3.client.own.secret_key": base64.b64encode(b"wrong").decode()})
     search.create(ONE, secureSettings=["own"])
-    with pytest.raises(Refusal, match="repository_verification"):
+    with pytest.raises(RequestError, match="repository_verification"):
         search.rest().ask("PUT", "/_snapshot/own", repository, timeout=60)
     before = uids(search)
     put(search, "Secret", "own", data=right)
@@ -83,7 +83,7 @@ def test_full_volume_expands_up_to_max_size(search: Search) -> None:
     """No volume fills up here, so the test lowers the watermark."""
     storage = {"size": "256Mi", "maxSize": "500Mi", "whenDeleted": "Delete"}
     search.create({**ONE, "storage": storage}, config={"cluster.routing.allocation.disk.watermark.low": "0%"})
-    says(search, "DisksHaveRoom", "raise storage.maxSize")
+    await_message(search, "DisksHaveRoom", "raise storage.maxSize")
     (claim,) = search.cluster.list_("v1", "PersistentVolumeClaim", search.namespace)
     assert to_bytes(claim["status"]["capacity"]["storage"]) == to_bytes("500Mi")
 

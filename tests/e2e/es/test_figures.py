@@ -18,7 +18,7 @@ from deploy.install.cluster import pod_is_ready
 from deploy.install.waiting import State, eventually
 from tests.bench import table
 from tests.e2e.es.conftest import SETTLED_WITHIN, Search
-from tests.e2e.es.plain import BulkWriter
+from tests.e2e.es.rest_client import BulkWriter
 from tests.e2e.es.searcher import Searcher
 
 ALL = {"name": "all", "count": 3}
@@ -33,8 +33,8 @@ DOCUMENTS, AT_ONCE = 10_000, 20  # of 100 KB: 1 GB in all
 TEXT = 75_000  # random bytes, which are 100,000 characters
 EXCLUDED = "cluster.routing.allocation.exclude._name"
 
-LOOKS = 3
-LOOK_SECONDS = 60  # between two reconciles of a healthy cluster
+RECONCILES = 3
+REQUEUE_SECONDS = 60  # between two reconciles of a healthy cluster
 LARGEST = 20_000  # bytes
 
 
@@ -47,7 +47,7 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
         time.sleep(3)
         recovered = recoveries(search)
         written, began = len(writer.record.acknowledged), time.monotonic()
-        away = absences(search, lambda: search.edit({**ALL, "podTemplate": EDITED}))
+        away = downtimes(search, lambda: search.edit({**ALL, "podTemplate": EDITED}))
         search.settle()
         took = time.monotonic() - began
         written = len(writer.record.acknowledged) - written
@@ -67,7 +67,7 @@ def test_a_rolling_restart_under_load(search: Search) -> None:
     assert searches["failed_after_retry"] == 0, figures
 
 
-def absences(search: Search, begin: Callable[[], None]) -> dict[str, float]:
+def downtimes(search: Search, begin: Callable[[], None]) -> dict[str, float]:
     """Return each node's downtime in seconds, from termination until its replacement is ready."""
     before = {name: pod["metadata"]["uid"] for name, pod in search.pods().items()}
     left: dict[str, float] = {}
@@ -112,10 +112,10 @@ def test_scale_down_compared_with_a_manual_drain(search: Search) -> None:
     fill(search)
     search.edit(paused=True)
     eventually(lambda: State(search.condition("Paused").get("status") == "True", "not yet paused"), 60)
-    bring(search)
-    by_hand = until_empty(search, lambda: exclude(search, LEAVING))
+    move_large_index(search)
+    manually = until_empty(search, lambda: exclude(search, LEAVING))
     exclude(search, None)
-    bring(search)
+    move_large_index(search)
     began = time.monotonic()
     by_operator = until_empty(search, lambda: search.edit({**ROOMY, "count": 2}, paused=False))
     search.settle()
@@ -123,8 +123,8 @@ def test_scale_down_compared_with_a_manual_drain(search: Search) -> None:
     with search.client() as client:
         assert client.count(index=LARGE)["count"] == DOCUMENTS
     figures = {
-        "by_hand_s": round(by_hand, 1), "by_operator_s": round(by_operator, 1),
-        "times": round(by_operator / by_hand, 2), "gone_s": round(gone, 1),
+        "by_hand_s": round(manually, 1), "by_operator_s": round(by_operator, 1),
+        "times": round(by_operator / manually, 2), "gone_s": round(gone, 1),
     }  # fmt: skip
     table.keep("elasticsearch-shrink", figures)
 
@@ -144,17 +144,17 @@ def fill(search: Search) -> None:
         patient.indices.refresh(index=LARGE)
 
 
-def places(search: Search, index: str = "") -> set[str]:
+def shard_nodes(search: Search, index: str = "") -> set[str]:
     """Return the nodes that hold shards. A relocating shard counts for its source node."""
     rows = search.rest().ask("GET", f"/_cat/shards/{index}?format=json&h=node")
     return {str(row["node"]).partition(" ")[0] for row in rows}
 
 
-def bring(search: Search) -> None:
+def move_large_index(search: Search) -> None:
     """Move the whole large index to the node that will be removed."""
     rest, name = search.rest(), "index.routing.allocation.require._name"
     rest.ask("PUT", f"/{LARGE}/_settings", {name: LEAVING})
-    eventually(lambda: State(places(search, LARGE) == {LEAVING}, f"{places(search, LARGE)}"), SETTLED_WITHIN)
+    eventually(lambda: State(shard_nodes(search, LARGE) == {LEAVING}, f"{shard_nodes(search, LARGE)}"), SETTLED_WITHIN)
     rest.ask("PUT", f"/{LARGE}/_settings", {name: None})
 
 
@@ -167,22 +167,24 @@ def until_empty(search: Search, begin: Callable[[], None]) -> float:
     """Return the seconds until the node that will be removed holds no shard."""
     began = time.monotonic()
     begin()
-    eventually(lambda: State(LEAVING not in places(search), f"shards are on {places(search)}"), SETTLED_WITHIN)
+    eventually(
+        lambda: State(LEAVING not in shard_nodes(search), f"shards are on {shard_nodes(search)}"), SETTLED_WITHIN
+    )
     return time.monotonic() - began
 
 
 @pytest.mark.long
 def test_requests_to_a_healthy_cluster(search: Search) -> None:
     search.create(ALL)
-    first = answers(search)
-    eventually(lambda: State(answers(search) != first, "nobody asks"), 2 * LOOK_SECONDS, "a look")
-    time.sleep(LOOK_SECONDS / 6)  # until that reconcile has finished
-    count, size = answers(search)
-    time.sleep(LOOKS * LOOK_SECONDS)
-    later, larger = answers(search)
+    first = response_totals(search)
+    eventually(lambda: State(response_totals(search) != first, "no new requests"), 2 * REQUEUE_SECONDS, "a reconcile")
+    time.sleep(REQUEUE_SECONDS / 6)  # until that reconcile has finished
+    count, size = response_totals(search)
+    time.sleep(RECONCILES * REQUEUE_SECONDS)
+    later, larger = response_totals(search)
     asked = later - count
     figures: dict[str, Any] = {
-        "requests_per_minute": round(asked.total() * 60 / (LOOKS * LOOK_SECONDS), 1),
+        "requests_per_minute": round(asked.total() * 60 / (RECONCILES * REQUEUE_SECONDS), 1),
         "largest_kb": round(max((larger[route] - size[route]) / asked[route] for route in asked) / 1000, 1),
         "asked": dict(asked),
     }  # fmt: skip
@@ -190,14 +192,14 @@ def test_requests_to_a_healthy_cluster(search: Search) -> None:
     assert figures["largest_kb"] * 1000 < LARGEST, figures
 
 
-def answers(search: Search) -> tuple[Counter[str], Counter[str]]:
+def response_totals(search: Search) -> tuple[Counter[str], Counter[str]]:
     """Return the response count and bytes per path, as the nodes report them, excluding this request."""
     nodes = search.rest().ask("GET", "/_nodes/stats/http?filter_path=nodes.*.http.routes")["nodes"]
     count: Counter[str] = Counter()
     size: Counter[str] = Counter()
     for node in nodes.values():
-        for route, said in node["http"]["routes"].items():
+        for route, stats in node["http"]["routes"].items():
             if not route.startswith("/_nodes"):
-                count[route] += said["responses"]["count"]
-                size[route] += said["responses"]["total_size_in_bytes"]
+                count[route] += stats["responses"]["count"]
+                size[route] += stats["responses"]["total_size_in_bytes"]
     return count, size

@@ -69,8 +69,8 @@ def test_wrong_keys_are_fixed_without_a_restart_and_a_snapshot_seeds_a_second_cl
     assert repository["settings"]["base_path"].startswith(f"{search.namespace}/{search.name}/")
     assert "secret_key" not in str(repository), "the keys must be only in the keystore"
 
-    wish = {"clusterName": search.name, "indices": ["books", "films"]}
-    search.apply("ElasticsearchSnapshot", "one", wish)
+    desired = {"clusterName": search.name, "indices": ["books", "films"]}
+    search.apply("ElasticsearchSnapshot", "one", desired)
     taken = await_phase(search, "ElasticsearchSnapshot", "one", "Succeeded")
     assert (taken["indices"], taken["version"]) == (2, "8.19.0")
     assert {name: p["metadata"]["uid"] for name, p in search.pods().items() if name in pods} == pods, "no restart"

@@ -11,7 +11,7 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.es.conftest import Search
 
-LADDER = ("6.8.23", "7.17.29", "8.19.0", "9.2.0")
+UPGRADE_PATH = ("6.8.23", "7.17.29", "8.19.0", "9.2.0")
 
 
 def images(kubeconfig: str, *versions: str) -> None:
@@ -23,7 +23,7 @@ def versions(search: Search) -> set[str]:
     return {row["version"] for row in search.rest().ask("GET", "/_cat/nodes?format=json&h=version")}
 
 
-def held(search: Search, reason: str) -> str:
+def await_blocked(search: Search, reason: str) -> str:
     """Wait until the upgrade is blocked for this reason, and return the condition's message."""
 
     def so() -> State:
@@ -42,34 +42,34 @@ def snapshots(search: Search) -> list[dict[str, Any]]:
 
 
 def test_major_upgrade_with_tls_and_users_follows_a_snapshot(search: Search, bucket: Bucket, kubeconfig: str) -> None:
-    images(kubeconfig, *LADDER[1:3])
+    images(kubeconfig, *UPGRADE_PATH[1:3])
     nightly = {"name": "nightly", "schedule": "0 3 1 1 *", "destination": bucket.destination()}
-    search.create({"name": "all", "count": 2}, version=LADDER[1], snapshots=[nightly])
+    search.create({"name": "all", "count": 2}, version=UPGRADE_PATH[1], snapshots=[nightly])
     assert search.login() is not None
     with search.watched("made-by-7") as watch:
-        search.edit(version=LADDER[2])
-        search.settle(lambda: versions(search) == {LADDER[2]})
+        search.edit(version=UPGRADE_PATH[2])
+        search.settle(lambda: versions(search) == {UPGRADE_PATH[2]})
     assert watch.fewest_nodes == 1, "one at a time"
     (taken,) = snapshots(search)
-    assert (taken["state"], taken["version"]) == ("SUCCESS", LADDER[1])
+    assert (taken["state"], taken["version"]) == ("SUCCESS", UPGRADE_PATH[1])
     assert "made-by-7" in taken["indices"]
 
 
 @pytest.mark.long
 @pytest.mark.timeout(1500)  # twelve nodes start one after the other
 def test_full_upgrade_path_while_a_client_indexes(search: Search, kubeconfig: str) -> None:
-    images(kubeconfig, *LADDER)
-    first, second, third, last = LADDER
+    images(kubeconfig, *UPGRADE_PATH)
+    first, second, third, last = UPGRADE_PATH
     search.create({"name": "all", "count": 3}, version=first)
     search.edit(version=last)
-    assert "7.17.29 -> 8.19.6 -> 9.2.0" in held(search, "UpgradeRefused")
+    assert "7.17.29 -> 8.19.6 -> 9.2.0" in await_blocked(search, "UpgradeRefused")
     with search.watched("made-by-6") as watch:
         search.edit(version=second)
         search.settle(lambda: versions(search) == {second})
     assert watch.fewest_nodes == 2, "one at a time"
 
     search.edit(version=third)
-    assert "made-by-6" in held(search, "IndicesTooOld")
+    assert "made-by-6" in await_blocked(search, "IndicesTooOld")
     assert versions(search) == {second}
     search.rest().ask("DELETE", "/made-by-6")
     with search.watched("made-by-7"):
@@ -77,7 +77,7 @@ def test_full_upgrade_path_while_a_client_indexes(search: Search, kubeconfig: st
 
     kept = search.rest().documents("made-by-7")
     search.edit(version=last)
-    assert "made-by-7" in held(search, "IndicesTooOld")
+    assert "made-by-7" in await_blocked(search, "IndicesTooOld")
     search.rest().ask("PUT", "/made-by-7/_block/write")
     with search.watched("made-by-8"):
         search.settle(lambda: versions(search) == {last})
@@ -89,14 +89,14 @@ def test_full_upgrade_path_while_a_client_indexes(search: Search, kubeconfig: st
 @pytest.mark.long
 def test_single_master_elects_itself_after_the_upgrade_from_6_to_7(search: Search, kubeconfig: str) -> None:
     """No other node remembers the voting configuration. TLS is off, as in most 6.x clusters."""
-    images(kubeconfig, *LADDER[:2])
-    search.create({"name": "all", "count": 1}, version=LADDER[0], tls={"mode": "Off"})
+    images(kubeconfig, *UPGRADE_PATH[:2])
+    search.create({"name": "all", "count": 1}, version=UPGRADE_PATH[0], tls={"mode": "Off"})
     uuid, rest = search.uuid(), search.rest()
     assert rest.login is None
     rest.ask("PUT", "/kept", {"settings": {"number_of_replicas": 0}}, timeout=60)
     rest.ask("PUT", "/kept/_doc/7", {"number": 7})
-    search.edit(version=LADDER[1])
-    search.settle(lambda: versions(search) == {LADDER[1]})
+    search.edit(version=UPGRADE_PATH[1])
+    search.settle(lambda: versions(search) == {UPGRADE_PATH[1]})
     assert rest.ask("GET", "/_cluster/state/version")["cluster_uuid"] == uuid
     assert rest.documents("kept") == {7}
     config = search.cluster.get("v1", "ConfigMap", search.namespace, "find-es-config")

@@ -61,9 +61,9 @@ class Etcd:
             status = found.get("status", {})
             conditions = {c["type"]: c for c in status.get("conditions", [])}
             words = "; ".join(f"{t} {c['status']} {c['reason']}: {c['message']}" for t, c in conditions.items())
-            seen = status.get("observedGeneration") == found["metadata"]["generation"]
+            observed = status.get("observedGeneration") == found["metadata"]["generation"]
             rests = conditions.get("Progressing", {}).get("reason") == "Settled"
-            return State(seen and rests and status.get("size") == size and also(), words)
+            return State(observed and rests and status.get("size") == size and also(), words)
 
         eventually(settled, SETTLED_WITHIN, f"{self.name} with {size} members")
 
@@ -118,7 +118,7 @@ class Etcd:
             yield load
 
 
-class Outside:
+class LocalOperator:
     """Runs the operator as a local process, with the interface of `Installed`."""
 
     def __init__(self, operator: OutsideOperator) -> None:
@@ -142,7 +142,7 @@ class Outside:
 @pytest.fixture
 def operator(
     cluster: Cluster, operators: tuple[Installation, ...], namespace: str, kubeconfig: str
-) -> Iterator[Installed | Outside]:
+) -> Iterator[Installed | LocalOperator]:
     """The running etcd operator. It is restarted after a test that stopped it."""
     if operators:
         installed = Installed(next(o for o in operators if o.deployment == "etcd-operator"), cluster)
@@ -151,7 +151,7 @@ def operator(
         return
     process = OutsideOperator("etcd_operator", kubeconfig, namespace)
     try:
-        beside = Outside(process)
+        beside = LocalOperator(process)
         beside.bring_back()
         yield beside
     finally:
@@ -159,15 +159,15 @@ def operator(
 
 
 @pytest.fixture
-def etcd(cluster: Cluster, namespace: str, operator: Installed | Outside) -> Etcd:
+def etcd(cluster: Cluster, namespace: str, operator: Installed | LocalOperator) -> Etcd:
     return Etcd(cluster, namespace)
 
 
 @pytest.fixture
-def etcd_of_2017(cluster: Cluster, namespace: str, operator: Installed | Outside) -> Etcd:
+def etcd_v1beta1(cluster: Cluster, namespace: str, operator: Installed | LocalOperator) -> Etcd:
     return Etcd(cluster, namespace, V1BETA1)
 
 
 @pytest.fixture
-def etcd_of_2018(cluster: Cluster, namespace: str, operator: Installed | Outside) -> Etcd:
+def etcd_v1beta2(cluster: Cluster, namespace: str, operator: Installed | LocalOperator) -> Etcd:
     return Etcd(cluster, namespace, V1BETA2)

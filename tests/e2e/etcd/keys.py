@@ -46,7 +46,7 @@ class Keys:
                 time.sleep(0.2)
 
 
-class Busy(threading.Thread):
+class BackgroundWriter(threading.Thread):
     """Writes continuously over one connection and records when each write was acknowledged."""
 
     def __init__(self, target: str) -> None:
@@ -56,7 +56,7 @@ class Busy(threading.Thread):
         self.acknowledged: list[float] = []
         """Monotonic timestamps."""
 
-    def __enter__(self) -> Busy:
+    def __enter__(self) -> BackgroundWriter:
         self.start()
         return self
 

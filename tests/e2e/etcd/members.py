@@ -16,7 +16,7 @@ from tests.support.clients.connection import Session as Connection
 
 X = TypeVar("X")
 LIMITS = Attempt(5.0, True)
-SPOILER = "docker.io/library/busybox:1.36"
+SHELL_IMAGE = "docker.io/library/busybox:1.36"
 
 
 def ask(etcd: Etcd, pod: str, question: Callable[[Session], Awaitable[X]]) -> X:
@@ -36,8 +36,8 @@ def status(etcd: Etcd, pod: str) -> MemberStatus:
 
 def leader(etcd: Etcd) -> str:
     """Return the leader's pod."""
-    said = {pod: status(etcd, pod) for pod in etcd.pods()}
-    return next(pod for pod, s in said.items() if s.member_id == s.leader_id)
+    statuses = {pod: status(etcd, pod) for pod in etcd.pods()}
+    return next(pod for pod, s in statuses.items() if s.member_id == s.leader_id)
 
 
 def put(etcd: Etcd, *pairs: tuple[bytes, bytes]) -> None:
@@ -61,7 +61,7 @@ def compact(etcd: Etcd) -> None:
     ask(etcd, any_pod, lambda member: member.compact(revision))
 
 
-def add_stranger(etcd: Etcd, url: str) -> int:
+def add_unmanaged(etcd: Etcd, url: str) -> int:
     """Add a member like `etcdctl member add`, and return its ID.
 
     etcd rejects this until all members have been connected for a while.
@@ -96,7 +96,7 @@ def remove(etcd: Etcd, pod: str) -> None:
     eventually(removed, 60, f"the removal of {pod}")
 
 
-def spoil(etcd: Etcd, pod: str) -> None:
+def corrupt(etcd: Etcd, pod: str) -> None:
     """Overwrite all but the first two pages of a member's database."""
     pages = "$(($(stat -c %s $f) / 4096 - 2))"
     _run_beside(etcd, pod, f"dd if=/dev/urandom of=$f bs=4096 seek=2 count={pages} conv=notrunc")
@@ -116,7 +116,7 @@ def _run_beside(etcd: Etcd, pod: str, script: str) -> None:
     name = f"spoil-{pod}"
     container: dict[str, Any] = {
         "name": "spoil",
-        "image": SPOILER,
+        "image": SHELL_IMAGE,
         "command": ["sh", "-c", script],
         "volumeMounts": [{"name": "data", "mountPath": "/spoiled"}],
     }

@@ -14,10 +14,10 @@ from common.certificates.generate import issue_certificate
 from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import Etcd
-from tests.e2e.etcd.test_tls import read
+from tests.e2e.etcd.test_tls import read_secret
 
 FIRST, SECOND = "open-sesame-1", "open-sesame-2"
-PATIENCE = 30  # seconds: password hashing is deliberately slow, more so on a busy machine
+TIMEOUT_SECONDS = 30  # seconds: password hashing is deliberately slow, more so on a busy machine
 
 
 def put_password(etcd: Etcd, name: str, password: str) -> None:
@@ -29,8 +29,8 @@ class User:
     """A client whose certificate is signed by the cluster's CA but names no etcd user."""
 
     def __init__(self, etcd: Etcd, common_name: str = "") -> None:
-        own = read(etcd, "db-client-tls")
-        ca = read(etcd, "db-ca")
+        own = read_secret(etcd, "db-client-tls")
+        ca = read_secret(etcd, "db-ca")
         subject = Subject(common_name=common_name or "nobody", client=True)
         mine = issue_certificate(KeyPair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 600)
         options = (("grpc.ssl_target_name_override", f"db-client.{etcd.namespace}.svc"), ("grpc.enable_http_proxy", 0))
@@ -47,13 +47,13 @@ class User:
 
     def log_in(self, name: str, password: str) -> bool:
         try:
-            said = rpc_pb2_grpc.AuthStub(self._channel).Authenticate(
-                rpc.AuthenticateRequest(name=name, password=password), timeout=PATIENCE
+            result = rpc_pb2_grpc.AuthStub(self._channel).Authenticate(
+                rpc.AuthenticateRequest(name=name, password=password), timeout=TIMEOUT_SECONDS
             )
         except grpc.RpcError as error:
             assert "authentication failed" in error.details(), error.details()
             return False
-        self._token = (("token", said.token),)
+        self._token = (("token", result.token),)
         return True
 
     def users(self) -> list[str]:
@@ -73,11 +73,11 @@ class User:
 def settled(etcd: Etcd) -> None:
     """Wait until users and roles match the current spec."""
 
-    def said() -> State:
+    def result() -> State:
         found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-auth")
         return State(bool(found and found["data"].get("settled")), str(etcd.condition("Progressing")))
 
-    eventually(said, 60)
+    eventually(result, 60)
     etcd.settle(3)
 
 
@@ -100,7 +100,7 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
     with User(etcd, "seer") as seer:
         assert "permission denied" in seer.put("/app/x")
     with User(etcd) as root:
-        assert root.log_in("root", read(etcd, "db-root")["password"].decode())
+        assert root.log_in("root", read_secret(etcd, "db-root")["password"].decode())
         assert root.put("/anything") == ""
 
     put_password(etcd, "app", SECOND)
@@ -119,8 +119,10 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
     def followed() -> State:
         with User(etcd) as app, User(etcd, "root") as root:
             app.log_in("app", SECOND)
-            said = (app.put("/other"), app.put("/app/x"), root.users())
-            return State(said[0] == "" and "permission denied" in said[1] and said[2] == ["app", "root"], str(said))
+            result = (app.put("/other"), app.put("/app/x"), root.users())
+            return State(
+                result[0] == "" and "permission denied" in result[1] and result[2] == ["app", "root"], str(result)
+            )
 
     eventually(followed, 60)
     with etcd.clients(secret="db-client-tls"):  # membership changes still work
@@ -133,14 +135,14 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
 
     def open_again() -> State:
         with User(etcd) as anybody:
-            said = anybody.put("/anything")
-            return State(said == "", said)
+            result = anybody.put("/anything")
+            return State(result == "", result)
 
     eventually(open_again, 60)
     events = etcd.cluster.list_("events.k8s.io/v1", "Event", etcd.namespace)
-    told = str(events) + str(etcd.read())
-    assert FIRST not in told
-    assert SECOND not in told
+    reported = str(events) + str(etcd.read())
+    assert FIRST not in reported
+    assert SECOND not in reported
 
 
 def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:
@@ -150,8 +152,8 @@ def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:
     )
 
     def refused() -> State:
-        said = etcd.condition("Accepted")
-        return State("it needs TLS" in said.get("message", ""), str(said))
+        result = etcd.condition("Accepted")
+        return State("it needs TLS" in result.get("message", ""), str(result))
 
     eventually(refused, 60)
     assert not etcd.pods()

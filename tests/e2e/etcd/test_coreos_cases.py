@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from deploy.install.waiting import State, eventually
-from tests.e2e.etcd.conftest import Etcd, Outside
+from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
 OLD, NEW = "3.5.35", "3.6.16"
@@ -24,8 +24,8 @@ VOLUMES = {
 RECORDED = Path(__file__).with_name("made_by_0_1_0.yaml")
 
 
-def test_create_cluster(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_create_cluster(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW)
     status = etcd.read()["status"]
     assert (status["phase"], status["size"], status["currentVersion"]) == ("Running", 3, NEW)
@@ -42,26 +42,26 @@ def test_create_cluster(etcd_of_2018: Etcd) -> None:
         time.sleep(2)
 
 
-def test_members_in_status(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_members_in_status(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW, pod=VOLUMES)
     assert etcd.read()["status"]["members"] == {"ready": ["db-0", "db-1", "db-2"], "unready": []}
     etcd.edit(paused=True)  # keeps the state stable long enough to observe
     etcd.lose_volume("db-2")
 
-    def told() -> State:
+    def reported() -> State:
         members = etcd.read()["status"]["members"]
         return State(members == {"ready": ["db-0", "db-1"], "unready": ["db-2"]}, str(members))
 
-    eventually(told, 90)
+    eventually(reported, 90)
 
 
-def test_pause_control(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_pause_control(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW)
     first = etcd.member_ids()
     etcd.edit(paused=True)
-    eventually(lambda: State(etcd.read()["status"]["controlPaused"], "control goes on"), 60)
+    eventually(lambda: State(etcd.read()["status"]["controlPaused"], "not paused yet"), 60)
     etcd.kill("db-0")
     time.sleep(10)
     assert etcd.member_ids() == first
@@ -70,8 +70,8 @@ def test_pause_control(etcd_of_2018: Etcd) -> None:
     assert not etcd.read()["status"]["controlPaused"]
 
 
-def test_upgrade(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_upgrade(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=OLD, pod=VOLUMES)
     with etcd.clients():
         etcd.edit(version=NEW)
@@ -80,8 +80,8 @@ def test_upgrade(etcd_of_2018: Etcd) -> None:
     assert images == {f"quay.io/coreos/etcd:v{NEW}"}
 
 
-def test_resize_3_to_5_and_back_to_3(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_resize_3_to_5_and_back_to_3(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW)
     with etcd.clients():
         etcd.edit(size=5)
@@ -90,8 +90,8 @@ def test_resize_3_to_5_and_back_to_3(etcd_of_2018: Etcd) -> None:
         etcd.settle(3, lambda: len(etcd.pods()) == 3)
 
 
-def test_one_member_recovery(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_one_member_recovery(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW)
     first = etcd.member_ids()
     with etcd.clients():
@@ -101,8 +101,8 @@ def test_one_member_recovery(etcd_of_2018: Etcd) -> None:
     assert (now["db-0"], now["db-2"]) == (first["db-0"], first["db-2"])
 
 
-def test_persistent_volumes(etcd_of_2018: Etcd) -> None:
-    etcd = etcd_of_2018
+def test_persistent_volumes(etcd_v1beta2: Etcd) -> None:
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW, pod=VOLUMES)
     first = etcd.member_ids()
     claims = etcd.cluster.list_("v1", "PersistentVolumeClaim", etcd.namespace)
@@ -114,9 +114,9 @@ def test_persistent_volumes(etcd_of_2018: Etcd) -> None:
     assert etcd.member_ids() == first
 
 
-def test_operator_restart(etcd_of_2018: Etcd, operator: Installed | Outside) -> None:
+def test_operator_restart(etcd_v1beta2: Etcd, operator: Installed | LocalOperator) -> None:
     """Restart during a resize, and again after a member was lost while the operator was down."""
-    etcd = etcd_of_2018
+    etcd = etcd_v1beta2
     etcd.create(size=3, version=NEW)
     first = etcd.member_ids()
     with etcd.clients():
@@ -139,8 +139,8 @@ def recorded(etcd: Etcd) -> list[dict[str, Any]]:
 
 
 @pytest.mark.long
-def test_healing_a_cluster_made_by_the_old_version(etcd_of_2018: Etcd, operator: Installed | Outside) -> None:
-    etcd = etcd_of_2018
+def test_healing_a_cluster_made_by_the_old_version(etcd_v1beta2: Etcd, operator: Installed | LocalOperator) -> None:
+    etcd = etcd_v1beta2
     operator.take_away()
     metadata = {"name": etcd.name}
     spec = {"size": 3, "version": OLD, "pod": VOLUMES}

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 
 from deploy.install.waiting import State, eventually
-from tests.e2e.etcd.conftest import Etcd, Outside
+from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
 OLD, NEW = "3.5.35", "3.6.16"
@@ -63,8 +63,8 @@ def test_paused_cluster_is_not_changed(etcd: Etcd) -> None:
     etcd.settle(3, lambda: etcd.member_ids().get("db-2") not in (None, first["db-2"]))
 
 
-def test_legacy_cluster_replaces_a_deleted_pod_with_a_new_member(etcd_of_2017: Etcd) -> None:
-    etcd = etcd_of_2017
+def test_legacy_cluster_replaces_a_deleted_pod_with_a_new_member(etcd_v1beta1: Etcd) -> None:
+    etcd = etcd_v1beta1
     etcd.create(size=3, version=OLD)
     first = etcd.member_ids()
     with etcd.written_to():
@@ -73,23 +73,23 @@ def test_legacy_cluster_replaces_a_deleted_pod_with_a_new_member(etcd_of_2017: E
     assert etcd.read()["status"]["members"]["ready"] == ["db-0", "db-1", "db-2"]
 
 
-def test_loss_of_all_empty_dir_data_is_reported_and_no_new_cluster_forms(etcd_of_2017: Etcd) -> None:
-    etcd = etcd_of_2017
+def test_loss_of_all_empty_dir_data_is_reported_and_no_new_cluster_forms(etcd_v1beta1: Etcd) -> None:
+    etcd = etcd_v1beta1
     etcd.create(size=3, version=OLD)
     first = etcd.member_ids()
     etcd.kill("db-0", "db-1", "db-2")
 
-    def told() -> State:
+    def reported() -> State:
         found = etcd.condition("DataLost") or etcd.condition("QuorumLost")
         return State(found.get("status") == "True", str(etcd.condition("Available")))
 
-    eventually(told, 120)
+    eventually(reported, 120)
     time.sleep(10)
     assert etcd.member_ids() == first
     assert etcd.condition("Available")["status"] == "False"
 
 
-def test_cluster_keeps_running_without_the_operator(etcd: Etcd, operator: Installed | Outside) -> None:
+def test_cluster_keeps_running_without_the_operator(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
     operator.take_away()
     with etcd.written_to():

@@ -17,7 +17,7 @@ from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.bench import table
 from tests.e2e.etcd.conftest import Etcd
-from tests.e2e.etcd.unmanaged_cluster import by_hand
+from tests.e2e.etcd.unmanaged_cluster import unmanaged_manifests
 from tests.support.clients.load import Load, Mix
 
 OLD, NEW = "3.5.35", "3.6.16"
@@ -71,10 +71,10 @@ def test_a_resize_under_load(etcd: Etcd) -> None:
 def test_creation_time_against_a_plain_stateful_set(etcd: Etcd) -> None:
     hand, operator = [], []
     for round_ in range(ROUNDS):
-        hand.append(_seconds(etcd.cluster, etcd.namespace, by_hand(f"hand{round_}", NEW, STORAGE["size"])))
+        hand.append(_seconds(etcd.cluster, etcd.namespace, unmanaged_manifests(f"hand{round_}", NEW, STORAGE["size"])))
         manifest = {
             "apiVersion": etcd.api_version, "kind": etcd.kind, "metadata": {"name": f"by{round_}"},
-            "spec": {"size": 3, "version": NEW, "storage": STORAGE, "tls": {"mode": "Off"}},  # like the plain StatefulSet
+            "spec": {"size": 3, "version": NEW, "storage": STORAGE, "tls": {"mode": "Off"}},  # as in the baseline
         }  # fmt: skip
         operator.append(_seconds(etcd.cluster, etcd.namespace, [manifest]))
     figures: dict[str, Any] = {
@@ -97,7 +97,7 @@ def _seconds(cluster: Cluster, namespace: str, manifests: list[dict[str, Any]]) 
     took = time.monotonic() - began
     for manifest in reversed(manifests):
         cluster.delete_manifest(manifest, namespace)
-    eventually(lambda: State(not cluster.pods(namespace, f"etcd_cluster={name}"), "pods are there"), READY_WITHIN)
+    eventually(lambda: State(not cluster.pods(namespace, f"etcd_cluster={name}"), "pods still exist"), READY_WITHIN)
     return took
 
 

@@ -43,7 +43,7 @@ def test_quota_alarm_is_cleared_and_writes_resume(etcd: Etcd) -> None:
             return State(False, f"{error.details()}; {etcd.condition('Degraded')}")
         return State(True, "")
 
-    eventually(healed, 240, "room for writes")
+    eventually(healed, 240, "writes to succeed again")
     etcd.settle(3)
     assert all(size < 8 for size in sizes(etcd).values()), sizes(etcd)
     assert etcd.read()["status"]["alarms"] == []
@@ -51,8 +51,8 @@ def test_quota_alarm_is_cleared_and_writes_resume(etcd: Etcd) -> None:
 
 
 def test_defragmentation_frees_compacted_space_under_load(etcd: Etcd) -> None:
-    wish = {"defragmentation": {"minFreePercent": 50, "minFreeMebibytes": 20}}
-    etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF, maintenance=wish)
+    desired = {"defragmentation": {"minFreePercent": 50, "minFreeMebibytes": 20}}
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF, maintenance=desired)
     fill(etcd, 60)
     eventually(lambda: State(all(size >= 60 for size in sizes(etcd).values()), str(sizes(etcd))), 30, "large databases")
     with etcd.clients() as load:
@@ -120,11 +120,11 @@ def test_storage_class_without_expansion_is_reported(etcd: Etcd) -> None:
         etcd.create(size=1, version=VERSION, storage={"size": "256Mi", "storageClassName": name}, tls=OFF)
         etcd.edit(storage={"size": "512Mi"})
 
-        def told() -> State:
+        def reported() -> State:
             degraded = etcd.condition("Degraded")
             return State(degraded.get("reason") == "VolumesCannotGrow", str(degraded))
 
-        eventually(told, 90)
+        eventually(reported, 90)
         assert {c["spec"]["resources"]["requests"]["storage"] for c in claims(etcd)} == {"256Mi"}
     finally:
         etcd.cluster.delete("storage.k8s.io/v1", "StorageClass", None, name)

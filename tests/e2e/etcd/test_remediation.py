@@ -18,7 +18,7 @@ def test_member_with_a_corrupt_database_is_replaced(etcd: Etcd) -> None:
     first = etcd.member_ids()
     with etcd.clients():
         victim = next(p for p in ("db-2", "db-1") if p != members.leader(etcd))
-        members.spoil(etcd, victim)
+        members.corrupt(etcd, victim)
         etcd.kill(victim)
         etcd.settle(3, lambda: etcd.member_ids().get(victim) not in (None, first[victim]))
     now = etcd.member_ids()
@@ -40,18 +40,18 @@ def test_manually_removed_member_rejoins_as_a_learner(etcd: Etcd) -> None:
 def test_unmanaged_member_is_reported_and_not_removed(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls=OFF)
     first = etcd.member_ids()
-    stranger = members.add_stranger(etcd, "http://elsewhere.example:2380")
+    unmanaged = members.add_unmanaged(etcd, "http://elsewhere.example:2380")
 
-    def told() -> State:
+    def reported() -> State:
         found = etcd.condition("Degraded")
-        return State(found.get("reason") == "ForeignMember" and f"{stranger:x}" in found["message"], str(found))
+        return State(found.get("reason") == "ForeignMember" and f"{unmanaged:x}" in found["message"], str(found))
 
-    eventually(told, 90)
+    eventually(reported, 90)
     assert etcd.member_ids() == first
     notes = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, "db-care")
     assert notes is not None
-    assert f"{stranger:x}" in notes["data"]["notes"]
-    members.ask(etcd, members.leader(etcd), lambda member: member.remove(stranger))
+    assert f"{unmanaged:x}" in notes["data"]["notes"]
+    members.ask(etcd, members.leader(etcd), lambda member: member.remove(unmanaged))
     etcd.settle(3)
     assert etcd.condition("Degraded")["status"] == "False"
 

@@ -10,8 +10,8 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import AWS_SECRET, ENDPOINT, Bucket
-from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd, Outside
-from tests.e2e.etcd.keys import Busy, Keys
+from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd, LocalOperator
+from tests.e2e.etcd.keys import BackgroundWriter, Keys
 from tests.e2e.installed import Installed
 
 VERSION = "3.6.16"
@@ -65,7 +65,7 @@ def test_snapshot_is_restored_in_place_while_clients_are_connected(etcd: Etcd, b
     keys.put("kept", "after")
     keys.put("lost", "after")
     address = etcd.address()
-    with Busy(f"{address}:2379") as busy:
+    with BackgroundWriter(f"{address}:2379") as busy:
         restored = ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
         written = len(busy.acknowledged)
         etcd.settle(3)
@@ -77,7 +77,7 @@ def test_snapshot_is_restored_in_place_while_clients_are_connected(etcd: Etcd, b
     assert "revisions are lost" in restored["message"]
     assert recovery(etcd)["source"] == taken["key"]
     assert set(before.values()).isdisjoint(etcd.member_ids().values())
-    eventually(lambda: State(tidied(etcd), "old data is left"), WITHIN)
+    eventually(lambda: State(leftovers_deleted(etcd), "old data is left"), WITHIN)
     print(f"longest gap between acknowledged writes: {busy.longest_gap():.1f} s")
 
 
@@ -103,7 +103,9 @@ def test_old_data_is_deleted_from_a_read_write_once_pod_volume(etcd, bucket):
     keys.put("key", "kept")
     ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
     ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
-    etcd.settle(1, lambda: tidied(etcd) and not any(p["spec"].get("initContainers") for p in etcd.pods().values()))
+    etcd.settle(
+        1, lambda: leftovers_deleted(etcd) and not any(p["spec"].get("initContainers") for p in etcd.pods().values())
+    )
     assert keys.get("key") == "kept"
 
 
@@ -137,22 +139,27 @@ def test_restore_does_not_wait_for_a_pod_that_never_terminates(etcd, bucket):
     eventually(lambda: State(etcd.read()["status"]["readyMembers"] == 3, "db-1 is missing"), WITHIN)
 
 
-def tidied(etcd: Etcd) -> bool:
+def leftovers_deleted(etcd: Etcd) -> bool:
     found = etcd.cluster.get("v1", "ConfigMap", etcd.namespace, f"{etcd.name}-members")
     assert found is not None
     return "leftovers" not in found["data"]["recovery"]
 
 
 def test_restore_over_tls_resumes_after_the_operator_is_killed(
-    etcd: Etcd, bucket: Bucket, operator: Installed | Outside
+    etcd: Etcd, bucket: Bucket, operator: Installed | LocalOperator
 ) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"}, snapshots=schedules(bucket))
     keys = tls_keys_of(etcd)
     keys.put("kept", "before")
     ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
     keys.put("kept", "after")
-    wish = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": "back"}, "spec": {"clusterName": etcd.name}}
-    etcd.cluster.apply(wish, etcd.namespace)
+    desired = {
+        "apiVersion": V1,
+        "kind": "EtcdRestore",
+        "metadata": {"name": "back"},
+        "spec": {"clusterName": etcd.name},
+    }
+    etcd.cluster.apply(desired, etcd.namespace)
 
     def phase() -> str:
         found = etcd.cluster.get(V1, "EtcdRestore", etcd.namespace, "back")
@@ -171,7 +178,7 @@ def test_restore_over_tls_resumes_after_the_operator_is_killed(
     assert {"Stopping", "Restoring"} & set(killed_in)
     etcd.settle(3)
     assert keys.get("kept") == "before"
-    eventually(lambda: State(tidied(etcd), "old data is left"), WITHIN)
+    eventually(lambda: State(leftovers_deleted(etcd), "old data is left"), WITHIN)
 
 
 def test_a_new_cluster_starts_from_the_last_snapshot_before_a_revision(etcd: Etcd, bucket: Bucket) -> None:
@@ -239,11 +246,11 @@ def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None
     etcd.lose_volume("db-0")
     etcd.lose_volume("db-2")
 
-    def told() -> State:
+    def reported() -> State:
         found = etcd.condition("QuorumLost")
         return State(found.get("status") == "True", str(etcd.condition("Progressing")))
 
-    eventually(told, WITHIN, "a lost quorum")
+    eventually(reported, WITHIN, "a lost quorum")
     time.sleep(15)
     survivor = etcd.pods()["db-1"]["metadata"]["uid"]
     assert etcd.read()["status"]["phase"] == "Failed"

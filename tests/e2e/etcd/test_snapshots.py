@@ -11,7 +11,7 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import AWS_SECRET, ENDPOINT, Bucket
-from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd, Outside
+from tests.e2e.etcd.conftest import V1, V1BETA2, Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
 TAKEN_WITHIN = 240  # seconds: a schedule of a minute, and a busy machine
@@ -39,17 +39,19 @@ def events(cluster: Cluster, namespace: str, reason: str) -> list[str]:
     return [str(e.get("note", "")) for e in found if e.get("reason") == reason]
 
 
-def test_snapshots_continue_without_the_operator(etcd: Etcd, bucket: Bucket, operator: Installed | Outside) -> None:
+def test_snapshots_continue_without_the_operator(
+    etcd: Etcd, bucket: Bucket, operator: Installed | LocalOperator
+) -> None:
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
     await_reason(etcd, "Verified")
     operator.take_away()
-    told, before = etcd.read()["status"], bucket.manifests()[-1]
+    recorded, before = etcd.read()["status"], bucket.manifests()[-1]
     eventually(
         lambda: State(bucket.manifests()[-1]["time"] > before["time"] and len(bucket.manifests()) == 2, "none yet"),
         TAKEN_WITHIN, "a snapshot without the operator",
     )  # fmt: skip
     meanwhile = bucket.manifests()[-1]
-    assert etcd.read()["status"] == told
+    assert etcd.read()["status"] == recorded
     operator.bring_back()
 
     def caught_up() -> State:
@@ -139,21 +141,21 @@ def test_two_clusters_on_one_prefix_do_not_touch_each_others_snapshots(etcd: Etc
 
 
 @pytest.mark.long
-def test_periodic_v1beta2_backup(etcd_of_2018: Etcd, bucket: Bucket) -> None:
+def test_periodic_v1beta2_backup(etcd_v1beta2: Etcd, bucket: Bucket) -> None:
     """Uses a legacy EtcdBackup. test_restore.py covers restoring it."""
-    etcd = etcd_of_2018
+    etcd = etcd_v1beta2
     etcd.create(size=1, version=VERSION)
     s3 = {"path": f"{bucket.name}/a/etcd.backup", "awsSecret": AWS_SECRET, "endpoint": ENDPOINT, "forcePathStyle": True}
     spec = {"etcdEndpoints": [f"http://{etcd.name}-client:2379"], "storageType": "S3", "s3": s3}
     policy = {"backupIntervalInSecond": 15, "maxBackups": 2, "timeoutInSecond": 120}
-    for name, wish in (("once", spec), ("periodic", {**spec, "backupPolicy": policy})):
-        manifest = {"apiVersion": V1BETA2, "kind": "EtcdBackup", "metadata": {"name": name}, "spec": wish}
+    for name, desired in (("once", spec), ("periodic", {**spec, "backupPolicy": policy})):
+        manifest = {"apiVersion": V1BETA2, "kind": "EtcdBackup", "metadata": {"name": name}, "spec": desired}
         etcd.cluster.apply(manifest, etcd.namespace)
 
     def status(name: str) -> dict[str, Any]:
         found = etcd.cluster.get(V1BETA2, "EtcdBackup", etcd.namespace, name) or {}
-        said: dict[str, Any] = found.get("status", {})
-        return said
+        reported: dict[str, Any] = found.get("status", {})
+        return reported
 
     for name in ("once", "periodic"):
         eventually(lambda n=name: State(status(n).get("succeeded") is True, str(status(n))), TAKEN_WITHIN, name)
@@ -162,12 +164,16 @@ def test_periodic_v1beta2_backup(etcd_of_2018: Etcd, bucket: Bucket) -> None:
     assert "a/etcd.backup" in bucket.objects()
     first = bucket.manifests("a/etcd.backup_v")[0]["key"]
     assert re.fullmatch(r"a/etcd\.backup_v\d+_\d{4}-\d\d-\d\d-\d\d:\d\d:\d\d", first)
-    eventually(lambda: State(first not in bucket.objects(), "it is still there"), TAKEN_WITHIN, "the first one going")
+    eventually(
+        lambda: State(first not in bucket.objects(), "it still exists"),
+        TAKEN_WITHIN,
+        "the deletion of the first backup",
+    )
     assert len(bucket.manifests("a/etcd.backup_v")) <= 3, "two are retained, and a third may have been added meanwhile"
     assert "a/etcd.backup" in bucket.objects()
 
 
-def backup_of_2017(etcd: Etcd, bucket: Bucket) -> dict[str, Any]:
+def v1beta1_backup(etcd: Etcd, bucket: Bucket) -> dict[str, Any]:
     """The v1beta1 API has no endpoint field, so the local S3 address goes in the AWS config file."""
     secret = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": AWS_SECRET}}
     config = f"[default]\nregion = us-east-1\nendpoint_url = {ENDPOINT}\ns3 =\n    addressing_style = path\n"
@@ -176,9 +182,9 @@ def backup_of_2017(etcd: Etcd, bucket: Bucket) -> dict[str, Any]:
     return {"storageType": "S3", "s3": s3, "backupIntervalInSecond": 20, "maxBackups": 2}
 
 
-def test_v1beta1_backups_keep_their_legacy_location(etcd_of_2017: Etcd, bucket: Bucket) -> None:
-    etcd = etcd_of_2017
-    etcd.create(size=1, version=VERSION, backup=backup_of_2017(etcd, bucket))
+def test_v1beta1_backups_keep_their_legacy_location(etcd_v1beta1: Etcd, bucket: Bucket) -> None:
+    etcd = etcd_v1beta1
+    etcd.create(size=1, version=VERSION, backup=v1beta1_backup(etcd, bucket))
     await_reason(etcd, "Verified")
     key = bucket.manifests()[0]["key"]
     assert re.fullmatch(rf"backups/v1/{etcd.namespace}/{etcd.name}/3\.6\.16_[0-9a-f]{{16}}_etcd\.backup", key)

@@ -15,7 +15,7 @@ from common.certificates.parse import parse_certificate, parse_chain
 from common.certificates.spec import KeyPair, Subject
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
-from tests.e2e.etcd.conftest import V1BETA2, Etcd, Outside
+from tests.e2e.etcd.conftest import V1BETA2, Etcd, LocalOperator
 from tests.e2e.installed import Installed
 
 VERSION = "3.6.16"
@@ -25,30 +25,30 @@ CLIENT = "db-client-tls"
 LEAVES = ("db-peer-tls", "db-server-tls", CLIENT)
 
 
-def read(etcd: Etcd, name: str) -> dict[str, bytes]:
+def read_secret(etcd: Etcd, name: str) -> dict[str, bytes]:
     found = etcd.cluster.get("v1", "Secret", etcd.namespace, name)
     assert found is not None, name
     return {key: base64.b64decode(value) for key, value in found["data"].items()}
 
 
-def make(etcd: Etcd, name: str, data: dict[str, bytes]) -> None:
+def put_secret(etcd: Etcd, name: str, data: dict[str, bytes]) -> None:
     encoded = {key: base64.b64encode(value).decode() for key, value in data.items()}
     etcd.cluster.apply(
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "data": encoded}, etcd.namespace
     )
 
 
-def note(etcd: Etcd, **annotations: str) -> None:
+def annotate(etcd: Etcd, **annotations: str) -> None:
     named = {f"triad.dev/{key.replace('_', '-')}": value for key, value in annotations.items()}
     etcd.cluster.patch(etcd.api_version, etcd.kind, etcd.namespace, etcd.name, {"metadata": {"annotations": named}})
 
 
-def await_entrance(etcd: Etcd, credentials: Any) -> None:
+def await_access(etcd: Etcd, credentials: Any) -> None:
     """Wait until a client is accepted. A busy machine may need several attempts."""
-    eventually(lambda: State(is_let_in(etcd, credentials), "not let in"), 30)
+    eventually(lambda: State(has_access(etcd, credentials), "access denied"), 30)
 
 
-def is_let_in(etcd: Etcd, credentials: Any) -> bool:
+def has_access(etcd: Etcd, credentials: Any) -> bool:
     """Whether a client with these credentials can read a key."""
     target = f"{etcd.address()}:2379"
     options = (("grpc.ssl_target_name_override", f"db-client.{etcd.namespace}.svc"), ("grpc.enable_http_proxy", 0))
@@ -76,23 +76,23 @@ def restarted(etcd: Etcd) -> dict[str, str]:
 
 
 def trusted(etcd: Etcd) -> set[str]:
-    return {fact.key_id for fact in parse_chain(read(etcd, CLIENT)["ca.crt"])}
+    return {fact.key_id for fact in parse_chain(read_secret(etcd, CLIENT)["ca.crt"])}
 
 
 def test_clients_need_a_certificate_and_cannot_connect_as_peers(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={})  # TLS is the default
-    own, authority = read(etcd, CLIENT), read(etcd, "db-ca")
-    await_entrance(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
-    assert not is_let_in(etcd, None)
-    assert not is_let_in(etcd, grpc.ssl_channel_credentials(own["ca.crt"]))
-    stranger = issue_certificate(
+    own, ca = read_secret(etcd, CLIENT), read_secret(etcd, "db-ca")
+    await_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"], own["tls.key"], own["tls.crt"]))
+    assert not has_access(etcd, None)
+    assert not has_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"]))
+    untrusted = issue_certificate(
         generate_ca("etcd db", time.time()), Subject(common_name="root", client=True), time.time(), 600
     )
-    assert not is_let_in(etcd, grpc.ssl_channel_credentials(own["ca.crt"], stranger.key, stranger.certificate))
+    assert not has_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"], untrusted.key, untrusted.certificate))
     mine = issue_certificate(
-        KeyPair(authority["tls.crt"], authority["tls.key"]), Subject(common_name="app", client=True), time.time(), 600
+        KeyPair(ca["tls.crt"], ca["tls.key"]), Subject(common_name="app", client=True), time.time(), 600
     )
-    await_entrance(etcd, grpc.ssl_channel_credentials(own["ca.crt"], mine.key, mine.certificate))
+    await_access(etcd, grpc.ssl_channel_credentials(own["ca.crt"], mine.key, mine.certificate))
     with etcd.clients(secret=CLIENT):
         etcd.edit(size=5)
         etcd.settle(5)
@@ -104,7 +104,7 @@ def test_clients_need_a_certificate_and_cannot_connect_as_peers(etcd: Etcd) -> N
 def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
     before, pods = (
-        {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES},
+        {name: parse_certificate(read_secret(etcd, name)["tls.crt"]).fingerprint for name in LEAVES},
         restarted(etcd),
     )
     with etcd.clients(secret=CLIENT) as load:
@@ -113,10 +113,10 @@ def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
 
         def made_anew() -> State:
             found = [etcd.cluster.get("v1", "Secret", etcd.namespace, name) for name in LEAVES]
-            return State(all(found), "not made yet")
+            return State(all(found), "not issued yet")
 
         eventually(made_anew, 60)
-        after = {name: parse_certificate(read(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
+        after = {name: parse_certificate(read_secret(etcd, name)["tls.crt"]).fingerprint for name in LEAVES}
         assert set(after.values()).isdisjoint(before.values())
         time.sleep(75)  # until the kubelet has updated the mounted Secrets
         etcd.settle(3)
@@ -125,20 +125,20 @@ def test_certificate_renewal_restarts_no_pod(etcd: Etcd) -> None:
 
 
 @pytest.mark.long
-def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | Outside) -> None:
+def test_no_request_fails_during_ca_rotation(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
     (old,) = trusted(etcd)
     with etcd.clients(secret=CLIENT) as load:
-        note(etcd, rotate_authority="once")
-        eventually(lambda: State(len(trusted(etcd)) == 2, "one authority"), 60)
+        annotate(etcd, rotate_authority="once")
+        eventually(lambda: State(len(trusted(etcd)) == 2, "only one CA is trusted"), 60)
         operator.kill()
 
         def all_certified() -> State:
-            issuers = {parse_certificate(read(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
+            issuers = {parse_certificate(read_secret(etcd, name)["tls.crt"]).issuer_key_id for name in LEAVES}
             return State(issuers.isdisjoint({old}), f"{issuers}; {etcd.condition('Progressing').get('message')}")
 
         eventually(all_certified, 300)
-        note(etcd, drop_former_authority="once")
+        annotate(etcd, drop_former_authority="once")
         eventually(lambda: State(old not in trusted(etcd), str(etcd.condition("Progressing").get("message"))), 300)
         etcd.settle(3, lambda: not any(_trust(pod) != "3" for pod in etcd.pods().values()))
     print(load.figures.summary())
@@ -160,50 +160,50 @@ def test_v1beta2_secrets_work_unchanged_and_a_missing_key_is_reported(
     make_images(kubeconfig, f"etcd-{version}")
     etcd = Etcd(cluster, namespace, V1BETA2)
     now = time.time()
-    authority = generate_ca("corp", now)
+    ca = generate_ca("corp", now)
 
     def secret(name: str, form: str, subject: Subject) -> None:
-        pair = issue_certificate(authority, subject, now, 3600)
-        make(
+        pair = issue_certificate(ca, subject, now, 3600)
+        put_secret(
             etcd,
             name,
-            {f"{form}.crt": pair.certificate, f"{form}.key": pair.key, f"{form}-ca.crt": authority.certificate},
+            {f"{form}.crt": pair.certificate, f"{form}.key": pair.key, f"{form}-ca.crt": ca.certificate},
         )
 
     names = (*(f"*.db.{namespace}.{domain}" for domain in domains), f"db-client.{namespace}.svc", "localhost")
     secret("peers", "peer", Subject(common_name="peer", names=names, server=True, client=True))
     secret("mine", "etcd-client", Subject(common_name="operator", client=True))
-    pair = issue_certificate(authority, Subject(common_name="server", names=names, server=True, client=True), now, 3600)
-    make(etcd, "servers", {"server.crt": pair.certificate, "server-ca.crt": authority.certificate})
+    pair = issue_certificate(ca, Subject(common_name="server", names=names, server=True, client=True), now, 3600)
+    put_secret(etcd, "servers", {"server.crt": pair.certificate, "server-ca.crt": ca.certificate})
     tls = {"static": {"member": {"peerSecret": "peers", "serverSecret": "servers"}, "operatorSecret": "mine"}}
     manifest = {"apiVersion": V1BETA2, "kind": etcd.kind, "metadata": {"name": "db"}}
     cluster.apply({**manifest, "spec": {"size": 3, "version": version, "TLS": tls}}, namespace)
 
     def refused() -> State:
-        said = etcd.condition("Accepted")
-        return State(said.get("status") == "False" and "servers lacks server.key" in said["message"], str(said))
+        result = etcd.condition("Accepted")
+        return State(result.get("status") == "False" and "servers lacks server.key" in result["message"], str(result))
 
     eventually(refused, 60)
     assert not etcd.pods()
-    make(
+    put_secret(
         etcd,
         "servers",
-        {"server.crt": pair.certificate, "server.key": pair.key, "server-ca.crt": authority.certificate},
+        {"server.crt": pair.certificate, "server.key": pair.key, "server-ca.crt": ca.certificate},
     )
     etcd.settle(3)
-    own = read(etcd, "mine")
-    await_entrance(
+    own = read_secret(etcd, "mine")
+    await_access(
         etcd, grpc.ssl_channel_credentials(own["etcd-client-ca.crt"], own["etcd-client.key"], own["etcd-client.crt"])
     )
-    assert not is_let_in(etcd, None)
+    assert not has_access(etcd, None)
 
 
 def test_tls_cannot_be_enabled_on_an_existing_cluster(etcd: Etcd) -> None:
     etcd.create(size=1, version=VERSION, storage=STORAGE, tls={"mode": "Off"})
     pods = restarted(etcd)
     etcd.edit(tls={"mode": "Own"})
-    said = lambda: etcd.condition("FieldsNotActedOn").get("message", "")  # noqa: E731
-    eventually(lambda: State("was made without TLS" in said(), said()), 60)
+    result = lambda: etcd.condition("FieldsNotActedOn").get("message", "")  # noqa: E731
+    eventually(lambda: State("was made without TLS" in result(), result()), 60)
     etcd.settle(1)
     assert restarted(etcd) == pods
     with etcd.clients():

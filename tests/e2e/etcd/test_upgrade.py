@@ -17,7 +17,7 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
 
 STORAGE = {"size": "256Mi"}
-LADDER = ("3.4.23", "3.5.35", "3.6.16", "3.7.3")
+UPGRADE_PATH = ("3.4.23", "3.5.35", "3.6.16", "3.7.3")
 OLD, NEW, MISSING = "3.5.35", "3.6.16", "3.6.99"
 LONGEST_GAP = 10.0  # seconds, over fifteen restarts; test_figures.py has a stricter limit for three
 FAILED = 0.001  # of all requests, after a retry
@@ -26,7 +26,7 @@ FAILED = 0.001  # of all requests, after a retry
 @pytest.fixture(scope="module", autouse=True)
 def every_release(kubeconfig: str) -> None:
     """Load the releases of the upgrade path, and two that are too old to upgrade from directly."""
-    make_images(kubeconfig, *(f"etcd-{version}" for version in (*LADDER, "3.5.21", "3.6.8")))
+    make_images(kubeconfig, *(f"etcd-{version}" for version in (*UPGRADE_PATH, "3.5.21", "3.6.8")))
 
 
 def image(pod: dict[str, Any]) -> str:
@@ -37,14 +37,14 @@ def images(etcd: Etcd) -> set[str]:
     return {image(p) for p in etcd.pods().values()}
 
 
-def own_words(etcd: Etcd) -> set[tuple[str, str]]:
+def reported_versions(etcd: Etcd) -> set[tuple[str, str]]:
     """Return the server version and the cluster version that each member reports."""
     found = set()
     for pod in etcd.pods().values():
         url = f"http://{pod['status']['podIP']}:{CLIENT_PORT}/version"
         with urllib.request.urlopen(url, timeout=5) as answer:
-            said = json.load(answer)
-        found.add((said["etcdserver"], said["etcdcluster"].rpartition(".")[0]))
+            reported = json.load(answer)
+        found.add((reported["etcdserver"], reported["etcdcluster"].rpartition(".")[0]))
     return found
 
 
@@ -70,15 +70,17 @@ def downgrade_is_closed(etcd: Etcd) -> bool:
 def order(etcd: Etcd, goes: str) -> list[str]:
     """Return the pods in the order in which they were restarted, according to the events."""
     events = etcd.cluster.list_("events.k8s.io/v1", "Event", etcd.namespace)
-    told = sorted((e["eventTime"], e["note"]) for e in events if e["reason"] == "RestartMember" and goes in e["note"])
-    return [note.split()[0] for _, note in told]
+    recorded = sorted(
+        (e["eventTime"], e["note"]) for e in events if e["reason"] == "RestartMember" and goes in e["note"]
+    )
+    return [note.split()[0] for _, note in recorded]
 
 
 def notes(etcd: Etcd, reason: str) -> list[str]:
     return [e["note"] for e in etcd.cluster.list_("events.k8s.io/v1", "Event", etcd.namespace) if e["reason"] == reason]
 
 
-def went_to(etcd: Etcd, version: str) -> Callable[[], bool]:
+def is_at_version(etcd: Etcd, version: str) -> Callable[[], bool]:
     def went() -> bool:
         status = etcd.read()["status"]
         return bool(status["currentVersion"] == version and version.startswith(f"{status['clusterVersion']}."))
@@ -88,14 +90,14 @@ def went_to(etcd: Etcd, version: str) -> Callable[[], bool]:
 
 @pytest.mark.long
 def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
-    etcd.create(size=3, version=LADDER[0], storage=STORAGE)
+    etcd.create(size=3, version=UPGRADE_PATH[0], storage=STORAGE)
     first = etcd.member_ids()
     with etcd.clients() as load:
-        at = LADDER[0]
-        for version in (*LADDER[1:], *reversed(LADDER[1:-1])):
+        at = UPGRADE_PATH[0]
+        for version in (*UPGRADE_PATH[1:], *reversed(UPGRADE_PATH[1:-1])):
             etcd.edit(version=version)
-            etcd.settle(3, went_to(etcd, version))
-            assert own_words(etcd) == {(version, version.rpartition(".")[0])}
+            etcd.settle(3, is_at_version(etcd, version))
+            assert reported_versions(etcd) == {(version, version.rpartition(".")[0])}
             assert etcd.read()["status"]["targetVersion"] == ""
             assert set(order(etcd, f"goes from {at} to {version}")) == set(first)
             assert downgrade_is_closed(etcd)
@@ -132,8 +134,8 @@ def test_rejected_version_change_suggests_a_valid_path(
     assert etcd.pods()["db-0"]["metadata"]["uid"] == before
     for version in (between, asked):
         etcd.edit(version=version)
-        etcd.settle(1, went_to(etcd, version))
-    assert {said[0] for said in own_words(etcd)} == {asked}
+        etcd.settle(1, is_at_version(etcd, version))
+    assert {reported[0] for reported in reported_versions(etcd)} == {asked}
 
 
 def test_upgrade_to_a_missing_image_stops_at_one_member_and_is_reverted(etcd: Etcd) -> None:
@@ -148,9 +150,9 @@ def test_upgrade_to_a_missing_image_stops_at_one_member_and_is_reverted(etcd: Et
             return State(found.get("reason") == "UpgradeStalled", str(found))
 
         eventually(stalled, 120)
-        told = etcd.condition("Degraded")["message"]
-        assert "Image" in told
-        assert f"set it back to {OLD}" in told
+        recorded = etcd.condition("Degraded")["message"]
+        assert "Image" in recorded
+        assert f"set it back to {OLD}" in recorded
         changed = {name for name, p in etcd.pods().items() if p["metadata"]["uid"] != before[name]}
         assert len(changed) == 1
         assert etcd.ready() == 2
@@ -171,7 +173,7 @@ def test_downgrade_is_reverted_after_its_first_member(etcd: Etcd) -> None:
         eventually(lambda: State(OLD in images(etcd), str(images(etcd))), 120)
         etcd.edit(version=NEW)
         etcd.settle(3, lambda: images(etcd) == {NEW} and etcd.ready() == 3)
-    assert own_words(etcd) == {(NEW, "3.6")}
+    assert reported_versions(etcd) == {(NEW, "3.6")}
     assert downgrade_is_closed(etcd)
     assert notes(etcd, "CancelDowngrade") == ["the downgrade is cancelled"]
     assert etcd.member_ids() == first
@@ -181,11 +183,11 @@ def test_snapshot_precedes_each_minor_upgrade_if_a_destination_is_set(etcd: Etcd
     schedule = {"name": "rarely", "schedule": "@every 24h", "destination": bucket.destination()}
     etcd.create(size=1, version=OLD, storage=STORAGE, snapshots=[schedule])
     etcd.edit(version=NEW)
-    etcd.settle(1, went_to(etcd, NEW))
+    etcd.settle(1, is_at_version(etcd, NEW))
     (taken,) = bucket.manifests()
     assert (taken["version"], taken["schedule"]) == (OLD, "")
     etcd.edit(version=OLD)
-    etcd.settle(1, went_to(etcd, OLD))
+    etcd.settle(1, is_at_version(etcd, OLD))
     assert [m["version"] for m in bucket.manifests()] == [OLD, NEW]
     assert not any("no snapshot was taken" in note for note in notes(etcd, "Applied"))
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 
-def by_hand(name: str, version: str, storage: str) -> list[dict[str, Any]]:
+def unmanaged_manifests(name: str, version: str, storage: str) -> list[dict[str, Any]]:
     """Return the manifests, with the operator's probes and security settings. The StatefulSet comes last."""
     labels = {"app": "etcd", "etcd_cluster": name}
     members = ",".join(f"{name}-{i}=http://{name}-{i}.{name}:2380" for i in range(3))

@@ -15,7 +15,7 @@ from deploy.install.operators import Installation
 from deploy.install.operators import operators as all_operators
 from deploy.install.waiting import State, eventually
 from tests.chaos.writer import Writer
-from tests.e2e.es.conftest import Writing
+from tests.e2e.es.conftest import WriterThread
 from tests.e2e.nodes.workers import Workers
 
 TIMEOUT_SECONDS = 240
@@ -67,7 +67,7 @@ def installed(cluster: Cluster, application: str) -> Iterator[Installation]:
 @contextmanager
 def writing(writer: Writer) -> Iterator[Clients]:
     """`Application.load` for an application that has a Writer."""
-    thread = Writing(writer)
+    thread = WriterThread(writer)
     clients = Clients(lambda: len(writer.record.acknowledged))
     thread.start()
     try:

@@ -15,7 +15,7 @@ import pytest
 from deploy.install.cluster import Cluster
 from deploy.install.waiting import State, eventually
 from tests.e2e.es.conftest import Search
-from tests.e2e.es.plain import PlainWriter, Watch
+from tests.e2e.es.rest_client import HealthMonitor, PlainWriter
 from tests.e2e.nodes.scenarios import TIMEOUT_SECONDS, Application, Clients, Scenarios, installed, writing
 from tests.e2e.nodes.workers import Workers
 
@@ -46,7 +46,7 @@ class ElasticsearchNodes(Application):
         rest, index = self.search.rest(), f"load-{os.urandom(2).hex()}"
         rest.ask("PUT", f"/{index}", {"settings": {"number_of_shards": 3, "number_of_replicas": 1}}, timeout=60)
         rest.ask("GET", "/_cluster/health?wait_for_status=green&timeout=120s", timeout=150)
-        writer, watch, uuid = PlainWriter(rest, index), Watch(rest), self.search.uuid()
+        writer, watch, uuid = PlainWriter(rest, index), HealthMonitor(rest), self.search.uuid()
         writer.period = 0.1
         watch.start()
         try:

@@ -18,10 +18,10 @@ SECURE = "https:prometheus-p-0"
 def give_certificate(server: Server) -> None:
     """Create the Secret `web` with a certificate for the host name that the agent uses."""
     now = time.time()
-    authority = generate_ca("web", now)
-    pair = issue_certificate(authority, Subject(common_name="p", names=(SERVICE,), server=True), now, 3600)
-    held = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": authority.certificate}
-    data = {name: base64.b64encode(value).decode() for name, value in held.items()}
+    ca = generate_ca("web", now)
+    pair = issue_certificate(ca, Subject(common_name="p", names=(SERVICE,), server=True), now, 3600)
+    stored = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": ca.certificate}
+    data = {name: base64.b64encode(value).decode() for name, value in stored.items()}
     server.cluster.apply(
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "web"}, "data": data}, server.namespace
     )

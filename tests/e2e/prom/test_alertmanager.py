@@ -74,12 +74,12 @@ def test_a_firing_rule_reaches_its_team(cluster: Cluster, server: Server) -> Non
     alertmanager.wait(2)
     server.wait()
 
-    def told() -> State:
+    def alerted() -> State:
         alerts = [alertmanager.ask(i, "alerts") for i in range(2)]
         found = [[r["name"] for a in item for r in a["receivers"]] for item in alerts]
         return State(found == [[f"{server.namespace}/team/us"]] * 2, f"receivers {found}")
 
-    eventually(told, 90)
+    eventually(alerted, 90)
 
 
 def test_silences_outlive_every_pod(cluster: Cluster, namespace: str) -> None:
@@ -102,10 +102,10 @@ def test_silences_outlive_every_pod(cluster: Cluster, namespace: str) -> None:
     # There are no volumes, so a restarted member can only get the silence from its peers.
     alertmanager.apply(replicas=3, podMetadata={"labels": {"changed": "yes"}})
 
-    def anew() -> State:
+    def recreated() -> State:
         left = first & {p["metadata"]["uid"] for p in alertmanager.pods()}
         return State(not left, f"{len(left)} to go")
 
-    eventually(anew, 180)
+    eventually(recreated, 180)
     alertmanager.wait(3)
     assert [alertmanager.silences(i) for i in range(3)] == [["night"]] * 3

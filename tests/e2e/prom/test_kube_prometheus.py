@@ -55,7 +55,9 @@ def stack(cluster: Cluster, operators: tuple[Installation, ...], kubeconfig: str
     for manifest in reversed(manifests):
         cluster.delete_manifest(manifest)
     cluster.delete("v1", "Namespace", None, NAMESPACE)
-    eventually(lambda: State(cluster.get("v1", "Namespace", None, NAMESPACE) is None, "still there"), 180)
+    eventually(
+        lambda: State(cluster.get("v1", "Namespace", None, NAMESPACE) is None, "the namespace still exists"), 180
+    )
 
 
 def contains(stored: object, given: object) -> bool:

@@ -104,10 +104,10 @@ def test_invalid_monitor_and_rule_do_not_block_the_others(server: Server) -> Non
 
 def test_certificates_are_mounted_and_rules_are_limited_to_their_namespace(server: Server) -> None:
     server.create(scrapeConfigSelector={}, enforcedNamespaceLabel="tenant")
-    authority = {"configMap": {"name": "kube-root-ca.crt", "key": "ca.crt"}}
+    ca = {"configMap": {"name": "kube-root-ca.crt", "key": "ca.crt"}}
     spec = {
         "staticConfigs": [{"targets": ["kubernetes.default.svc:443"]}], "scheme": "HTTPS",
-        "tlsConfig": {"ca": authority},
+        "tlsConfig": {"ca": ca},
     }  # fmt: skip
     manifest = {"apiVersion": "monitoring.coreos.com/v1alpha1", "kind": "ScrapeConfig", "metadata": {"name": "api"}}
     server.cluster.apply({**manifest, "spec": spec}, server.namespace)
@@ -163,8 +163,8 @@ def test_pod_template_change_restarts_one_pod_at_a_time(server: Server) -> None:
         pods = server.pods()
         ready = sum(map(pod_is_ready, pods))
         lowest = min(lowest, ready)
-        anew = {p["metadata"]["uid"] for p in pods}.isdisjoint(before)
-        return State(anew and ready == 2, f"{ready} ready")
+        recreated = {p["metadata"]["uid"] for p in pods}.isdisjoint(before)
+        return State(recreated and ready == 2, f"{ready} ready")
 
     eventually(rolled, 180)
     assert lowest == 1
@@ -179,16 +179,16 @@ def test_pvc_expansion_leaves_the_pods_running(server: Server, cluster: Cluster)
     larger = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": "2Gi"}}}}}
     server.edit(storage=larger)
 
-    def anew() -> State:
+    def recreated() -> State:
         found = cluster.get("apps/v1", "StatefulSet", server.namespace, "prometheus-p")
-        return State(found is not None and found["metadata"]["uid"] != before["metadata"]["uid"], "the old one")
+        return State(found is not None and found["metadata"]["uid"] != before["metadata"]["uid"], "not recreated yet")
 
     def grown() -> State:
         claim = cluster.get("v1", "PersistentVolumeClaim", server.namespace, "prometheus-p-db-prometheus-p-0")
         capacity = (claim or {}).get("status", {}).get("capacity", {}).get("storage")
         return State(to_bytes(capacity or 0) == 2 * 1024**3, f"the volume has {capacity}")
 
-    eventually(anew, 60)
+    eventually(recreated, 60)
     eventually(grown, 60)
     server.wait()
     assert server.pods()[0]["metadata"]["uid"] == pod
@@ -204,7 +204,7 @@ def test_server_keeps_running_without_the_operator(
     eventually(lambda: up(server, f"podMonitor/{server.namespace}/itself/0"), 60)
     installation.delete_deployment(cluster)
     try:
-        eventually(lambda: State(not installation.pods(cluster), "the operator is still there"), 60)
+        eventually(lambda: State(not installation.pods(cluster), "the operator is still running"), 60)
         assert server.query("up == 1")
         assert not server.resource()["metadata"].get("finalizers")
         server.edit(replicas=2)

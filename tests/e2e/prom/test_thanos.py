@@ -128,10 +128,10 @@ def test_ruler_follows_its_query_secret_and_alerts_alertmanager(cluster: Cluster
     secret(server, "asked", asked.format(f"query:{PORT}"))
     eventually(lambda: health("ok"), RESTARTED_WITHIN, "rulers that use the querier")
 
-    def told() -> State:
+    def alerted() -> State:
         """The alert appears once, although two rulers send it."""
         alerts = [alert["labels"] for alert in alertmanager.ask(0, "alerts")]
         names = [(item["alertname"], item.get("from"), item.get("pod")) for item in alerts]
         return State(names == [("Up", "ruler", "prometheus-p-0")], f"{alerts}")
 
-    eventually(told, 60)
+    eventually(alerted, 60)

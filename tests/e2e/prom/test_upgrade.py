@@ -13,13 +13,13 @@ from deploy.install.waiting import State, eventually
 from tests.e2e.prom.conftest import Server
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 
-LADDER = ("2.42.0", "2.53.3", "3.5.0")
+UPGRADE_PATH = ("2.42.0", "2.53.3", "3.5.0")
 BETWEEN = "2.55.1"  # older releases are not guaranteed to read data written by 3.x
 REPLICAS = ("prometheus-p-0", "prometheus-p-1")
 BLOCK_WITHIN = 300  # seconds; a one-minute block is cut after 90 s, and compaction runs every minute
 ROLLED_WITHIN = 240  # seconds
 SETTLED = 10  # seconds; a new server is ready up to 5 s before it discovers its targets
-HOLE = 3.0  # seconds between two scrapes at a one-second interval, on a busy machine
+MAX_GAP_SECONDS = 3.0  # seconds between two scrapes at a one-second interval, on a busy machine
 SINCE = {"keep_dropped_targets": "2.47", "scrape_protocols": "2.49", "metric_name_validation_scheme": "3.0"}
 """The release that introduced each setting. Older releases reject a configuration that contains it."""
 
@@ -29,7 +29,7 @@ pytestmark = pytest.mark.long
 @pytest.fixture(scope="module", autouse=True)
 def every_release(kubeconfig: str) -> None:
     """Load the releases. Every local cluster already has the last one."""
-    make_images(kubeconfig, *(f"prometheus-{version}" for version in (*LADDER[:-1], BETWEEN)))
+    make_images(kubeconfig, *(f"prometheus-{version}" for version in (*UPGRADE_PATH[:-1], BETWEEN)))
 
 
 def numbers(version: str) -> tuple[int, ...]:
@@ -39,7 +39,7 @@ def numbers(version: str) -> tuple[int, ...]:
 def moment() -> float:
     """Return a time up to which all samples are stored. A sample is stamped when its scrape starts."""
     now = time.time()
-    time.sleep(HOLE)
+    time.sleep(MAX_GAP_SECONDS)
     return now
 
 
@@ -72,8 +72,8 @@ def go_to(server: Server, version: str) -> dict[str, float]:
         for name in names - ready:
             away[name] += now - last
         last = now
-        anew = before.isdisjoint(p["metadata"]["uid"] for p in pods)
-        return State(anew and ready == names, f"{sorted(ready)} ready")
+        recreated = before.isdisjoint(p["metadata"]["uid"] for p in pods)
+        return State(recreated and ready == names, f"{sorted(ready)} ready")
 
     eventually(gone, ROLLED_WITHIN, f"Prometheus {version}")
     server.wait(len(names))  # also waits for the minimum ready time
@@ -92,17 +92,17 @@ def runs(server: Server, version: str) -> None:
 
 def test_upgrade_path_loses_no_sample(server: Server) -> None:
     server.create(
-        replicas=2, version=f"v{LADDER[0]}", storage=STORAGE, minReadySeconds=SETTLED,
+        replicas=2, version=f"v{UPGRADE_PATH[0]}", storage=STORAGE, minReadySeconds=SETTLED,
         keepDroppedTargets=5, nameValidationScheme="UTF8",
         scrapeProtocols=["OpenMetricsText1.0.0", "PrometheusText0.0.4"],
     )  # fmt: skip
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait(2)
-    runs(server, LADDER[0])
+    runs(server, UPGRADE_PATH[0])
     for pod in REPLICAS:
         eventually(lambda pod=pod: up(server, f"podMonitor/{server.namespace}/itself/0", 2, pod), 60)
     away = dict.fromkeys(REPLICAS, 0.0)
-    for version in LADDER[1:]:
+    for version in UPGRADE_PATH[1:]:
         now = moment()
         before = {pod: history(server, pod, now) for pod in REPLICAS}
         for pod, seconds in go_to(server, version).items():
@@ -113,13 +113,13 @@ def test_upgrade_path_loses_no_sample(server: Server) -> None:
     alone = {pod: longest_gap(item) for pod, item in whole.items()}
     together = longest_gap(*whole.values())
     print(f"longest time without a sample: {together:.1f} s; per replica: {alone}; downtime: {away}")
-    assert together < HOLE
+    assert together < MAX_GAP_SECONDS
     assert all(alone[pod] < away[pod] + SETTLED for pod in REPLICAS)
 
 
 def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(server: Server) -> None:
     short = [{"name": f"storage.tsdb.{which}-block-duration", "value": "1m"} for which in ("min", "max")]
-    server.create(version=f"v{LADDER[-1]}", storage=STORAGE, additionalArgs=short)
+    server.create(version=f"v{UPGRADE_PATH[-1]}", storage=STORAGE, additionalArgs=short)
     server.apply("PodMonitor", "itself", ITSELF)
     server.wait()
     blocks = "prometheus_tsdb_blocks_loaded > 0"
@@ -127,7 +127,7 @@ def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(
     pod = server.pods()[0]["metadata"]
     now = moment()
     before = history(server, pod["name"], now)
-    server.edit(version=f"v{LADDER[1]}")
+    server.edit(version=f"v{UPGRADE_PATH[1]}")
 
     def refused() -> State:
         conditions = {c["type"]: c for c in server.resource()["status"]["conditions"]}
@@ -137,7 +137,7 @@ def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(
 
     eventually(refused, 60)
     assert server.pods()[0]["metadata"]["uid"] == pod["uid"]
-    for version in (BETWEEN, LADDER[1]):
+    for version in (BETWEEN, UPGRADE_PATH[1]):
         go_to(server, version)
         assert server.ask("/api/v1/status/buildinfo")["version"] == version
         assert history(server, pod["name"], now) == before

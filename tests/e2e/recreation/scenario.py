@@ -6,7 +6,7 @@ from contextlib import contextmanager, suppress
 from datetime import datetime
 
 from deploy.install.waiting import NotInTime, State, eventually
-from tests.e2e.es.conftest import Writing
+from tests.e2e.es.conftest import WriterThread
 from tests.e2e.recreation import backup
 from tests.e2e.recreation.application import SCHEDULE_NAME, ApplicationWriter
 
@@ -94,7 +94,7 @@ def recreate_crd(application):
 
 @contextmanager
 def _writing(writer):
-    writing = Writing(writer)
+    writing = WriterThread(writer)
     writing.start()
     try:
         _await_writes(writer)

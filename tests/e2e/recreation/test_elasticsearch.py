@@ -1,7 +1,7 @@
 """An Elasticsearch cluster with TLS and a generated password survives the re-creation of its resource."""
 
 from tests.e2e.es.conftest import KIND, NODE, Search
-from tests.e2e.es.plain import Rest
+from tests.e2e.es.rest_client import RestClient
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
 from tests.e2e.recreation.scenario import survive_recreation
 
@@ -47,7 +47,7 @@ class ElasticsearchApplication(Application):
         self.search.settle()
 
     def connect(self):
-        self.rest = Rest(self.search.address(), self.login)
+        self.rest = RestClient(self.search.address(), self.login)
 
     def write(self, run, number):
         self.rest.ask("PUT", f"/{PREFIX}-{run}/_doc/{number}", {"number": number}, timeout=REQUEST_SECONDS)

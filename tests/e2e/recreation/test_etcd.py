@@ -9,7 +9,7 @@ from common.certificates.generate import issue_certificate
 from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.etcd.conftest import CLIENT_PORT, Etcd
-from tests.e2e.etcd.test_tls import read
+from tests.e2e.etcd.test_tls import read_secret
 from tests.e2e.recreation.application import REQUEST_SECONDS, SCHEDULE, SCHEDULE_NAME, V1, Application
 from tests.e2e.recreation.scenario import survive_recreation
 from tests.support.clients.connection import OPTIONS
@@ -41,12 +41,12 @@ class EtcdApplication(Application):
     def prepare(self):
         self.apply_original()
         self.settle()
-        ca = read(self.etcd, "db-ca")
+        ca = read_secret(self.etcd, "db-ca")
         # No etcd user has this name, so only the password grants access.
         subject = Subject(common_name="nobody", client=True)
         client = issue_certificate(KeyPair(ca["tls.crt"], ca["tls.key"]), subject, time.time(), 3600)
         self.credentials = grpc.ssl_channel_credentials(ca["tls.crt"], client.key, client.certificate)
-        self.password = read(self.etcd, "db-root")["password"].decode()
+        self.password = read_secret(self.etcd, "db-root")["password"].decode()
         eventually(self.logs_in, 60, "a login as root")
         self.run_once("EtcdSnapshot", "one", {"clusterName": self.name})
         # In place: if it ran again, all later writes would be gone.

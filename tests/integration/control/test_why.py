@@ -31,8 +31,8 @@ def test_why_prints_the_current_state_and_the_next_step(
     ]
     assert process.stop() == 0
     boxes.create("b", size=1)
-    held = why(kubeconfig, "-n", namespace, "-o", "json", "b")
-    found = json.loads(held.stdout)
+    blocked = why(kubeconfig, "-n", namespace, "-o", "json", "b")
+    found = json.loads(blocked.stdout)
     assert found["reasons"] == ["Empty: Box b is being filled"]
     assert [step["action"] for step in found["steps"]] == ["apply"]
     assert boxes.contents("b") is None, "why must not write anything"

@@ -63,11 +63,11 @@ def test_deleted_secret_is_recreated_with_a_new_password(clusters: Clusters) -> 
 def test_passwords_appear_only_in_secrets(clusters: Clusters, operator: Any) -> None:
     clusters.create("c", version="8.19.0", nodeSets=NODE_SETS)
     eventually(lambda: "c-es-all" in clusters.stateful_sets())
-    held = [v.decode() for name, data in secrets(clusters).items() for k, v in data.items() if k == "password"]
-    assert len(held) == 2
+    stored = [v.decode() for name, data in secrets(clusters).items() for k, v in data.items() if k == "password"]
+    assert len(stored) == 2
     observed = [operator.read_text(), str(clusters.read("c")), str(clusters.owned("c"))]
     observed.append(str(clusters.core.list_namespaced_event(clusters.namespace).items))
-    for password in held:
+    for password in stored:
         assert not any(password in text for text in observed)
 
 

@@ -69,8 +69,8 @@ def test_changed_keys_change_the_keystore_and_no_template(clusters: Clusters) ->
     give_keys(clusters, "hunter-2")
     eventually(lambda: client_of(clusters) not in ("", first), lambda: client_of(clusters))
     keystore = clusters.core.read_namespaced_secret("c-es-keystore", clusters.namespace)
-    held = json.loads(base64.b64decode(keystore.data["entries.json"]))
-    assert {v for n, v in held.items() if n.endswith("secret_key")} == {"hunter-1", "hunter-2"}
+    stored = json.loads(base64.b64decode(keystore.data["entries.json"]))
+    assert {v for n, v in stored.items() if n.endswith("secret_key")} == {"hunter-1", "hunter-2"}
     assert clusters.stateful_sets()["c-es-all"].metadata.generation == before, "no node restarts"
     assert "hunter-2" not in str(clusters.read("c")) + str(clusters.core.list_namespaced_event(clusters.namespace))
 

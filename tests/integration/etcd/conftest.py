@@ -17,7 +17,7 @@ from tests.support.waiting import eventually
 
 ROOT = Path(__file__).parents[3]
 V1, V1BETA2, V1BETA1 = "data.triad.dev/v1", "etcd.database.coreos.com/v1beta2", "etcd.coreos.com/v1beta1"
-BY_HAND = "by-hand"
+MANUAL_CLASS = "by-hand"
 """A StorageClass without a provisioner. Its PVCs bind only to volumes that a test creates."""
 OWNED = (
     ("apps/v1", "StatefulSet"), ("v1", "Service"), ("v1", "ConfigMap"), ("policy/v1", "PodDisruptionBudget"),
@@ -103,7 +103,7 @@ class Etcds:
         volume = {
             "apiVersion": "v1", "kind": "PersistentVolume", "metadata": {"name": f"{self.namespace}-{name}"},
             "spec": {
-                "capacity": {"storage": size}, "accessModes": ["ReadWriteOnce"], "storageClassName": BY_HAND,
+                "capacity": {"storage": size}, "accessModes": ["ReadWriteOnce"], "storageClassName": MANUAL_CLASS,
                 "persistentVolumeReclaimPolicy": "Retain", "hostPath": {"path": "/nowhere"},
                 "claimRef": {"namespace": self.namespace, "name": f"data-{name}-0"},
             },

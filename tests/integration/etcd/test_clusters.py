@@ -13,7 +13,7 @@ import pytest
 import yaml
 from kubernetes.client.exceptions import ApiException
 
-from tests.integration.etcd.conftest import BY_HAND, ROOT, V1, V1BETA1, V1BETA2, Etcds
+from tests.integration.etcd.conftest import MANUAL_CLASS, ROOT, V1, V1BETA1, V1BETA2, Etcds
 from tests.support.waiting import eventually
 
 HOSTILE = Path(__file__).parents[2] / "golden" / "etcd" / "hostile"
@@ -81,7 +81,7 @@ def test_resize_waits_for_bootstrap(etcds: Etcds) -> None:
 def test_second_reconcile_writes_nothing(etcds: Etcds) -> None:
     etcds.create("idle", size=3, version="3.6.16")
     etcds.complete("idle")
-    _at_rest(lambda: etcds.read("idle")["metadata"]["resourceVersion"])
+    _wait_until_stable(lambda: etcds.read("idle")["metadata"]["resourceVersion"])
     before = _versions(etcds, "idle")
     etcds.cluster.patch(V1, "EtcdCluster", etcds.namespace, "idle", {"metadata": {"annotations": {"look": "again"}}})
     time.sleep(3)
@@ -124,7 +124,7 @@ def test_a_missing_secret_is_waited_for_and_named(etcds: Etcds) -> None:
 
 
 def test_volumes_never_shrink(etcds: Etcds) -> None:
-    etcds.create("volumes", size=1, version="3.6.16", storage={"size": "2Gi", "storageClassName": BY_HAND})
+    etcds.create("volumes", size=1, version="3.6.16", storage={"size": "2Gi", "storageClassName": MANUAL_CLASS})
     made = etcds.complete("volumes")["StatefulSet/volumes"]["metadata"]["uid"]
     with etcds.volume("volumes", "2Gi"):
         etcds.edit("volumes", storage={"size": "1Gi"})
@@ -137,7 +137,7 @@ def test_volumes_never_shrink(etcds: Etcds) -> None:
 
 
 def test_deleting_a_resource_deletes_its_objects_and_keeps_its_volumes(etcds: Etcds) -> None:
-    storage = {"size": "1Gi", "storageClassName": BY_HAND}
+    storage = {"size": "1Gi", "storageClassName": MANUAL_CLASS}
     etcds.create("gone", size=1, version="3.6.16", storage=storage)
     etcds.complete("gone")
     with etcds.volume("gone", "1Gi"):
@@ -178,11 +178,11 @@ def test_actions_are_reported_as_events(etcds: Etcds) -> None:
     etcds.create("told", size=3, version="3.6.16")
     etcds.complete("told")
 
-    def told() -> list[str]:
+    def reported() -> list[str]:
         found = etcds.cluster.list_("events.k8s.io/v1", "Event", etcds.namespace)
         return [e["note"] for e in found if e.get("regarding", {}).get("name") == "told"]
 
-    eventually(lambda: any("the cluster is created" in note for note in told()), told)
+    eventually(lambda: any("the cluster is created" in note for note in reported()), reported)
 
 
 @pytest.mark.parametrize("path", sorted(HOSTILE.glob("*.yaml")), ids=lambda p: p.stem)
@@ -213,7 +213,7 @@ def _versions(etcds: Etcds, name: str) -> dict[str, tuple[str, ...]]:
     } | {"status": tuple(str(etcds.read(name).get("status")))}
 
 
-def _at_rest(value: Callable[[], Any]) -> None:
+def _wait_until_stable(value: Callable[[], Any]) -> None:
     """Wait until the value stops changing."""
     last = [None, 0.0]
 

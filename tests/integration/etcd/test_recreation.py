@@ -6,7 +6,7 @@ from typing import Any
 
 from kubernetes.client.exceptions import ApiException
 
-from tests.integration.etcd.conftest import BY_HAND, V1, Etcds
+from tests.integration.etcd.conftest import MANUAL_CLASS, V1, Etcds
 from tests.support.waiting import eventually
 
 
@@ -19,9 +19,9 @@ def test_mistyped_initial_class_and_size_are_corrected_by_an_edit(etcds: Etcds) 
     etcds.create("typo", size=3, version="3.6.16", storage={"size": "80Gi", "storageClassName": "fats"})
     before = etcds.complete("typo")
     eventually(lambda: len(etcds.claims("typo")) == 3)
-    etcds.edit("typo", storage={"size": "1Gi", "storageClassName": BY_HAND})
+    etcds.edit("typo", storage={"size": "1Gi", "storageClassName": MANUAL_CLASS})
     eventually(
-        lambda: len(found := etcds.claims("typo")) == 3 and asked_for(found) == {(BY_HAND, "1Gi")},
+        lambda: len(found := etcds.claims("typo")) == 3 and asked_for(found) == {(MANUAL_CLASS, "1Gi")},
         lambda: (asked_for(etcds.claims("typo")), etcds.read("typo").get("status")),
         60,
     )
@@ -51,11 +51,11 @@ def test_stateful_set_is_kept_if_its_replacement_would_be_rejected(etcds: Etcds)
         {**policy, "kind": "ValidatingAdmissionPolicyBinding", "spec": scope},
     ]
 
-    def told() -> list[str]:
+    def reported() -> list[str]:
         found = etcds.cluster.list_("events.k8s.io/v1", "Event", etcds.namespace)
         return [e["note"] for e in found if e.get("regarding", {}).get("name") == "policed"]
 
-    etcds.create("policed", size=1, version="3.6.16", storage={"size": "1Gi", "storageClassName": BY_HAND})
+    etcds.create("policed", size=1, version="3.6.16", storage={"size": "1Gi", "storageClassName": MANUAL_CLASS})
     made = etcds.complete("policed")["StatefulSet/policed"]["metadata"]["uid"]
     try:
         for manifest in manifests:
@@ -63,10 +63,10 @@ def test_stateful_set_is_kept_if_its_replacement_would_be_rejected(etcds: Etcds)
         probe = {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "probe"}}
         eventually(lambda: _is_refused(etcds, probe), seconds=60)
         etcds.edit("policed", storage={"storageClassName": "tape"})
-        eventually(lambda: any("tape!" in note for note in told()), told, 60)
+        eventually(lambda: any("tape!" in note for note in reported()), reported, 60)
         assert etcds.owned("policed")["StatefulSet/policed"]["metadata"]["uid"] == made
         etcds.edit("policed", storage={"storageClassName": "disk"})
-        eventually(lambda: asked_for(etcds.claims("policed")) == {("disk", "1Gi")}, told, 60)
+        eventually(lambda: asked_for(etcds.claims("policed")) == {("disk", "1Gi")}, reported, 60)
     finally:
         for manifest in manifests:
             etcds.cluster.delete_manifest(manifest)
@@ -95,8 +95,8 @@ def test_job_whose_pod_cannot_start_is_recreated_once_the_cause_is_fixed(etcds: 
     etcds.create("kept", size=1, version="3.6.16")
     etcds.complete("kept")
     source = {"destination": {"bucket": "backups"}}
-    wish = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": "back"}}
-    etcds.cluster.apply({**wish, "spec": {"clusterName": "kept", "source": source}}, etcds.namespace)
+    desired = {"apiVersion": V1, "kind": "EtcdRestore", "metadata": {"name": "back"}}
+    etcds.cluster.apply({**desired, "spec": {"clusterName": "kept", "source": source}}, etcds.namespace)
 
     def jobs() -> list[dict[str, Any]]:
         return etcds.cluster.list_("batch/v1", "Job", etcds.namespace, "triad.dev/restore=back")

@@ -42,10 +42,10 @@ def writes(requests: list[tuple[str, str]]) -> int:
 
 @pytest.mark.parametrize("manifest", MANIFESTS, ids=lambda m: f"{m['kind']}-{m['metadata']['name']}")
 async def test_applied_objects_match_the_desired_state(client: Client, namespace: str, manifest: Json) -> None:
-    wanted = with_applied_hash(in_namespace(manifest, namespace))
-    await client.apply(wanted, "test")
+    desired = with_applied_hash(in_namespace(manifest, namespace))
+    await client.apply(desired, "test")
     live = await client.get_as(resource_of(manifest), namespace, manifest["metadata"]["name"], RawObject)
-    assert list(differences(wanted, live)) == []
+    assert list(differences(desired, live)) == []
 
 
 async def test_second_reconcile_makes_no_request(
@@ -68,8 +68,8 @@ async def test_repeated_apply_keeps_the_resource_version(client: Client, namespa
     For objects whose status a controller writes meanwhile, the generation is compared.
     """
     for manifest in MANIFESTS:
-        wanted = with_applied_hash(in_namespace(manifest, namespace))
-        first, again = [msgspec.json.decode(await client.apply(wanted, "test"), type=RawObject) for _ in range(2)]
+        desired = with_applied_hash(in_namespace(manifest, namespace))
+        first, again = [msgspec.json.decode(await client.apply(desired, "test"), type=RawObject) for _ in range(2)]
         assert first.metadata.generation == again.metadata.generation, manifest["kind"]
         if not first.metadata.generation and manifest["kind"] != "PersistentVolumeClaim":
             assert first.metadata.resource_version == again.metadata.resource_version, manifest["kind"]
@@ -107,10 +107,10 @@ async def test_foreign_additions_are_kept_and_foreign_changes_are_reverted(clien
 
 async def test_an_immutable_field_is_invalid(client: Client, namespace: str) -> None:
     manifest = next(m for m in MANIFESTS if m["kind"] == "StatefulSet")
-    wanted = in_namespace(manifest, namespace)
-    await client.apply(wanted, "test")
+    desired = in_namespace(manifest, namespace)
+    await client.apply(desired, "test")
     with pytest.raises(Invalid, match="updates to statefulset spec"):
-        await client.apply({**wanted, "spec": wanted["spec"] | {"serviceName": "another"}}, "test")
+        await client.apply({**desired, "spec": desired["spec"] | {"serviceName": "another"}}, "test")
 
 
 async def test_rejected_secret_is_not_quoted(client: Client, namespace: str) -> None:

@@ -58,26 +58,26 @@ def names(informer: Informer[Any]) -> list[str]:
 async def test_create_update_and_delete_are_each_reported_once(client: Client, namespace: str) -> None:
     await client.apply(config_map(namespace, "before"), "test")
     async with following(client, [namespace]) as informer:
-        told: list[tuple[bool, bool]] = []
-        informer.on_change.append(lambda old, new: told.append((old is not None, new is not None)))
+        reported: list[tuple[bool, bool]] = []
+        informer.on_change.append(lambda old, new: reported.append((old is not None, new is not None)))
         assert names(informer) == ["before"]
         await client.apply(config_map(namespace, "x", a="1"), "test")
         await client.apply(config_map(namespace, "x", a="2"), "test")
         await client.delete(CONFIG_MAP, namespace, "x")
-        await until(lambda: told and told[-1] == (True, False))
-        assert told == [(False, True), (True, True), (True, False)]
+        await until(lambda: reported and reported[-1] == (True, False))
+        assert reported == [(False, True), (True, True), (True, False)]
 
 
 async def test_watch_does_not_repeat_the_response_of_a_write(client: Client, namespace: str) -> None:
     async with following(client, [namespace]) as informer:
-        told: list[str] = []
-        informer.on_change.append(lambda old, new: told.append(new.metadata.name if new else "-"))
+        reported: list[str] = []
+        informer.on_change.append(lambda old, new: reported.append(new.metadata.name if new else "-"))
         for number in range(20):
             answer = await client.apply(config_map(namespace, f"x{number:02}", a="1"), "test")
             informer.store.put(msgspec.json.decode(answer, type=RawObject))
         await client.apply(config_map(namespace, "last"), "test")
-        await until(lambda: "last" in told)
-        assert told == [f"x{number:02}" for number in range(20)] + ["last"]
+        await until(lambda: "last" in reported)
+        assert reported == [f"x{number:02}" for number in range(20)] + ["last"]
 
 
 async def test_object_that_stops_matching_the_selector_is_removed(client: Client, namespace: str) -> None:
@@ -130,8 +130,8 @@ async def test_the_server_sends_bookmarks_and_ends_the_watch(
     _, version = await client.list_(CONFIG_MAP, namespace, Object)
     bookmarks: list[Bookmark] = []
     for _ in range(3):  # a busy server may miss it
-        seen = [event async for event in client.watch(CONFIG_MAP, namespace, Object, version, OURS)]
-        bookmarks += [e for e in seen if isinstance(e, Bookmark)]
+        observed = [event async for event in client.watch(CONFIG_MAP, namespace, Object, version, OURS)]
+        bookmarks += [e for e in observed if isinstance(e, Bookmark)]
         if bookmarks:
             break
     assert bookmarks
@@ -149,16 +149,16 @@ async def test_nothing_is_lost_while_connections_break(
     monkeypatch.setattr(informer_module, "INITIAL_BACKOFF_SECONDS", 0.005)
     monkeypatch.setattr(informer_module, "MAX_BACKOFF_SECONDS", 0.01)
     dice = random.Random(seed)
-    told: dict[str, str] = {}
+    reported: dict[str, str] = {}
     breaks: list[str] = []
 
     def note(old: RawObject | None, new: RawObject | None) -> None:
-        seen = new or old
-        assert seen is not None
-        if told.pop(seen.metadata.name, None) != (old.metadata.resource_version if old else None):
-            breaks.append(seen.metadata.name)
+        observed = new or old
+        assert observed is not None
+        if reported.pop(observed.metadata.name, None) != (old.metadata.resource_version if old else None):
+            breaks.append(observed.metadata.name)
         if new is not None:
-            told[new.metadata.name] = new.metadata.resource_version
+            reported[new.metadata.name] = new.metadata.resource_version
 
     async with relayed_access(load_client_config(kubeconfig)) as (relay, through), Client(through) as shaky:  # noqa: SIM117
         async with following(shaky, [namespace]) as informer:
@@ -175,6 +175,6 @@ async def test_nothing_is_lost_while_connections_break(
             there = {o.metadata.name: o.metadata.resource_version for o in items}
             known = lambda: {o.metadata.name: o.metadata.resource_version for o in informer.store.all()}  # noqa: E731
             await until(lambda: known() == there)
-            assert told == there
+            assert reported == there
             assert breaks == []
             assert relay.cuts >= 10

@@ -12,7 +12,7 @@ from prom_operator.api.shared import SecretKey, SecretOrConfigMap
 from tests.parity.cases import COMMON, SECRET, cases
 
 Path = tuple[str, ...]
-Grown = tuple[int, Path, Any]
+Variant = tuple[int, Path, Any]
 """The length of the path prefix that already existed, the path, and the resulting value."""
 
 VALID = {
@@ -31,7 +31,7 @@ def field_variants(kind: str, spec: type) -> dict[str, dict[str, Any]]:
 
     Each field is added to the case that already has the longest part of its path.
     """
-    best: dict[Path, Grown] = {}
+    best: dict[Path, Variant] = {}
     known = types.type_info(spec)
     there = [item["spec"] for case in cases() for item in case.manifests if item["kind"] == kind and "spec" in item]
     for given in (COMMON[kind], *there):
@@ -41,7 +41,7 @@ def field_variants(kind: str, spec: type) -> dict[str, dict[str, Any]]:
     return {".".join(path): whole for _, path, whole in best.values()}
 
 
-def _variants(type_: Any, name: str, given: Any, path: Path) -> Iterator[Grown]:
+def _variants(type_: Any, name: str, given: Any, path: Path) -> Iterator[Variant]:
     """Yield `given` with one more field, or every possible value if nothing is given."""
     match _bare(type_):
         case types.StructType(cls=cls) if issubclass(cls, SecretKey | SecretOrConfigMap):

@@ -35,12 +35,12 @@ def test_alerts(file: Path, promtool: str, tmp_path: Path) -> None:  # noqa: F81
     (tmp_path / "test.yaml").write_text(played)
     done = subprocess.run([promtool, "test", "rules", tmp_path / "test.yaml"], capture_output=True, text=True)
     assert done.returncode == 0, done.stdout + done.stderr
-    rung = {
+    fired = {
         item["alertname"]
         for t in yaml.safe_load(played)["tests"]
         for item in t["alert_rule_test"]
         if item.get("exp_alerts")
     }
-    assert rung == alerts_of(written)
-    undocumented = {alert for alert in rung if f"### {alert}\n" not in DOCUMENTED.read_text()}
+    assert fired == alerts_of(written)
+    undocumented = {alert for alert in fired if f"### {alert}\n" not in DOCUMENTED.read_text()}
     assert not undocumented

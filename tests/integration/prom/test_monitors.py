@@ -18,13 +18,13 @@ WRONG = {"selector": {}, "endpoints": [{"port": "("}]}
 RIGHT = {"selector": {}, "endpoints": [{"port": "web"}]}
 
 
-def said(space: Space, name: str) -> dict[str, Any]:
+def monitor_condition(space: Space, name: str) -> dict[str, Any]:
     """Return the status that the Prometheus reports for a ServiceMonitor, or an empty dict."""
     bindings = space.read("ServiceMonitor", name).get("status", {}).get("bindings", [])
     return bindings[0]["conditions"][0] if bindings else {}
 
 
-def at_rest(process: Process) -> int:
+def settled_writes(process: Process) -> int:
     """Wait until the operator has not written for two seconds, and return its write count."""
     written, since = process.writes(), time.monotonic()
     while time.monotonic() - since < 2:
@@ -39,18 +39,18 @@ def test_skipped_monitor_reports_the_reason(space: Space, start: Callable[..., P
     space.create("ServiceMonitor", "wrong", WRONG)
     space.create("ServiceMonitor", "right", RIGHT)
     space.create("Prometheus", "p", ALL)
-    condition = eventually(lambda: said(space, "wrong"), process.log.read_text)
+    condition = eventually(lambda: monitor_condition(space, "wrong"), process.log.read_text)
     assert (condition["type"], condition["status"], condition["reason"]) == ("Accepted", "False", "InvalidRelabeling")
     assert "serviceMonitor" in eventually(lambda: space.configuration())
-    assert said(space, "right") == {}
+    assert monitor_condition(space, "right") == {}
     (event,) = eventually(lambda: space.events("wrong"))
     assert event.startswith("Warning InvalidRelabeling: left out of Prometheus")
 
     space.edit("ServiceMonitor", "wrong", {"spec": RIGHT})
-    eventually(lambda: said(space, "wrong").get("status") == "True", process.log.read_text)
-    before = at_rest(process)
+    eventually(lambda: monitor_condition(space, "wrong").get("status") == "True", process.log.read_text)
+    before = settled_writes(process)
     space.edit("ServiceMonitor", "right", {"metadata": {"annotations": {"of-no": "consequence"}}})
-    assert at_rest(process) == before
+    assert settled_writes(process) == before
 
 
 def test_unmanaged_configuration_is_not_changed(space: Space, start: Callable[..., Process]) -> None:

@@ -114,7 +114,7 @@ def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: 
         again.stop()
     assert len(before) > 100
     assert after == before
-    assert programs.restore(again.data)["reason"] == "VolumeNotEmpty", "a server has run there"
+    assert programs.restore(again.data)["reason"] == "VolumeNotEmpty", "a server has already used the volume"
 
 
 def test_failure_is_reported_and_leaves_nothing_behind(programs: Programs, tmp_path: Path) -> None:

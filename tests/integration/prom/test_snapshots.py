@@ -17,7 +17,7 @@ STORAGE = {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage"
 SERVER = {"replicas": 1, "storage": STORAGE, "enableAdminAPI": True}
 
 
-class Wishes:
+class DataResources:
     """The data.triad.dev resources of one namespace."""
 
     def __init__(self, api: Any, space: Space) -> None:
@@ -41,45 +41,45 @@ class Wishes:
 
 
 @pytest.fixture
-def wishes(api: Any, space: Space, start: Callable[..., Process]) -> Wishes:
+def resources(api: Any, space: Space, start: Callable[..., Process]) -> DataResources:
     start(space)
-    return Wishes(api, space)
+    return DataResources(api, space)
 
 
-def test_snapshot_waits_with_a_reason_and_continues_once_it_is_fixed(wishes: Wishes) -> None:
-    space = wishes.space
+def test_snapshot_waits_with_a_reason_and_continues_once_it_is_fixed(resources: DataResources) -> None:
+    space = resources.space
     space.create("Prometheus", "p", {**SERVER, "enableAdminAPI": False})
-    wishes.create("PrometheusSnapshot", "one", prometheusName="p", destination=PLACE)
+    resources.create("PrometheusSnapshot", "one", prometheusName="p", destination=PLACE)
     # The operator may see the Prometheus after its snapshot, which is requeued every 30 seconds.
     eventually(
-        lambda: "enableAdminAPI" in wishes.status("PrometheusSnapshot", "one").get("message", ""),
-        lambda: wishes.status("PrometheusSnapshot", "one"), 60,
+        lambda: "enableAdminAPI" in resources.status("PrometheusSnapshot", "one").get("message", ""),
+        lambda: resources.status("PrometheusSnapshot", "one"), 60,
     )  # fmt: skip
     eventually(
         lambda: any(e.startswith("Warning AdminAPIOff") for e in space.events("one")), lambda: space.events("one")
     )
-    assert wishes.jobs() == []
+    assert resources.jobs() == []
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s3"}, "stringData": {"access-key": "a"}})
     space.edit("Prometheus", "p", {"spec": {"enableAdminAPI": True}})
     waits = "prometheus-p-0 cannot be asked yet"  # there is no node
-    eventually(lambda: wishes.status("PrometheusSnapshot", "one")["message"] == waits, seconds=60)
+    eventually(lambda: resources.status("PrometheusSnapshot", "one")["message"] == waits, seconds=60)
 
 
-def test_api_server_accepts_the_objects_of_a_schedule_and_a_restore(wishes: Wishes) -> None:
-    space = wishes.space
+def test_api_server_accepts_the_objects_of_a_schedule_and_a_restore(resources: DataResources) -> None:
+    space = resources.space
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s3"}, "stringData": {"access-key": "a"}})
     space.create("Prometheus", "p", {**SERVER, "shards": 2})
-    wishes.create("PrometheusSnapshot", "nightly", prometheusName="p", destination=PLACE, schedule="@every 6h")
+    resources.create("PrometheusSnapshot", "nightly", prometheusName="p", destination=PLACE, schedule="@every 6h")
     eventually(
-        lambda: wishes.cron_jobs() == ["nightly-snapshot-shard-0", "nightly-snapshot-shard-1"],
-        lambda: wishes.status("PrometheusSnapshot", "nightly"), 60,
+        lambda: resources.cron_jobs() == ["nightly-snapshot-shard-0", "nightly-snapshot-shard-1"],
+        lambda: resources.status("PrometheusSnapshot", "nightly"), 60,
     )  # fmt: skip
     source = {"snapshotName": "nightly"}
-    wishes.create("PrometheusRestore", "r", prometheusName="q", source=source, template={**SERVER, "shards": 2})
-    eventually(lambda: len(wishes.jobs()) == 2, lambda: wishes.status("PrometheusRestore", "r"), 60)
+    resources.create("PrometheusRestore", "r", prometheusName="q", source=source, template={**SERVER, "shards": 2})
+    eventually(lambda: len(resources.jobs()) == 2, lambda: resources.status("PrometheusRestore", "r"), 60)
     claims = {c.metadata.name for c in space.core.list_namespaced_persistent_volume_claim(space.name).items}
     assert {"prometheus-q-db-prometheus-q-0", "prometheus-q-db-prometheus-q-shard-1-0"} <= claims
-    assert space.stateful_set("prometheus-q") is None, "it begins when its data is there"
+    assert space.stateful_set("prometheus-q") is None, "it must not start before its data is restored"
 
 
 @pytest.mark.parametrize(
@@ -91,7 +91,7 @@ def test_api_server_accepts_the_objects_of_a_schedule_and_a_restore(wishes: Wish
         {"retention": {"count": 0}},
     ],
 )
-def test_schema_rejects_invalid_specs(wishes: Wishes, wrong: dict[str, Any]) -> None:
+def test_schema_rejects_invalid_specs(resources: DataResources, wrong: dict[str, Any]) -> None:
     with pytest.raises(official.ApiException) as refused:
-        wishes.create("PrometheusSnapshot", "one", **{"prometheusName": "p", "destination": PLACE, **wrong})
+        resources.create("PrometheusSnapshot", "one", **{"prometheusName": "p", "destination": PLACE, **wrong})
     assert refused.value.status == 422

@@ -34,8 +34,8 @@ class Run:
     def end(self) -> dict[str, Any]:
         """Wait for the run, and return its termination message and exit code."""
         _, self.log = self.process.communicate(timeout=120)
-        said: dict[str, Any] = json.loads(self._message.read_text()) if self._message.exists() else {}
-        return {**said, "exit": self.process.returncode}
+        result: dict[str, Any] = json.loads(self._message.read_text()) if self._message.exists() else {}
+        return {**result, "exit": self.process.returncode}
 
 
 @pytest.fixture

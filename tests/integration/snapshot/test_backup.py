@@ -35,9 +35,9 @@ def restores(etcd: Etcd, file: Path, into: Path) -> bool:
 def test_etcd_tooling_accepts_the_snapshot(snapshots: Snapshots, tmp_path: Path) -> None:
     etcd, s3 = snapshots.etcd, snapshots.s3
     etcd.fill(30)
-    said = snapshots.take()
-    assert said["exit"] == 0
-    key, _, revision, size, version, sha256 = said["taken"]
+    result = snapshots.take()
+    assert result["exit"] == 0
+    key, _, revision, size, version, sha256 = result["taken"]
     object_ = s3.path(key).read_bytes()
     assert (len(object_), hashlib.sha256(object_).hexdigest()) == (size, sha256)
     assert status(etcd, s3.path(key))["revision"] == revision == 31
@@ -72,11 +72,11 @@ def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None
     writer = threading.Thread(target=write)
     writer.start()
     try:
-        said = snapshots.take()
+        result = snapshots.take()
     finally:
         over.set()
         writer.join()
-    assert status(etcd, snapshots.s3.path(said["taken"][0]))["revision"] == said["taken"][2]
+    assert status(etcd, snapshots.s3.path(result["taken"][0]))["revision"] == result["taken"][2]
 
 
 @pytest.mark.parametrize(
@@ -91,8 +91,8 @@ def test_the_revision_is_exact_while_clients_write(snapshots: Snapshots) -> None
 def test_failure_is_reported_and_nothing_is_written(
     snapshots: Snapshots, options: dict[str, str], reason: str, code: int
 ) -> None:
-    said = snapshots.take(**options)
-    assert (said["reason"], said["exit"]) == (reason, code)
+    result = snapshots.take(**options)
+    assert (result["reason"], result["exit"]) == (reason, code)
     assert snapshots.s3.files() == []
 
 
@@ -102,10 +102,10 @@ def test_wrong_keys_are_reported_and_never_shown(snapshots: Snapshots, tmp_path:
     (wrong / "access-key").write_text(ACCESS)
     (wrong / "secret-key").write_text("not-the-secret")
     run = snapshots.begin(credentials=wrong)
-    said = run.end()
-    assert (said["reason"], said["exit"]) == ("AccessDenied", 2)
+    result = run.end()
+    assert (result["reason"], result["exit"]) == ("AccessDenied", 2)
     assert b"not-the-secret" not in run.log
-    assert "not-the-secret" not in json.dumps(said)
+    assert "not-the-secret" not in json.dumps(result)
 
 
 def test_aws_files_of_legacy_secrets_are_read(snapshots: Snapshots, tmp_path: Path) -> None:
@@ -114,9 +114,9 @@ def test_aws_files_of_legacy_secrets_are_read(snapshots: Snapshots, tmp_path: Pa
     secret = (snapshots.s3.keys / "secret-key").read_text().strip()
     (folder / "credentials").write_text(f"[default]\naws_access_key_id = {ACCESS}\naws_secret_access_key = {secret}\n")
     (folder / "config").write_text("[default]\nregion = us-east-1\n")
-    said = snapshots.take(credentials=folder, style="backup", prefix="etcd.backup")
-    assert said["exit"] == 0
-    assert said["taken"][0].startswith("etcd.backup_v1_20")
+    result = snapshots.take(credentials=folder, style="backup", prefix="etcd.backup")
+    assert result["exit"] == 0
+    assert result["taken"][0].startswith("etcd.backup_v1_20")
 
 
 def test_prefix_of_another_cluster_is_not_changed(snapshots: Snapshots, tmp_path: Path) -> None:
@@ -126,19 +126,19 @@ def test_prefix_of_another_cluster_is_not_changed(snapshots: Snapshots, tmp_path
     other = Etcd(tmp_path / "other")
     other.start()
     try:
-        said = snapshots.take(etcd_url=other.url, owner_uid="uid-2", owner="default/other", keep=1, max_age=0)
+        result = snapshots.take(etcd_url=other.url, owner_uid="uid-2", owner="default/other", keep=1, max_age=0)
     finally:
         other.stop()
-    assert (said["reason"], said["exit"]) == ("PrefixTaken", 2)
-    assert "default/db (uid-1)" in said["message"]
+    assert (result["reason"], result["exit"]) == ("PrefixTaken", 2)
+    assert "default/db (uid-1)" in result["message"]
     assert snapshots.s3.files() == before
 
 
 def test_resource_recreated_on_the_same_data_keeps_its_prefix(snapshots: Snapshots) -> None:
     assert snapshots.take()["exit"] == 0
     time.sleep(1)  # keys have a resolution of one second
-    said = snapshots.take(owner_uid="uid-of-the-new-resource", keep=1)
-    assert (said["exit"], said["deleted"]) == (0, 1)
+    result = snapshots.take(owner_uid="uid-of-the-new-resource", keep=1)
+    assert (result["exit"], result["deleted"]) == (0, 1)
 
 
 def test_a_single_backup_never_overwrites_another_clusters(snapshots: Snapshots, tmp_path: Path) -> None:
@@ -149,10 +149,10 @@ def test_a_single_backup_never_overwrites_another_clusters(snapshots: Snapshots,
     other = Etcd(tmp_path / "other")
     other.start()
     try:
-        said = snapshots.take(etcd_url=other.url, owner_uid="uid-2", style="once", prefix="etcd.backup")
+        result = snapshots.take(etcd_url=other.url, owner_uid="uid-2", style="once", prefix="etcd.backup")
     finally:
         other.stop()
-    assert said["reason"] == "PrefixTaken"
+    assert result["reason"] == "PrefixTaken"
     assert snapshots.s3.path("etcd.backup").read_bytes() == before
 
 
@@ -162,24 +162,24 @@ def test_retention_counts_only_its_own_complete_snapshots(snapshots: Snapshots) 
     for _ in range(4):
         keys.append(snapshots.take()["taken"][0])
         time.sleep(1)
-    by_hand = snapshots.take(schedule="")["taken"][0]
+    manually = snapshots.take(schedule="")["taken"][0]
     time.sleep(1)
     truncated = s3.path(keys[3])
     truncated.write_bytes(truncated.read_bytes()[:-100])
     s3.path(keys[0] + ".json").unlink()  # simulates an upload that was interrupted before its manifest
-    said = snapshots.take(keep=2)
-    newest = said["taken"][0]
-    assert said["deleted"] == 1
-    assert [row[0] for row in said["newest"]] == [newest, keys[2]]
+    result = snapshots.take(keep=2)
+    newest = result["taken"][0]
+    assert result["deleted"] == 1
+    assert [row[0] for row in result["newest"]] == [newest, keys[2]]
     left = {k for k in s3.files() if not k.endswith(".json")}
-    assert left == {keys[0], keys[2], keys[3], by_hand, newest}, (
+    assert left == {keys[0], keys[2], keys[3], manually, newest}, (
         "incomplete snapshots must be neither counted nor deleted"
     )
 
 
 def test_last_complete_snapshot_is_kept_regardless_of_age(snapshots: Snapshots) -> None:
-    said = snapshots.take(max_age=0)
-    assert (said["exit"], said.get("deleted", 0), len(said["newest"])) == (0, 0, 1)
+    result = snapshots.take(max_age=0)
+    assert (result["exit"], result.get("deleted", 0), len(result["newest"])) == (0, 0, 1)
 
 
 def wait_for_upload(s3: S3) -> None:
@@ -195,8 +195,8 @@ def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots:
     run = snapshots.begin()
     wait_for_upload(s3)
     s3.stop()
-    said = run.end()
-    assert (said["reason"], said["exit"]) == ("EndpointUnreachable", 1)
+    result = run.end()
+    assert (result["reason"], result["exit"]) == ("EndpointUnreachable", 1)
     s3.start()
     assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
     longest = 10 * MARGIN
@@ -212,8 +212,8 @@ def test_a_killed_etcd_leaves_nothing(snapshots: Snapshots) -> None:
     run = snapshots.begin()
     wait_for_upload(s3)
     etcd.stop()
-    said = run.end()
-    assert (said["reason"], said["exit"]) == ("StreamCut", 1)
+    result = run.end()
+    assert (result["reason"], result["exit"]) == ("StreamCut", 1)
     assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
     assert s3.half_uploads() == []
 
@@ -224,8 +224,8 @@ def test_terminated_pod_aborts_its_upload(snapshots: Snapshots) -> None:
     run = snapshots.begin()
     wait_for_upload(s3)
     run.process.send_signal(signal.SIGTERM)
-    said = run.end()
-    assert (said["reason"], said["exit"]) == ("Interrupted", 1)
+    result = run.end()
+    assert (result["reason"], result["exit"]) == ("Interrupted", 1)
     assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
     assert s3.half_uploads() == []
 
@@ -238,12 +238,12 @@ def test_full_disk_during_upload_is_reported_and_leaves_nothing(etcd: Etcd, tmp_
     try:
         s3.start()
         etcd.fill(60, 500_000)
-        said = Snapshots(tmp_path, etcd, s3).take()
+        result = Snapshots(tmp_path, etcd, s3).take()
     finally:
         s3.stop()
         files, parts = s3.files(), s3.half_uploads()
         subprocess.run(["umount", str(small)], check=True)
-    assert (said["reason"], said["exit"]) == ("StorageFull", 1)
+    assert (result["reason"], result["exit"]) == ("StorageFull", 1)
     assert files == ["default/db/.owner.json"]
     assert parts == []
 
@@ -263,9 +263,9 @@ def test_memory_does_not_grow_with_the_database(s3: S3, tmp_path: Path, request:
         while run.process.poll() is None:
             most = max(most, peak_kib(run.process.pid))
             time.sleep(0.01)
-    said = run.end()
-    assert said["exit"] == 0
-    assert said["taken"][3] > 400_000_000
+    result = run.end()
+    assert result["exit"] == 0
+    assert result["taken"][3] > 400_000_000
     assert 0 < most < 150_000, f"{most} KiB"
 
 

@@ -87,11 +87,11 @@ class Volume:
         ]
         try:
             ctl += ["--write-out=fields", "--command-timeout=20s"]
-            said = subprocess.run(ctl, check=True, capture_output=True, timeout=60).stdout.decode()
+            result = subprocess.run(ctl, check=True, capture_output=True, timeout=60).stdout.decode()
         finally:
             process.kill()
             process.wait()
-        return int(next(line for line in said.splitlines() if line.startswith('"Count"')).split(":")[1])
+        return int(next(line for line in result.splitlines() if line.startswith('"Count"')).split(":")[1])
 
 
 def bucket(s3: Any) -> list[str]:
@@ -190,14 +190,14 @@ def test_restore_works_with_read_only_credentials(snapshots: Snapshots, tmp_path
 
 
 def test_unrestorable_snapshot_is_rejected_with_a_reason(volume: Volume, snapshots: Snapshots, tmp_path: Path) -> None:
-    told = [
+    reported = [
         choose(snapshots, tmp_path, *words)["reason"]
         for words in (
             ["--prefix=nobody/here"], ["--key=no/such"], ["--prefix=default/db", "--before-revision=2"],
             ["--prefix=default/db", "--etcd-version=3.5.35"],
         )
     ]  # fmt: skip
-    assert told == ["SnapshotMissing", "ObjectMissing", "SnapshotMissing", "SnapshotTooNew"]
+    assert reported == ["SnapshotMissing", "ObjectMissing", "SnapshotMissing", "SnapshotTooNew"]
     other = snapshots.s3.path("alien")
     other.write_bytes(b"no database" * 1000)
     assert choose(snapshots, tmp_path, "--key=alien")["reason"] in ("ChecksumMismatch", "NotAnEtcdSnapshot")

@@ -21,12 +21,12 @@ from tests.chaos.writer import REQUEST_SECONDS, Writer
 PAGE = 5000
 
 
-class Refusal(Exception):
+class RequestError(Exception):
     """Elasticsearch returned an error."""
 
 
 @dataclass(frozen=True)
-class Rest:
+class RestClient:
     """A client for one cluster address. It uses TLS only if it has a login."""
 
     address: str
@@ -61,7 +61,7 @@ class Rest:
             with urllib.request.urlopen(request, timeout=timeout, context=self.trusted) as answer:
                 return json.load(answer)
         except HTTPError as error:
-            raise Refusal(f"{method} {path}: {error.code} {error.read()[:300]!r}") from error
+            raise RequestError(f"{method} {path}: {error.code} {error.read()[:300]!r}") from error
 
     def documents(self, index: str) -> set[int]:
         """Return the numbers of all documents, fetched page by page."""
@@ -69,8 +69,8 @@ class Rest:
         found: set[int] = set()
         after: list[int] | None = None
         while True:
-            wanted = {"size": PAGE, "sort": [{"number": "asc"}], **({"search_after": after} if after else {})}
-            hits = self.ask("POST", f"/{index}/_search", wanted, timeout=60)["hits"]["hits"]
+            query = {"size": PAGE, "sort": [{"number": "asc"}], **({"search_after": after} if after else {})}
+            hits = self.ask("POST", f"/{index}/_search", query, timeout=60)["hits"]["hits"]
             if not hits:
                 return found
             found |= {int(hit["_id"]) for hit in hits if int(hit["_id"]) == hit["_source"]["number"]}
@@ -80,7 +80,7 @@ class Rest:
 class PlainWriter(Writer):
     """Writes one document per request to an existing index."""
 
-    def __init__(self, rest: Rest, index: str) -> None:
+    def __init__(self, rest: RestClient, index: str) -> None:
         super().__init__()
         self._rest, self._index = rest, index
         self._session: aiohttp.ClientSession | None = None
@@ -101,7 +101,7 @@ class PlainWriter(Writer):
             )  # fmt: skip
         async with self._session.request(method, path, data=body, ssl=self._rest.trusted or True) as answer:
             if answer.status >= 400:
-                raise Refusal(f"{answer.status} {(await answer.text())[:100]}")
+                raise RequestError(f"{answer.status} {(await answer.text())[:100]}")
             return await answer.json()
 
     async def reconnect(self) -> None:
@@ -122,7 +122,7 @@ class PlainWriter(Writer):
 class BulkWriter(PlainWriter):
     """Writes each item as one bulk request, as busy applications do."""
 
-    def __init__(self, rest: Rest, index: str, documents: int, per_second: float) -> None:
+    def __init__(self, rest: RestClient, index: str, documents: int, per_second: float) -> None:
         super().__init__(rest, index)
         self.documents = documents
         """The number of documents per request."""
@@ -131,9 +131,9 @@ class BulkWriter(PlainWriter):
     async def write(self, number: int) -> None:
         """Index the next batch of documents. Raises RequestError if any is rejected."""
         lines = "".join(f'{{"index":{{"_id":"{n}"}}}}\n{{"number":{n}}}\n' for n in self._within(number))
-        said = await self._send("POST", f"/{self._index}/_bulk?filter_path=errors,items.*.error.reason", lines)
-        if said["errors"]:
-            raise Refusal(str(said["items"])[:200])
+        response = await self._send("POST", f"/{self._index}/_bulk?filter_path=errors,items.*.error.reason", lines)
+        if response["errors"]:
+            raise RequestError(str(response["items"])[:200])
 
     async def stored(self) -> set[int]:
         """Return the numbers of the requests whose documents all exist."""
@@ -144,10 +144,10 @@ class BulkWriter(PlainWriter):
         return range(number * self.documents, (number + 1) * self.documents)
 
 
-class Watch(threading.Thread):
+class HealthMonitor(threading.Thread):
     """Polls the cluster's health, node count and UUID every second."""
 
-    def __init__(self, rest: Rest) -> None:
+    def __init__(self, rest: RestClient) -> None:
         super().__init__(daemon=True)
         self._rest = rest
         self._over = threading.Event()
@@ -161,7 +161,7 @@ class Watch(threading.Thread):
             try:
                 health = self._rest.ask("GET", "/_cluster/health?timeout=1s", timeout=3)
                 state = self._rest.ask("GET", "/_cluster/state/version", timeout=3)
-            except (Refusal, URLError, OSError):
+            except (RequestError, URLError, OSError):
                 self.colours["no answer"] += 1
                 continue
             self.colours[health["status"]] += 1

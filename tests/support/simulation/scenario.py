@@ -118,7 +118,7 @@ async def converge(scenario: Scenario[W], world: W) -> None:
         if world.api.now > end:
             break
         world.pass_time(_seconds_to_next_event(world))
-    raise InvariantViolation(f"it does not come to rest: {scenario.unwanted(world)}")
+    raise InvariantViolation(f"the cluster does not converge: {scenario.unwanted(world)}")
 
 
 def _seconds_to_next_event(world: World) -> float:

@@ -45,5 +45,5 @@ def test_awareness_spreads_copies_and_does_not_stall_a_scale_down(seed):
 
 def test_the_scale_down_stalls_if_awareness_stays_on(monkeypatch):
     monkeypatch.setattr(cluster_settings, "_awareness_blocker", lambda *_: "")
-    with pytest.raises(InvariantViolation, match="does not come to rest"):
+    with pytest.raises(InvariantViolation, match="does not converge"):
         asyncio.run(remove_the_pod_on_the_other_node(0))

@@ -1,4 +1,4 @@
-"""What hurt the users of other operators, each under its name: played on purpose, judged as any random course is."""
+"""Failures that users of other operators have reported, reproduced under the same invariants as the random runs."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ SEEDS = range(5)
 
 
 async def settled(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> EsWorld:
-    """A cluster at rest that holds three indices."""
+    """Return a converged cluster with three indices."""
     world = EsWorld(seed)
     world.wish(version="8.19.4", nodeSets=list(node_sets or (MASTERS, DATA)))
     with world.connected():
@@ -32,7 +32,7 @@ async def settled(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> E
 
 
 async def goes_on(world: EsWorld, looks: int, late: float = 0.0) -> None:
-    """So many looks, a few seconds apart, while clients write."""
+    """Reconcile several times, a few seconds apart, while clients write."""
     for _ in range(looks):
         await world.look(late)
         world.pass_time(2.0)
@@ -40,17 +40,17 @@ async def goes_on(world: EsWorld, looks: int, late: float = 0.0) -> None:
 
 
 def killed_after(world: EsWorld, write: int) -> None:
-    """The operator is to die once it has written so often, and to come up again."""
+    """Kill the operator after this many writes. It restarts afterwards."""
     world.gate.killed_in = write
 
 
 def edited(world: EsWorld, **changes: dict[str, Any]) -> list[dict[str, Any]]:
-    """The node sets, some of them with something else in them."""
+    """Return the node sets with changes, which are given by node set name."""
     return [{**s, **changes.get(s["name"], {})} for s in world.spec["nodeSets"]]
 
 
-def test_the_world_counts_no_restart_of_what_never_ran() -> None:
-    """The operator tells by that count whether a node ever ran: taken for one, a pod that hangs was left to hang."""
+def test_container_that_never_started_has_no_restarts() -> None:
+    """The operator uses the restart count to tell whether a node ever ran, and a wrong count leaves a pod stuck."""
     world = EsWorld(1)
     world.kubernetes.images.add(f"{DISTRIBUTIONS['elasticsearch'].repository}:{world.spec['version']}")
 
@@ -65,8 +65,8 @@ def test_the_world_counts_no_restart_of_what_never_ran() -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_waits_for_green_for_ever(seed: int) -> None:
-    """More replicas are asked for than there are nodes: it stays yellow, and all nodes follow an edit all the same."""
+def test_rolling_restart_does_not_wait_for_unreachable_green(seed: int) -> None:
+    """With more replicas than nodes, the cluster stays yellow, and an edit must still reach every node."""
 
     async def case() -> None:
         world = await settled(seed, MASTERS, DATA, replicas=3)
@@ -79,8 +79,8 @@ def test_waits_for_green_for_ever(seed: int) -> None:
 
 
 @pytest.mark.parametrize("write", range(1, 25, 2))
-def test_allocation_left_on_primaries(write: int) -> None:
-    """The operator is killed in the middle of a rolling restart, after any write: its settings are put back."""
+def test_allocation_is_restored_after_a_kill_during_a_restart(write: int) -> None:
+    """Whichever write the operator is killed after, no temporary setting remains."""
 
     async def case() -> None:
         world = await settled(write)
@@ -97,8 +97,8 @@ def test_allocation_left_on_primaries(write: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_restart_strands_drain(seed: int) -> None:
-    """While a node is drained an edit asks all to restart: neither waits for the other for ever."""
+def test_restart_and_drain_do_not_block_each_other(seed: int) -> None:
+    """An edit requires a rolling restart while a node is being drained."""
 
     async def case() -> None:
         world = await settled(seed)
@@ -112,8 +112,8 @@ def test_restart_strands_drain(seed: int) -> None:
 
 
 @pytest.mark.parametrize("looks", range(1, 12, 2))
-def test_rename_node_set_during_roll(looks: int) -> None:
-    """The data nodes restart one by one as their set is given another name: all data moves, and no set is left."""
+def test_node_set_is_renamed_during_a_rolling_restart(looks: int) -> None:
+    """All shards move to the new node set, and the old StatefulSet is deleted."""
 
     async def case() -> None:
         world = await settled(looks)
@@ -127,8 +127,8 @@ def test_rename_node_set_during_roll(looks: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_stale_cache_scale_down(seed: int) -> None:
-    """It shrinks, grows and shrinks again while what the operator knows is old: no node goes with its shards."""
+def test_scale_down_with_stale_caches_loses_no_shard(seed: int) -> None:
+    """The node set shrinks, grows and shrinks again while the operator's caches lag."""
 
     async def case() -> None:
         world = await settled(seed)
@@ -142,8 +142,8 @@ def test_stale_cache_scale_down(seed: int) -> None:
 
 
 @pytest.mark.parametrize("write", range(20))
-def test_bootstrap_cut_anywhere(write: int) -> None:
-    """The operator is killed after any of its first writes: one cluster is formed, and never a second."""
+def test_interrupted_bootstrap_forms_one_cluster(write: int) -> None:
+    """The operator is killed after each of its first writes in turn."""
 
     async def case() -> None:
         world = EsWorld(write)
@@ -157,8 +157,8 @@ def test_bootstrap_cut_anywhere(write: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_bad_config_can_be_mended(seed: int) -> None:
-    """One node ends over the setting, the others wait; the status says which it is, and taking it out mends it."""
+def test_unknown_setting_stops_one_node_and_can_be_reverted(seed: int) -> None:
+    """One node exits, the others are not restarted, and the status names the setting."""
 
     async def case() -> None:
         world = await settled(seed)
@@ -174,8 +174,8 @@ def test_bad_config_can_be_mended(seed: int) -> None:
 
 
 @pytest.mark.parametrize("left", [0, 1])
-def test_stopped_by_kubectl_scale(left: int) -> None:
-    """A person takes pods away by hand while the operator is busy elsewhere: Kubernetes deleted their volumes."""
+def test_kubectl_scale_deletes_no_pvc(left: int) -> None:
+    """The user scales the StatefulSet down before the operator can react."""
 
     async def case() -> None:
         world = await settled(left)
@@ -193,8 +193,8 @@ def test_stopped_by_kubectl_scale(left: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_person_empties_a_node(seed: int) -> None:
-    """Shards leave it, and do not come back when the operator has emptied another one in the meantime."""
+def test_allocation_exclusion_of_the_user_is_kept(seed: int) -> None:
+    """The excluded node stays empty while the operator drains another node."""
 
     async def case() -> None:
         world = await settled(seed, MASTERS, node_set("d", 4, "data"))
@@ -214,8 +214,8 @@ def test_a_person_empties_a_node(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_healthy_cluster_is_asked_four_times_a_minute(seed: int) -> None:
-    """Counted, so that what a look is to ask for one day is not asked of hundreds of clusters at all times."""
+def test_healthy_cluster_gets_at_most_four_requests_a_minute(seed: int) -> None:
+    """A request that is added to every reconcile is multiplied by hundreds of clusters."""
 
     async def case() -> None:
         world = await settled(seed)
@@ -242,8 +242,8 @@ BOTH = ("master", "data")
     ],
     ids=["swapped", "to-the-data-nodes", "apart"],
 )
-def test_roles_changed_in_one_edit(before: tuple[dict[str, Any], ...], after: tuple[dict[str, Any], ...]) -> None:
-    """A node with a shard on its volume does not start without a role for data, and masters went before others came."""
+def test_roles_are_changed_in_one_edit(before: tuple[dict[str, Any], ...], after: tuple[dict[str, Any], ...]) -> None:
+    """A node with shards cannot start without the data role, and old masters must stay until new ones have joined."""
 
     async def case() -> None:
         world = await settled(1, *before)

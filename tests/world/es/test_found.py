@@ -1,4 +1,4 @@
-"""What one seed in thousands has found, played on purpose: a seed takes another course with each change of a rule."""
+"""Bugs that rare seeds found, reproduced directly because any change to a rule changes what a seed does."""
 
 from __future__ import annotations
 
@@ -16,8 +16,8 @@ from tests.world.es.test_cases import DATA, MASTERS, SEEDS, edited, goes_on, set
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_drained_node_gets_no_shard_while_it_ends(seed: int) -> None:
-    """A new index went to the empty node, and with its volume."""
+def test_drained_node_gets_no_shard_while_it_terminates(seed: int) -> None:
+    """Otherwise a new index is allocated to the empty node and is lost with its volume."""
 
     async def case() -> None:
         world = await settled(seed)
@@ -36,8 +36,8 @@ def test_a_drained_node_gets_no_shard_while_it_ends(seed: int) -> None:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_cluster_that_lost_its_majority_before_anybody_saw_it_is_known_to_have_formed(seed: int) -> None:
-    """Or the list of first masters would stay, and those without a volume form a second one."""
+def test_bootstrap_is_recorded_if_the_quorum_is_lost_before_it_is_observed(seed: int) -> None:
+    """Otherwise the initial masters stay configured, and nodes with empty volumes form a second cluster."""
 
     async def case() -> None:
         world = EsWorld(seed)

@@ -1,4 +1,4 @@
-"""What users and their tools do to a cluster, one operation at a time, and races that only a live read can win."""
+"""Operations by users and their tools, one at a time, and races that only a live read can detect."""
 
 import msgspec
 import pytest
@@ -25,7 +25,7 @@ def node_ids(world):
 
 @pytest.mark.parametrize("operation", RECREATIONS)
 @pytest.mark.parametrize("seed", SEEDS)
-async def test_a_recreated_resource_finds_its_cluster_again(seed, operation):
+async def test_recreated_resource_adopts_its_cluster(seed, operation):
     world = await settled(seed)
     before, uid = node_ids(world), world.api.get(world.trade.kind.resource, NAME).metadata.uid
     operation(world)
@@ -38,7 +38,7 @@ async def test_a_recreated_resource_finds_its_cluster_again(seed, operation):
 
 
 @pytest.mark.parametrize("edit", range(3))
-async def test_an_invalid_edit_does_not_stop_healing_even_after_an_operator_restart(edit):
+async def test_invalid_edit_does_not_stop_remediation_after_an_operator_restart(edit):
     world = await settled(0)
     world.submit(world.invalid_edits[edit])
     world.operator = world.new_operator()
@@ -50,7 +50,7 @@ async def test_an_invalid_edit_does_not_stop_healing_even_after_an_operator_rest
 
 
 async def lowered(seed=0):
-    """The operator has just removed a drained node, and has not deleted its PVC yet."""
+    """Return a world in which the operator has just removed a drained node but has not deleted its PVC yet."""
     world = await settled(seed)
     world.wish(nodeSets=edited(world, d={"count": 2}))
     with world.connected():
@@ -79,7 +79,7 @@ async def test_a_manual_scale_down_deletes_no_volume_if_the_operator_stopped_dur
     assert set(world.api.of(PVC)) == claims
 
 
-async def test_the_pvc_of_a_drained_node_is_deleted_in_the_end():
+async def test_pvc_of_a_drained_node_is_eventually_deleted():
     world = await lowered()
     with world.connected():
         await converge(ES, world)

@@ -66,14 +66,14 @@ async def test_a_paused_cluster_is_not_changed():
     assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
 
 
-async def test_a_settled_cluster_is_not_asked(monkeypatch):
+async def test_converged_cluster_gets_no_request(monkeypatch):
     world, requests = await settled(0), []
     monkeypatch.setattr(world.wires, "ask", lambda *request: requests.append(request))
     await shut_down(world)
     assert not requests
 
 
-async def test_only_elasticsearch_pods_are_asked():
+async def test_only_elasticsearch_pods_get_requests():
     world = await restarting(3)
     pods = world.operator.world.store(POD)
     ready = next(pod for pod in pods if pod.ready)

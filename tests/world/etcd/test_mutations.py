@@ -1,4 +1,4 @@
-"""The world bites: whichever lesson the operator forgets, some seed turns red."""
+"""Every mutation of the etcd operator makes some seed violate an invariant."""
 
 from __future__ import annotations
 
@@ -11,14 +11,16 @@ from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
 RARELY_NEEDED = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}
-"""A seed that notices, where few do: it is played first, and the others if the world has changed since."""
+"""A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 
 
 @pytest.mark.parametrize("name", MUTATIONS)
-def test_a_forgotten_lesson_is_found_out(name: str) -> None:
+def test_mutation_is_detected(name: str) -> None:
     harm = MUTATIONS.harm(name, ETCD, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
-    assert isinstance(harm, InvariantViolation | Forked), f"it fell over instead of doing harm: {harm!r}"
+    assert isinstance(harm, InvariantViolation | Forked), (
+        f"the mutation caused a crash, not an invariant violation: {harm!r}"
+    )
 
 
-def test_there_are_enough_of_them() -> None:
+def test_there_are_at_least_twelve_mutations() -> None:
     assert len(MUTATIONS) >= 12

@@ -1,4 +1,4 @@
-"""The world is what it says it is: it replays, and its etcd keeps and loses what a real one would."""
+"""Tests of the simulation itself: seeds are reproducible, and the simulated etcd follows the rules of Raft."""
 
 from __future__ import annotations
 
@@ -14,14 +14,14 @@ from tests.support.simulation.run import cached_builders, replay
 from tests.support.simulation.scenario import converge, run_seed
 
 
-def test_a_seed_replays_to_the_letter() -> None:
+def test_seed_replays_exactly() -> None:
     story, error = replay(ETCD, 7, 60)
     assert error is None
     assert (story, None) == replay(ETCD, 7, 60)
     assert story != replay(ETCD, 8, 60)[0]
 
 
-def test_objects_that_are_remembered_are_not_changed_in_place() -> None:
+def test_cached_objects_are_not_modified_in_place() -> None:
     made: list[tuple[bytes, dict[str, Any]]] = []
     with cached_builders():
         remembered = Templates.render
@@ -40,7 +40,7 @@ def test_objects_that_are_remembered_are_not_changed_in_place() -> None:
 
 
 def settled(seed: int, **spec: Any) -> EtcdWorld:
-    """A cluster that came to rest, and five writes."""
+    """Return a converged cluster with five writes."""
     world = EtcdWorld(seed)
     world.wish(**spec)
 
@@ -54,7 +54,7 @@ def settled(seed: int, **spec: Any) -> EtcdWorld:
     return world
 
 
-def test_the_model_knows_a_quorum_when_it_sees_one() -> None:
+def test_write_is_not_acknowledged_without_a_quorum() -> None:
     world = settled(1, size=3)
     members = list(world.etcd.ensemble)
     assert world.judge.leader() is not None
@@ -67,7 +67,7 @@ def test_the_model_knows_a_quorum_when_it_sees_one() -> None:
     assert world.etcd.acknowledged == [1, 2, 3, 4, 5]
 
 
-def test_the_model_lets_a_cut_off_leader_acknowledge_nothing() -> None:
+def test_partitioned_leader_is_replaced_and_its_log_converges() -> None:
     world = settled(1, size=3)
     leader = world.judge.leader()
     assert leader is not None

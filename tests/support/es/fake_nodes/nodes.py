@@ -1,6 +1,6 @@
-"""Elasticsearch as in the simulated world, but at real addresses, and with the clock of this one.
+"""The simulated Elasticsearch, served at real addresses and in real time.
 
-Each node is a process in its pod, and answers at the pod's address as long as that process lives.
+Each node is a process in its pod, and responds at the pod's address for as long as that process runs.
 """
 
 from __future__ import annotations
@@ -27,15 +27,15 @@ from tests.support.simulation.es.shards import Shard
 from tests.support.simulation.trace import Trace
 
 PROCESS = Path(__file__).with_name("process.py")
-"""What a pod runs in the place of Elasticsearch."""
+"""The script that a pod runs instead of Elasticsearch."""
 SPEED = 10.0
-"""Seconds that pass for Elasticsearch in one of ours: shards are copied in a moment."""
-ROUND = 1.0  # of its seconds
-SHORTLY = 0.01  # of ours
+"""Simulated seconds per real second, so that shards recover quickly."""
+ROUND = 1.0  # simulated seconds
+SHORTLY = 0.01  # real seconds
 
 
 class Told(msgspec.Struct, frozen=True):
-    """What a process says of itself."""
+    """The first message of a node's process."""
 
     name: str
     address: str
@@ -45,12 +45,12 @@ class Told(msgspec.Struct, frozen=True):
 
 
 class Nodes:
-    """All nodes of one cluster; an async context manager. A client writes to its indices all the while."""
+    """The nodes of one cluster, as an async context manager. A client writes to the indices continuously."""
 
     def __init__(self) -> None:
         began = time.monotonic()
         self.formed: list[str] = []
-        """The UUIDs of all clusters that were ever formed."""
+        """The UUIDs of all clusters that have formed."""
         self.was_red = False
         self.es = Elasticsearch(
             random.Random(0), Trace(told=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
@@ -78,18 +78,18 @@ class Nodes:
         await asyncio.gather(*self._processes, return_exceptions=True)
 
     async def create_index(self, replicas: int) -> None:
-        """With one shard; until all of its copies are there."""
+        """Create an index with one shard, and wait until the cluster is green."""
         oldest = min(node.version for node in self.es.members.values())
         self.es.shards.append(Shard(f"index-{len(self.es.shards)}", 0, replicas, oldest))
-        while self._api.health()["status"] != "green":  # noqa: ASYNC110 - only time brings it there
+        while self._api.health()["status"] != "green":  # noqa: ASYNC110 - there is no event to wait for
             await asyncio.sleep(ROUND / SPEED)
 
     def state(self) -> dict[str, Any]:
-        """What must come to the same whatever befell the operator."""
+        """Return the state that must be the same with and without faults in the operator."""
         return {
             "clusters formed": len(self.formed), "was red": self.was_red, "health": self._api.health(),
             "persistent": dict(self.es.persistent), "transient": dict(self.es.transient),
-            "exclusions from voting": sorted(name for name, _ in self.es.exclusions),
+            "voting exclusions": sorted(name for name, _ in self.es.exclusions),
             "indices": sorted(s.index for s in self.es.shards), "repositories": len(self._repositories.registered),
         }  # fmt: skip
 
@@ -102,7 +102,7 @@ class Nodes:
             await asyncio.sleep(ROUND / SPEED)
 
     async def _live(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-        """One process, from its first words to its end."""
+        """Handle one process, from its registration until it exits."""
         task, life = asyncio.current_task(), str(next(self._lives))
         assert task is not None
         self._processes[task] = writer
@@ -126,7 +126,7 @@ class Nodes:
         return found or self._api.answer(node, method, path, body)
 
     async def _answer(self, node: Node, address: str, reader: asyncio.StreamReader) -> None:
-        """Until its process has ended."""
+        """Serve the node's HTTP API until its process exits."""
         node.ip = address
 
         async def answer(request: web.Request) -> web.Response:
@@ -144,7 +144,7 @@ class Nodes:
             await reader.read()
         finally:
             self.es.stop(node.uid)
-            # Whom asyncio accepts while its server closes, it forgets: python/cpython#109564.
+            # asyncio leaks connections that it accepts while the server closes: python/cpython#109564.
             asyncio.get_running_loop().remove_reader(listening)
             await asyncio.sleep(SHORTLY)
             await runner.cleanup()

@@ -1,7 +1,7 @@
-"""A node of the Elasticsearch that is played, as a process in its pod: it lives as long as nobody ends it.
+"""The process in the pod of a fake Elasticsearch node. It runs until it is terminated.
 
-With `-Dends.in=SECONDS` among its Java options it takes that long to end, once it is asked to.
-Arguments: the port at which `nodes.py` listens, the version, elasticsearch.yml, and where the data is.
+The Java option `-Dends.in=SECONDS` delays its exit after SIGTERM. The arguments are the port that `nodes.py` listens
+on, the version, the path of elasticsearch.yml and the data directory.
 """
 
 import json
@@ -15,7 +15,7 @@ from pathlib import Path
 
 
 def end(*_: object) -> None:
-    """As asked for."""
+    """Exit after the configured delay."""
     slowly = re.search(r"-Dends\.in=(\d+)", os.environ.get("ES_JAVA_OPTS", ""))
     time.sleep(int(slowly[1]) if slowly else 0)
     sys.exit(128 + signal.SIGTERM)
@@ -29,5 +29,5 @@ with socket.create_connection(("127.0.0.1", int(port))) as connection:
         "settings": Path(settings).read_text(), "data": data,
     }  # fmt: skip
     connection.sendall(json.dumps(told).encode() + b"\n")
-    last_words = connection.makefile().read()  # nothing, and no end, as long as it is wanted
+    last_words = connection.makefile().read()  # blocks until the server closes the connection
 sys.exit(last_words or 0)

@@ -1,4 +1,4 @@
-"""Snapshots of the Elasticsearch that is played: each is whole at once, and nothing of it is in S3."""
+"""Snapshot repositories of the fake nodes. Snapshots complete at once, and nothing is stored in S3."""
 
 from __future__ import annotations
 
@@ -14,23 +14,23 @@ from tests.support.simulation.es.elasticsearch import Elasticsearch
 from tests.support.simulation.es.shards import Shard
 
 Snapshots = dict[str, dict[str, Any]]
-"""By name, as they are listed."""
+"""Snapshots by name, in the format of the list API."""
 
 
 @dataclass
 class Repositories:
-    """Those of one cluster."""
+    """The snapshot repositories of one cluster."""
 
     es: Elasticsearch
     registered: dict[str, Mapping[str, Any]] = field(default_factory=dict)
-    """By name: type and settings."""
+    """The type and settings of each repository, by name."""
     stored: dict[str, Snapshots] = field(default_factory=dict)
-    """By path in the bucket. They stay when the repository is forgotten."""
+    """Snapshots by path in the bucket. They remain when their repository is unregistered."""
     put_back: dict[str, str] = field(default_factory=dict)
-    """Restored indices, and from which repository."""
+    """The source repository of each restored index."""
 
     def answer(self, method: str, path: str, body: Any) -> Answer | None:
-        """Status and body; None for what is not about snapshots."""
+        """Return the status and the body, or None if the request is not about snapshots."""
         path, _, query = path.partition("?")
         match method, path.strip("/").split("/"):
             case "POST", ["_nodes", "reload_secure_settings"]:
@@ -75,7 +75,7 @@ class Repositories:
                 return 200, {"accepted": True}
             case "POST", [snapshot, "_restore"]:
                 return self._restore(name, snapshots[snapshot], body)
-        raise AssertionError(f"nobody has sent {method} {rest} to a repository before")
+        raise AssertionError(f"{method} {rest} on a repository is not simulated")
 
     def _taken(self, name: str, wish: Mapping[str, Any]) -> dict[str, Any]:
         indices = sorted({s.index for s in self.es.shards})

@@ -1,1 +1,1 @@
-"""Elasticsearch in a simulated world."""
+"""The simulation of Elasticsearch."""

@@ -1,4 +1,4 @@
-"""Elasticsearch's HTTP API, as far as the operator asks: `answer(node, method, path, body)` gives status and JSON."""
+"""The part of the Elasticsearch HTTP API that the operator uses."""
 
 from __future__ import annotations
 
@@ -19,18 +19,18 @@ DONE: Answer = (200, {"acknowledged": True})
 
 
 def error(status: int, type_: str, reason: str) -> Answer:
-    """A refusal in Elasticsearch's form."""
+    """Return an error response in Elasticsearch's format."""
     return status, {"error": {"type": type_, "reason": reason}, "status": status}
 
 
 @dataclass(frozen=True)
 class Api:
-    """What any of the nodes answers."""
+    """The HTTP API of the simulated nodes."""
 
     es: Elasticsearch
 
     def answer(self, node: Node, method: str, path: str, body: Any = None) -> Answer:
-        """Status and body. A node that knows no master says only which cluster it was in."""
+        """Return the status and the body. A node without a master reports only its cluster UUID."""
         if path.startswith("/_cluster/state/version?local=true"):
             return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
         if not self.es.joined(node):
@@ -70,7 +70,7 @@ class Api:
                 return 200, {}
             case ["_migration", "system_features"]:
                 return 200, {"migration_status": "NO_MIGRATION_NEEDED"}
-        raise AssertionError(f"nobody has asked for {parts} before")
+        raise AssertionError(f"GET {parts} is not simulated")
 
     def _change(self, method: str, parts: list[str], query: Mapping[str, list[str]], body: Any) -> Answer:
         match method, parts:
@@ -89,10 +89,10 @@ class Api:
                 return 200, {}
             case "POST", ["_cluster", "allocation", "explain"]:
                 return 200, self._explain(body)
-        raise AssertionError(f"nobody has sent {method} {parts} before")
+        raise AssertionError(f"{method} {parts} is not simulated")
 
     def _explain(self, asked: Mapping[str, Any]) -> dict[str, Any]:
-        """Awareness is the only obstacle that is reported."""
+        """Explain an allocation. Awareness is the only decider that is reported."""
         es = self.es
         shard = next(s for s in es.shards if s.index == asked["index"])
         source = next((i for i in shard.started if es.members[i].name == asked["current_node"]), "")
@@ -118,7 +118,7 @@ class Api:
         return 200, {}
 
     def health(self) -> dict[str, Any]:
-        """_cluster/health."""
+        """Return the body of `GET _cluster/health`."""
         shards, now = self.es.shards, self.es.now()
         red, yellow = any(not s.started for s in shards), any(s.missing or s.building for s in shards)
         return {
@@ -168,6 +168,6 @@ def _where(shard: Shard, node: str, names: Mapping[str, str]) -> str:
 
 
 def _created(shard: Shard) -> str:
-    """8.19.3 is 8190399."""
+    """Return `index.version.created`, for example 8190399 for 8.19.3."""
     version = shard.created
     return f"{version.major}{version.minor:02}{version.patch:02}99"

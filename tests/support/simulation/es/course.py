@@ -1,4 +1,4 @@
-"""What an Elasticsearch cluster is to be like in the end, and the course on which it gets there."""
+"""The Elasticsearch scenario and the state that the cluster must converge to."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from tests.support.simulation.volumes import too_small
 
 
 def unwanted(world: EsWorld) -> str:
-    """What differs from what was asked for; empty when all is as wanted."""
+    """Return how the cluster differs from its spec, or an empty string."""
     es = world.es
     if es.master is None:
         return "there is no master"
@@ -29,9 +29,9 @@ def unwanted(world: EsWorld) -> str:
     if set(pods) != set(wanted) or not all(p.ready for p in pods.values()):
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
     if any(p.revision != world.kubernetes.revision(name) for name in sets for p in world.kubernetes.pods_of(name)):
-        return "not all pods are of the present template"
+        return "some pods have an outdated revision"
     if es.temporary_settings or es.transient or es.exclusions:
-        return f"left behind are {es.persistent} {es.transient} {es.exclusions}"
+        return f"settings or voting exclusions remain: {es.persistent} {es.transient} {es.exclusions}"
     volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(PVC).items()}
     if left := sorted(
         n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED_ANNOTATION) == c.metadata.uid
@@ -40,7 +40,7 @@ def unwanted(world: EsWorld) -> str:
     if any(claim.metadata.deletion_timestamp for claim in volumes.values()) or world.arrivals:
         return "a PVC is terminating, or an import is not finished"
     if not world.formed:
-        return "the cluster's identity is not written down"
+        return "the cluster UUID is not recorded"
     return _unwanted_copies(world) or _unwanted_version(world) or _unwanted_volumes(world)
 
 
@@ -53,7 +53,7 @@ def _unwanted_copies(world: EsWorld) -> str:
 
 
 def _unwanted_version(world: EsWorld) -> str:
-    """The one that is asked for, or where that is refused, any one for all."""
+    """Require the version in the spec, or any single version if the upgrade is refused."""
     versions = {n.version for n in world.es.members.values()}
     held = world.conditions.get("VersionAsAsked")
     if held is not None and held["reason"] in ("UpgradeRefused", "IndicesTooOld") and len(versions) == 1:

@@ -1,4 +1,4 @@
-"""Elasticsearch from 7.17 on: nodes that find each other, masters and their votes, and the state that they agree on."""
+"""Elasticsearch 7.17 and later: discovery, master elections, the voting configuration and the cluster state."""
 
 from __future__ import annotations
 
@@ -15,28 +15,28 @@ from tests.support.simulation.es.shards import ALL, Allocator, Shard
 from tests.support.simulation.trace import Trace
 
 ABSENT = "_absent_"
-"""The ID in an exclusion from voting of a node that was not there."""
+"""The node ID in a voting exclusion for a node that was not in the cluster."""
 
 
 @dataclass(eq=False)
 class Elasticsearch:
-    """All nodes that run, and the cluster that they form."""
+    """The running nodes and the cluster that they form."""
 
     rng: random.Random
     story: Trace
     now: Callable[[], float]
     forms: Callable[[str], None]
-    """Told of each cluster that is formed."""
+    """Called with the UUID of each cluster that forms."""
     running: dict[str, Node] = field(default_factory=dict)
-    """Processes by their pods' UIDs."""
+    """The processes by pod UID."""
     members: dict[str, Node] = field(default_factory=dict)
-    """Who is in the cluster as the master has it, by ID: for a moment that may be a process which has ended."""
+    """The nodes in the master's cluster state, by ID. A process that has exited stays here for a moment."""
     master: Node | None = None
     uuid: str = ""
     votes: frozenset[str] = frozenset()
-    """The voting configuration: IDs of the nodes of which a majority decides."""
+    """The node IDs in the voting configuration."""
     exclusions: set[tuple[str, str]] = field(default_factory=set)
-    """Nodes that shall not vote, by name and ID. One that comes back on a new volume has another ID, and votes."""
+    """The voting exclusions as name and ID. A node that returns on a new volume has a new ID and can vote again."""
     persistent: dict[str, Any] = field(default_factory=dict)
     transient: dict[str, Any] = field(default_factory=dict)
     shards: list[Shard] = field(default_factory=list)
@@ -47,7 +47,7 @@ class Elasticsearch:
     def start(
         self, name: str, uid: str, disk: Disk | None, version: Version, settings: Mapping[str, Any]
     ) -> str | Disk:
-        """Start a node. Its last words where it ends at once, else what it keeps on its volume."""
+        """Start a node. Return its persistent state, or its termination message if it exits at once."""
         disk = disk or Disk(f"id-{next(self._ids)}", version)
         if words := refuses_to_start(disk, version, settings, self.holds(disk.node_id)):
             return words
@@ -56,13 +56,13 @@ class Elasticsearch:
         return disk
 
     def stop(self, uid: str) -> None:
-        """End a node. The others find out by and by."""
+        """Stop a node. The others notice it with a delay."""
         node = self.running.pop(uid, None)
         if node is not None:
             node.ended = True
 
     def holds(self, node: str) -> bool:
-        """Whether the volume of a node (ID) has shards."""
+        """Whether the volume of the node with this ID holds shards."""
         return any(node in s.started or node in s.in_sync for s in self.shards)
 
     # The cluster.
@@ -72,18 +72,18 @@ class Elasticsearch:
         return self.master is not None and self.members.get(node.id) is node and not node.ended
 
     def setting(self, name: str) -> Any:
-        """A dynamic setting; transient ones win."""
+        """Return a dynamic setting. A transient value overrides a persistent one."""
         return self.transient.get(name, self.persistent.get(name))
 
     @property
     def temporary_settings(self) -> dict[str, Any]:
-        """Persistent settings other than awareness, which may stay for as long as the cluster lives."""
+        """The persistent settings other than awareness, which may stay set permanently."""
         return {name: value for name, value in self.persistent.items() if name != AWARENESS_SETTING}
 
     def round(self) -> None:
-        """What the nodes do every second or so."""
+        """Advance the cluster by about a second."""
         if self.master is not None and (self.master.ended or not self.decides()):
-            self.story.say("{} is master no more", self.master.name)
+            self.story.say("{} is no longer the master", self.master.name)
             self.master = None
         if self.master is None and not self._elect():
             return
@@ -96,7 +96,7 @@ class Elasticsearch:
         self.allocate()
 
     def decides(self, without: str = "") -> bool:
-        """Whether a majority of those who vote runs; without one of them (ID)."""
+        """Whether a majority of the voting configuration is running, not counting the node `without` (ID)."""
         there = {n.id for n in self.running.values() if n.master and n.disk.uuid == self.uuid} - {without}
         return len(self.votes & there) * 2 > len(self.votes)
 
@@ -106,7 +106,7 @@ class Elasticsearch:
         if not self.decides() or self.rng.random() < 0.3:
             return False
         voters = [n for n in self._sorted() if n.id in self.votes and n.disk.uuid == self.uuid]
-        # whoever is older than the master is not let in, and could not vote for what it says
+        # A node that is older than the master cannot join it, so it cannot count towards its quorum.
         able = [n for n in voters if sum(v.version >= n.version for v in voters) * 2 > len(self.votes)]
         self.master = self.rng.choice(able)
         self.story.say("{} is elected master", self.master.name)
@@ -115,7 +115,7 @@ class Elasticsearch:
         return True
 
     def _form(self) -> None:
-        """Nodes that never were in a cluster form one where they are a majority of those who may."""
+        """Bootstrap a cluster if a majority of the initial masters is running and has never joined one."""
         new = {n.name: n for n in self._sorted() if n.master and not n.disk.uuid}
         for node in new.values():
             first = [new[name] for name in node.first_masters if name in new]
@@ -132,7 +132,7 @@ class Elasticsearch:
         return iter(sorted(self.running.values(), key=lambda n: n.name))
 
     def _join(self, node: Node) -> None:
-        """A node that is older than all who are there is not let in, nor one of another cluster."""
+        """Admit a node, unless it belongs to another cluster or is older than every node in this one."""
         inside = [n.version for n in self.members.values() if not n.ended]
         if node.disk.uuid not in ("", self.uuid) or (inside and node.version < min(inside)):
             return
@@ -148,14 +148,14 @@ class Elasticsearch:
         self.story.say("{} joins", node.name)
 
     def leave(self, node: Node) -> None:
-        """The master notices that a node is gone."""
+        """Remove a node from the cluster state."""
         self.story.say("{} has left", node.name)
         del self.members[node.id]
         for shard in self.shards:
             shard.leave(node.id, self.now())
 
     def reconfigure(self) -> None:
-        """Who votes from now on: as many as are there, but an odd number. Source: Elasticsearch, Reconfigurator."""
+        """Choose the largest odd voting configuration of live nodes. Source: Elasticsearch, Reconfigurator."""
         retired = {i for _, i in self.exclusions}
         live = {n.id for n in self.members.values() if n.master and not n.ended}
         leader = self.master.id if self.master is not None else ""
@@ -171,7 +171,7 @@ class Elasticsearch:
 
     @property
     def excluded(self) -> frozenset[str]:
-        """Names of the nodes that no shard may be on."""
+        """The names of the nodes that are excluded from shard allocation."""
         return frozenset(str(self.setting(EXCLUDE_SETTING) or "").split(","))
 
     @property
@@ -179,13 +179,13 @@ class Elasticsearch:
         return Allocator(self.rng, aware=bool(self.setting(AWARENESS_SETTING)))
 
     def allocate(self) -> None:
-        """Copies go where they belong."""
+        """Run one round of shard allocation."""
         allocator, enabled = self.allocator, str(self.setting(ALLOCATION_SETTING) or ALL)
         there = {i: n for i, n in self.members.items() if not n.ended}
         for shard in self.shards:
-            if shard.nodes <= there.keys():  # else the master is about to notice that somebody has left
+            if shard.nodes <= there.keys():  # otherwise the master is about to notice that a node has left
                 allocator.tend(shard, there, enabled, self.excluded, self.now())
 
     def write(self, shard: Shard) -> None:
-        """A client writes."""
+        """Perform a client write."""
         shard.write({i for i, n in self.members.items() if n.ended})

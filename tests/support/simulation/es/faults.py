@@ -1,4 +1,4 @@
-"""What befalls Elasticsearch, and what people ask of it. Each takes the world and does one thing, or nothing."""
+"""Faults and user actions for Elasticsearch. Each takes the world and may do nothing."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ Fault = Callable[[EsWorld], None]
 
 
 def crash_node(world: EsWorld) -> None:
-    """A node ends, and its container is started again."""
+    """Crash an Elasticsearch node. The kubelet restarts its container."""
     nodes = list(world.es.running.values())
     if nodes:
         node: Node = world.rng.choice(nodes)
@@ -48,13 +48,13 @@ def crash_node(world: EsWorld) -> None:
 
 
 def lose_machine(world: EsWorld) -> None:
-    """A machine is gone for good, unless it has a retained volume, which may be a last copy."""
+    """Remove a Kubernetes node permanently, unless a retained local volume may hold the last copy of a shard."""
     if not any(volume.node for volume in world.kubernetes.retained.values()):
         node_gone(world)
 
 
 def delete_crd(world: EsWorld) -> None:
-    """The CRD is deleted and re-created, once the operator has had the chance to record the version on the PVCs."""
+    """Delete and recreate the CRD, once the operator has recorded the version on the PVCs."""
     versions = [volume.data.version for volume in world.kubernetes.volumes.values() if volume.data]
     records = [claim.metadata.annotations.get(CLUSTER_RECORD_ANNOTATION, "") for claim in world.api.of(PVC).values()]
     if versions and all(f" {max(versions)} " in record for record in records):
@@ -62,15 +62,15 @@ def delete_crd(world: EsWorld) -> None:
 
 
 def cut_off_operator(world: EsWorld) -> None:
-    """The operator does not get through to the pods of a machine, or gets through again."""
+    """Start or end a partition between the operator and the pods of a Kubernetes node."""
     node = some_node(world)
     if node is not None:
         node.unseen = not node.unseen
-        world.story.say("!! {} is {}", node.name, "cut off from the operator" if node.unseen else "reached again")
+        world.story.say("!! {} is {}", node.name, "cut off from the operator" if node.unseen else "reachable again")
 
 
 def create_index(world: EsWorld) -> None:
-    """A client makes an index."""
+    """Create an index."""
     if len(world.es.shards) < 5:
         replicas = world.rng.choice((0, 1, 1, 1, 2))
         world.story.say("** an index with {} replicas", replicas)
@@ -78,14 +78,14 @@ def create_index(world: EsWorld) -> None:
 
 
 def delete_index(world: EsWorld) -> None:
-    """A client deletes an index."""
+    """Delete an index."""
     if world.es.shards and world.es.master is not None:
         shard = world.es.shards.pop(world.rng.randrange(len(world.es.shards)))
         world.story.say("** {} is deleted", shard.index)
 
 
 def change_replicas(world: EsWorld) -> None:
-    """A client wants another number of replicas."""
+    """Change the number of replicas of an index."""
     if world.es.shards and world.es.master is not None:
         shard = world.rng.choice(world.es.shards)
         replicas = world.rng.choice((0, 1, 1, 2))
@@ -94,7 +94,7 @@ def change_replicas(world: EsWorld) -> None:
 
 
 def resize(world: EsWorld) -> None:
-    """A person asks for another number of nodes."""
+    """Change the node count of a node set."""
     if world.formed and unmade(world):
         return
     sets = [dict(s) for s in world.spec["nodeSets"]]
@@ -105,7 +105,7 @@ def resize(world: EsWorld) -> None:
 
 
 def edit_template(world: EsWorld) -> None:
-    """A person changes the pods of all nodes, or of some."""
+    """Change the pod template of the first node set or of all of them."""
     sets = [dict(s) for s in world.spec["nodeSets"]]
     for chosen in sets if world.rng.random() < 0.5 else sets[:1]:
         chosen["javaOptions"] = f"-Dedit={world.edits}"
@@ -114,44 +114,45 @@ def edit_template(world: EsWorld) -> None:
 
 
 def add_set(world: EsWorld) -> None:
-    """A person asks for further nodes of another kind."""
+    """Add a node set."""
     sets = world.spec["nodeSets"]
     if len(sets) < 4:
         world.sets += 1
         added = node_set(f"n{world.sets}", world.rng.choice((1, 2)), *world.rng.choice((("data",), ("master", "data"))))
-        world.story.say("** a node set: {}", added)
+        world.story.say("** a node set is added: {}", added)
         world.wish(nodeSets=[*sets, added])
 
 
 def remove_set(world: EsWorld) -> None:
-    """A person takes a node set out; some master and some data node stay asked for."""
+    """Remove a node set, as long as the spec keeps a master node and a data node."""
     sets = world.spec["nodeSets"]
     chosen = world.rng.choice(sets)
     left = [s for s in sets if s is not chosen]
     enough = all(any(role in s["roles"] for s in left) for role in ("master", "data"))
     if enough and world.formed and not half_made(world):
-        world.story.say("** the node set {} is taken out", chosen["name"])
+        world.story.say("** the node set {} is removed", chosen["name"])
         world.taken_out[chosen["name"]] = chosen
         world.wish(nodeSets=left)
 
 
 def rename_set(world: EsWorld) -> None:
-    """A person gives a node set another name, which makes it another one."""
+    """Rename a node set, which replaces it with a new one."""
     if not world.formed or half_made(world):
         return
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     world.taken_out[chosen["name"]] = dict(chosen)
     world.sets += 1
-    world.story.say("** the node set {} is named n{}", chosen["name"], world.sets)
+    world.story.say("** the node set {} is renamed to n{}", chosen["name"], world.sets)
     chosen["name"] = f"n{world.sets}"
     world.wish(nodeSets=sets)
 
 
 def change_roles(world: EsWorld) -> None:
-    """A person gives a node set other roles; some data node stays asked for.
+    """Change the roles of a node set, as long as the spec keeps a data node.
 
-    Never is a vote taken by that: were the others killed then, nobody could decide any more (docs/elasticsearch.md).
+    The master role is never removed: if the other masters were killed at that moment, the cluster could not elect a
+    master again (docs/elasticsearch/failure-modes.md).
     """
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
@@ -162,16 +163,16 @@ def change_roles(world: EsWorld) -> None:
 
 
 def turn_allocation_off(world: EsWorld) -> None:
-    """A person turns the allocation of shards off, as guides say before work on machines, or on again."""
+    """Disable shard allocation, as maintenance guides advise, or enable it again."""
     if world.es.master is not None:
         off = world.es.transient.pop(ALLOCATION_SETTING, None) is None
-        world.story.say("** the allocation of shards is {}", "off" if off else "on")
+        world.story.say("** shard allocation is {}", "off" if off else "on")
         if off:
             world.es.transient[ALLOCATION_SETTING] = "none"
 
 
 def break_image(world: EsWorld) -> None:
-    """The registry does not give an image out, or gives it out again."""
+    """Start or stop failing the pulls of an image."""
     image = f"{DISTRIBUTIONS['elasticsearch'].repository}:{world.rng.choice((world.spec['version'], *VERSIONS))}"
     broken = world.kubernetes.images
     world.story.say("!! {} {}", image, "can be pulled again" if image in broken else "cannot be pulled")
@@ -179,7 +180,7 @@ def break_image(world: EsWorld) -> None:
 
 
 def ask_for_room(world: EsWorld) -> None:
-    """A person asks for larger volumes."""
+    """Request larger volumes for a node set."""
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     size = int(size_of(chosen).removesuffix("Gi")) + 10
@@ -189,48 +190,49 @@ def ask_for_room(world: EsWorld) -> None:
 
 
 def mistake_in_config(world: EsWorld) -> None:
-    """A person writes a setting that Elasticsearch does not know, or takes it out."""
+    """Add a setting that Elasticsearch does not know, or remove it."""
     config = {} if world.spec.get("config") else {"indexes.fielddata.cache.size": "20%"}
     world.story.say("** spec.config: {}", config)
     world.wish(config=config)
 
 
 def change_version(world: EsWorld) -> None:
-    """A person asks for another version, be it one that cannot be had."""
+    """Change the version, possibly to one that the operator refuses."""
     version = world.rng.choice(VERSIONS)
     world.story.say("** spec.version: {}", version)
     world.wish(version=version)
 
 
 def meddle(world: EsWorld) -> None:
-    """A person deletes an object of the operator's, unless a node set may be leaving (docs/limits.md)."""
+    """Delete an object that the operator manages, unless a node set is being removed (docs/limits.md)."""
     resource = world.rng.choice((CONFIG_MAP, SERVICE, DISRUPTION_BUDGET))
     names = sorted(world.api.of(resource))
     wanted = {f"{NAME}-es-{s['name']}" for s in world.spec["nodeSets"]}
     if names and world.formed and not world.arrivals and world.api.of(STATEFUL_SET).keys() <= wanted:
         name = world.rng.choice(names)
-        world.story.say("!! a person deletes {} {}", resource.kind, name)
+        world.story.say("!! the user deletes {} {}", resource.kind, name)
         world.api.remove(resource, name)
 
 
 def orphan_set(world: EsWorld) -> None:
-    """A person deletes a StatefulSet, and leaves its pods."""
+    """Delete a StatefulSet and orphan its pods."""
     names = [n for s in world.spec["nodeSets"] if (n := f"{NAME}-es-{s['name']}") in world.api.of(STATEFUL_SET)]
     if names and world.formed:
         name = world.rng.choice(names)
-        world.story.say("!! a person deletes the StatefulSet {}, and leaves its pods", name)
+        world.story.say("!! the user deletes the StatefulSet {} and orphans its pods", name)
         world.api.remove(STATEFUL_SET, name)
 
 
 def unmade(world: EsWorld) -> bool:
-    """A StatefulSet that is asked for is not there. Where its pods are gone too, nobody knows how many they were."""
+    """Whether a node set has no StatefulSet. If its pods are gone too, its previous size is unknown."""
     return any(f"{NAME}-es-{s['name']}" not in world.api.of(STATEFUL_SET) for s in world.spec["nodeSets"])
 
 
 def half_made(world: EsWorld) -> bool:
-    """A StatefulSet or the ConfigMap was deleted, and what is asked for has yet to make it anew.
+    """Whether the operator has yet to recreate a StatefulSet or the ConfigMap, or to expand volumes.
 
-    Who takes the node set out in that moment leaves its pods without what would bring them back (docs/roadmap.md).
+    Removing a node set at that moment would leave its pods without the objects that they need to restart
+    (docs/limits.md).
     """
     wanted = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
     sets = world.api.of(STATEFUL_SET)
@@ -242,7 +244,7 @@ def half_made(world: EsWorld) -> bool:
 
 
 def mend(world: EsWorld) -> None:
-    """Who turned the allocation off turns it on again."""
+    """Enable shard allocation if the user disabled it."""
     world.es.transient.pop(ALLOCATION_SETTING, None)
 
 

@@ -1,4 +1,4 @@
-"""A node of Elasticsearch: its process, what it keeps on its volume, and over what it ends at its start."""
+"""An Elasticsearch node: its process, the data on its volume, and its startup checks."""
 
 from __future__ import annotations
 
@@ -13,27 +13,27 @@ from es_operator.api.versions import Version
 STATE = "java.lang.IllegalStateException"
 ROLE_LETTERS = {"master": "m", "data": "d", "ingest": "i"}
 KNOWN = ("cluster.", "node.", "network.", "http.", "path.", "discovery.", "xpack.", "indices.", "thread_pool.")
-"""How settings begin that Elasticsearch has heard of."""
+"""The prefixes of the settings that Elasticsearch accepts."""
 
 
 @dataclass(eq=False)
 class Disk:
-    """What a node keeps."""
+    """The persistent state on a node's volume."""
 
     node_id: str
     version: Version
-    """The newest that has ever started on it."""
+    """The newest version that has started on this volume."""
     uuid: str = ""
-    """Of the cluster that it has joined."""
+    """The UUID of the cluster that the node has joined."""
 
 
 @dataclass(eq=False)
 class Node:
-    """A process."""
+    """A running Elasticsearch process."""
 
     name: str
     uid: str
-    """Of its pod."""
+    """The UID of its pod."""
     disk: Disk
     version: Version
     settings: Mapping[str, Any]
@@ -60,19 +60,19 @@ class Node:
 
     @property
     def first_masters(self) -> tuple[str, ...]:
-        """Who may form a new cluster."""
+        """The nodes that may bootstrap a new cluster."""
         return tuple(self.settings.get("cluster.initial_master_nodes", ()))
 
 
 @lru_cache(4096)
 def settings_in(text: str) -> Mapping[str, Any]:
-    """elasticsearch.yml, as the operator writes it: a JSON value on each line."""
+    """Parse elasticsearch.yml as the operator writes it, with one JSON value per line."""
     pairs = (line.split(": ", 1) for line in text.splitlines())
     return {name: json.loads(value) for name, value in pairs}
 
 
 def refuses_to_start(disk: Disk, version: Version, settings: Mapping[str, Any], holds_shards: bool) -> str:
-    """What a node says when it ends at its start; empty where it does not."""
+    """Return the error that a node exits with at startup, or an empty string."""
     unknown = next((name for name in settings if not name.startswith(KNOWN)), None)
     if unknown is not None:
         return f"java.lang.IllegalArgumentException: unknown setting [{unknown}] please check that any required plugins"

@@ -1,7 +1,7 @@
-"""Indices and where their copies are: what the elected master does about them, as far as it matters to an operator.
+"""Shards and their allocation, as far as they matter to an operator.
 
-A copy is known by its node's ID, which stays with the volume. Whatever is started takes part in each write; whatever
-missed one is worth nothing afterwards, and only a copy that has all writes may become the primary again.
+A copy is identified by its node's ID, which is stored on the volume. Every started copy takes part in each write. A
+copy that misses a write becomes stale, and only an in-sync copy can become the primary.
 """
 
 from __future__ import annotations
@@ -14,11 +14,11 @@ from dataclasses import dataclass, field
 from es_operator.api.versions import Version
 from tests.support.simulation.es.node import Node
 
-DELAYED = 60.0  # seconds for which Elasticsearch waits for a node that left before it builds its replicas elsewhere
+DELAYED = 60.0  # seconds that Elasticsearch waits for a departed node before it rebuilds its replicas elsewhere
 ALL, PRIMARIES, NONE = "all", "primaries", "none"
 
 Members = Mapping[str, Node]
-"""Nodes in the cluster, by ID."""
+"""The nodes in the cluster, by ID."""
 
 
 @dataclass(eq=False)
@@ -32,40 +32,40 @@ class Shard:
     primary: str = ""
     started: set[str] = field(default_factory=set)
     building: dict[str, float] = field(default_factory=dict)
-    """Replicas on their way, and when they are there."""
+    """The completion time of each initializing replica, by node."""
     moving: dict[str, tuple[str, float]] = field(default_factory=dict)
-    """From which node to which, and when it is there. The first one has a whole copy until then."""
+    """The target and completion time of each relocation, by source. The source keeps a full copy until then."""
     in_sync: set[str] = field(default_factory=set)
-    """Whose volumes hold all that was written."""
+    """The nodes whose volumes hold every write."""
     left: dict[str, float] = field(default_factory=dict)
-    """Who had a copy and left, and when."""
+    """The time at which each node with a copy left the cluster."""
 
     @property
     def missing(self) -> int:
-        """Copies that are nowhere and on no way."""
+        """The number of unassigned copies."""
         return max(0, self.replicas + 1 - len(self.started) - len(self.building))
 
     @property
     def settled(self) -> bool:
-        """Nothing is on its way."""
+        """Whether no copy is initializing or relocating."""
         return not self.building and not self.moving
 
     @property
     def nodes(self) -> set[str]:
-        """Who has to do with it."""
+        """The nodes that hold or are receiving a copy."""
         return self.started | self.building.keys() | {target for target, _ in self.moving.values()}
 
     def delayed(self, now: float) -> int:
-        """Copies that wait for the return of their node."""
+        """Return the number of unassigned copies that wait for their node to return."""
         return min(self.missing, sum(now - since < DELAYED for since in self.left.values()))
 
     def write(self, ended: set[str]) -> None:
-        """A client writes. Who is not there now, though the master may not know it yet, has missed it."""
+        """Perform a client write. A node that has exited misses it, even if the master has not noticed yet."""
         if self.primary and self.primary not in ended:
             self.in_sync = self.started - ended
 
     def leave(self, node: str, now: float) -> None:
-        """A node is gone from the cluster."""
+        """Handle a node that has left the cluster."""
         self.building.pop(node, None)
         self.moving = {a: (b, due) for a, (b, due) in self.moving.items() if node not in (a, b)}
         if node in self.started:
@@ -74,10 +74,10 @@ class Shard:
         if self.primary == node:
             self.primary = min(self.started, default="")
         if not self.started:
-            self.building.clear()  # nobody is left to copy from
+            self.building.clear()  # there is no source left to recover from
 
     def resize(self, replicas: int) -> None:
-        """Another number of replicas; what is too much goes at once."""
+        """Change the number of replicas, and drop surplus copies at once."""
         self.replicas = replicas
         self.building.clear()
         for node in sorted(self.started - {self.primary})[replicas:]:
@@ -88,14 +88,14 @@ class Shard:
 
 @dataclass(eq=False)
 class Allocator:
-    """Decides where copies go. Sources: Elasticsearch, "Cluster-level shard allocation" and its AllocationDeciders."""
+    """Assigns copies to nodes. Sources: Elasticsearch, "Cluster-level shard allocation" and its AllocationDeciders."""
 
     rng: random.Random
     aware: bool = False
     """Whether allocation awareness by Kubernetes node is enabled."""
 
     def tend(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str], now: float) -> None:
-        """What becomes of one shard in one round."""
+        """Run one round of allocation for one shard."""
         self._finish(shard, now)
         if not shard.started:
             self._start_primary(shard, members, enabled, excluded)
@@ -129,7 +129,7 @@ class Allocator:
                 shard.primary = target if shard.primary == source else shard.primary
 
     def _start_primary(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str]) -> None:
-        """Only from a volume that has all writes; a new index has none yet, and begins on any node not excluded."""
+        """Start the primary from an in-sync copy. A new index starts on any data node that is not excluded."""
         has = [i for i in sorted(members) if i in shard.in_sync and members[i].data]
         if not shard.in_sync and enabled != NONE:
             has = [i for i, node in sorted(members.items()) if node.data and node.name not in excluded]
@@ -142,7 +142,7 @@ class Allocator:
     def _build(self, shard: Shard, room: list[str], now: float) -> None:
         back = [i for i in room if i in shard.left]
         if back:
-            shard.building[back[0]] = now + self.rng.uniform(1.0, 8.0)  # it has most of it
+            shard.building[back[0]] = now + self.rng.uniform(1.0, 8.0)  # the node already has most of the data
             del shard.left[back[0]]
         elif room and not shard.delayed(now):
             shard.building[self.rng.choice(room)] = now + self.rng.uniform(4.0, 40.0)
@@ -154,7 +154,7 @@ class Allocator:
             shard.moving[source] = (self.rng.choice(free), now + self.rng.uniform(4.0, 40.0))
 
     def _takes(self, shard: Shard, members: Members, node: str, excluded: frozenset[str]) -> bool:
-        """Never two copies on a node, none on one that is excluded, and none from a newer node to an older one."""
+        """Whether a data node can take a copy: it has none, is not excluded, and is not older than the primary."""
         here = members[node]
         newest = members[shard.primary].version
         return here.data and here.name not in excluded and node not in shard.nodes and here.version >= newest

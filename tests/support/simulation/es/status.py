@@ -8,7 +8,7 @@ from tests.support.simulation.invariants import InvariantViolation
 
 
 def truth(world):
-    """What a reconcile can find out now; None if the operator cannot reach every pod."""
+    """Return the state that a reconcile can observe now, or None if the operator cannot reach every pod."""
     pods = world.api.of(POD)
     if any(node.unseen for node in world.kubernetes.nodes.values()):
         return None
@@ -24,18 +24,18 @@ def truth(world):
 
 
 def check_status(world, actual):
-    """Raises Broken if a status that was just written claims more than is true."""
+    """Raise InvariantViolation if the status that was just written contradicts the actual state."""
     status = world.api.get(world.trade.kind.resource, NAME).status
     conditions = {type_: condition["status"] for type_, condition in world.conditions.items()}
     health = status.get("health", "unknown")
     if health not in ("unknown", actual["health"]):
-        raise InvariantViolation(f"the status says {health}, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status reports {health}, but the cluster is {actual['health']}")
     if "ready" in status and int(status["ready"].partition("/")[0]) != actual["ready"]:
-        raise InvariantViolation(f"the status says {status['ready']} ready, and {actual['ready']} pods are")
+        raise InvariantViolation(f"the status reports {status['ready']} ready, but {actual['ready']} pods are")
     if conditions.get("Available") == "True" and actual["health"] not in ("green", "yellow"):
-        raise InvariantViolation(f"the status says Available, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status reports Available, but the cluster is {actual['health']}")
     if conditions.get("Degraded") == "False" and "clusterUUID" in status and actual["health"] != "green":
-        raise InvariantViolation(f"the status says not Degraded, and the cluster is {actual['health']}")
+        raise InvariantViolation(f"the status reports not Degraded, but the cluster is {actual['health']}")
     if "ready" in status and (conditions.get("AtRisk") == "True") not in (
         actual["terminating"],
         actual["any terminating"],

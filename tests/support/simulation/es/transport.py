@@ -1,4 +1,4 @@
-"""The network between the operator and the nodes, beneath the official client's transport: that one is real."""
+"""The network between the operator and the nodes. The official client's real transport runs on top of it."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ JSON = HttpHeaders({"content-type": "application/json"})
 
 
 class Wires:
-    """Who answers at which address, if anybody does."""
+    """Routes requests to the simulated nodes by pod IP."""
 
     def __init__(self, kube: Kube, kubernetes: Kubernetes, es: Elasticsearch, gate: Gate) -> None:
         self._kube = kube
@@ -34,10 +34,10 @@ class Wires:
         self._api = Api(es)
         self._gate = gate
         self.requests = 0
-        """How many were answered, or refused, so far."""
+        """The number of requests so far, including refused ones."""
 
     def node(self, address: str) -> Node | None:
-        """The node that is reached at an address."""
+        """Return the node that is reachable at an address."""
         for pod in self._kube.of(POD).values():
             if pod.status.pod_ip == address:
                 machine = self._kubernetes.nodes.get(pod.spec.node_name)
@@ -45,7 +45,7 @@ class Wires:
         return None
 
     def ask(self, address: str, method: str, path: str, body: bytes | None) -> Answer:
-        """What is answered at an address. Raises what the transport would."""
+        """Send a request to an address. Raises the same errors as a real connection."""
         self.requests += 1
         node, given = self.node(address), None if body is None else msgspec.json.decode(body)
         if node is None:
@@ -58,12 +58,12 @@ class Wires:
             answer = self._api.answer(node, method, path, given)
             self._gate.after(what)
         except ApiError:
-            raise elastic_transport.ConnectionTimeout("no answer in time") from None
+            raise elastic_transport.ConnectionTimeout("the request timed out") from None
         return answer
 
     @contextmanager
     def connected(self) -> Iterator[None]:
-        """Whoever makes a transport meanwhile talks to this world."""
+        """Connect every transport that is created in this block to the simulated nodes."""
         wires = self
 
         class Wire(BaseAsyncNode):
@@ -82,10 +82,10 @@ class Wires:
                 return NodeApiResponse(meta, msgspec.json.encode(answer))
 
             async def close(self) -> None:
-                """Nothing is open."""
+                """Do nothing, because there is no socket."""
 
         def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:
-            shuffled = wires._es.rng.sample(nodes, len(nodes))  # as it does itself, but by the seed
+            shuffled = wires._es.rng.sample(nodes, len(nodes))  # the transport's own shuffle, but seeded
             return AsyncTransport(shuffled, **{**more, "node_class": Wire, "randomize_nodes_in_pool": False})
 
         with patch.object(elastic_transport, "AsyncTransport", transport):

@@ -1,4 +1,4 @@
-"""The world of an Elasticsearch cluster."""
+"""The simulated world of an Elasticsearch cluster."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ VERSIONS = ("7.17.29", "8.18.8", "8.19.0", "8.19.4", "8.19.4", "8.19.9", "9.2.4"
 
 
 class EsWorld(World[Judge]):
-    """One Elasticsearch cluster and everything around it, from a seed."""
+    """One Elasticsearch cluster and its environment, derived from a seed."""
 
     invalid_edits = ({"version": "latest"}, {"config": {"cluster.name": "other"}}, {"nodeSets": []})
 
@@ -46,18 +46,20 @@ class EsWorld(World[Judge]):
         self.judge = Judge(self.api, self.kubernetes, self.es)
         self.wires = Wires(self.api, self.kubernetes, self.es, self.gate)
         self.indices = self.sets = 0
-        """How many were ever made; so each has a name of its own."""
+        """Counters that give each new index and node set a unique name."""
         self.taken_out: dict[str, Any] = {}
-        """Node sets that are not asked for any more, by name."""
+        """The node sets that were removed from the spec, by name."""
         self._mounts: dict[str, str] = {}
-        """The elasticsearch.yml of each pod (UID)."""
+        """The mounted elasticsearch.yml by pod UID."""
         sets = self.rng.choice((
             [node_set("all", self.rng.choice((1, 2, 3)))],
             [node_set("m", self.rng.choice((1, 3)), "master"), node_set("d", self.rng.choice((2, 3)), "data")],
         ))  # fmt: skip
         self.begin({"version": self.rng.choice(VERSIONS), "nodeSets": sets, "tls": {"mode": "Off"}})
         self.story.say(
-            "a cluster of {}, {}", self.spec["version"], ", ".join(f"{s['count']} {s['name']}" for s in sets)
+            "a cluster of version {} with {}",
+            self.spec["version"],
+            ", ".join(f"{s['count']} {s['name']}" for s in sets),
         )
 
     @property
@@ -73,7 +75,7 @@ class EsWorld(World[Judge]):
         return self.wires.connected()
 
     async def look(self, late: float = 0.0) -> None:
-        """The status is checked after each reconcile that had current caches and was not disturbed."""
+        """Reconcile, and check the status if the caches were current and no fault interfered."""
         undisturbed = not (late or self.absent or self.gate.failing) and self.gate.killed_in is None
         actual, now = truth(self) if undisturbed else None, self.api.now
         if (
@@ -81,7 +83,7 @@ class EsWorld(World[Judge]):
             and self.api.get(v1.KIND.resource, NAME).status
             and not list(self.operator.world.store(CONFIG_MAP))
         ):
-            self.operator.catch_up(CONFIG_MAP)  # the real loop reads an object live before it creates it again
+            self.operator.catch_up(CONFIG_MAP)  # the real loop does a live read before it recreates an object
         await super().look(late)
         if actual is not None and self.api.now == now:
             check_status(self, actual)
@@ -95,19 +97,19 @@ class EsWorld(World[Judge]):
                 node.ip = pod.status.pod_ip if pod is not None and pod.metadata.uid == node.uid else ""
 
     def may_lose(self, volume: str) -> bool:
-        """No shard loses its last copy, and the masters keep the cluster's state."""
+        """Whether every shard keeps a copy and the masters keep the cluster state."""
         return self.kubernetes.volumes[volume].data is None or self.judge.intact(without=volume)
 
     # Clients.
 
     def write(self) -> None:
-        """To some indices."""
+        """Write to a random subset of the indices."""
         for shard in self.es.shards:
             if self.rng.random() < 0.6:
                 self.es.write(shard)
 
     def create_index(self, replicas: int) -> None:
-        """With one shard."""
+        """Create an index with one shard."""
         if self.es.master is not None:
             self.indices += 1
             self.es.shards.append(Shard(f"index-{self.indices}", 0, replicas, min(self._versions())))
@@ -133,7 +135,7 @@ class EsWorld(World[Judge]):
         return ""
 
     def _mounted(self, template: Mapping[str, Any], before: str) -> str:
-        """elasticsearch.yml. Raises CannotRun where what is to be mounted is not there; what was mounted once stays."""
+        """Return elasticsearch.yml. A missing key raises CannotRun, unless the pod has already mounted its volumes."""
         text = ""
         for volume in template["spec"]["volumes"]:
             for kind, field, resource in (("configMap", "name", CONFIG_MAP), ("secret", "secretName", SECRET)):
@@ -151,10 +153,10 @@ class EsWorld(World[Judge]):
 
 
 def node_set(name: str, count: int, *roles: str, **more: Any) -> dict[str, Any]:
-    """One of spec.nodeSets."""
+    """Return an entry of spec.nodeSets."""
     return {"name": name, "count": count, "roles": list(roles or ("master", "data")), **more}
 
 
 def size_of(asked: Mapping[str, Any]) -> str:
-    """Of the volumes of a node set."""
+    """Return the volume size of a node set."""
     return str(asked.get("storage", {"size": "10Gi"})["size"])

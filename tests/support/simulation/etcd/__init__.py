@@ -1,1 +1,1 @@
-"""etcd in a simulated world."""
+"""The simulation of etcd."""

@@ -1,4 +1,4 @@
-"""What etcd does about space and about data that differs: alarms, which stay until they are cleared."""
+"""The NOSPACE and CORRUPT alarms, which stay active until they are disarmed."""
 
 from __future__ import annotations
 
@@ -14,13 +14,13 @@ IN_USE = 64 << 20
 
 @dataclass(eq=False)
 class Alarms:
-    """Alarms of the cluster, and what raises them."""
+    """The active alarms of the cluster."""
 
     raised: set[Alarm] = field(default_factory=set)
 
     @property
     def stop_writes(self) -> bool:
-        """While one is raised no write is taken."""
+        """Whether writes are rejected because an alarm is active."""
         return bool(self.raised)
 
     def listed(self) -> tuple[Alarm, ...]:
@@ -28,18 +28,18 @@ class Alarms:
         return tuple(sorted(self.raised))
 
     def fill(self, process: Process) -> None:
-        """History fills a member's database up to the quota, and the next write finds that out."""
+        """Fill a member's database with history up to the quota, and raise NOSPACE."""
         process.data.size = QUOTA
         process.data.history = True
         self.raised.add(Alarm(process.member, NOSPACE))
 
     def differ(self, data: DataDir) -> None:
-        """A member's data differs from the others', and the leader's comparison finds that out."""
+        """Make a member's data diverge from that of the others, and raise CORRUPT."""
         data.differs = True
         self.raised.add(Alarm(data.member, CORRUPT))
 
     def disarm(self, alarm: Alarm, members: list[Process]) -> None:
-        """Clear one. What is still so raises it again at once."""
+        """Disarm an alarm. It is raised again at once if its cause persists."""
         self.raised.discard(alarm)
         for process in members:
             if alarm.name == NOSPACE and process.data.size >= QUOTA:
@@ -49,19 +49,19 @@ class Alarms:
 
 
 def compact(members: list[Process]) -> None:
-    """History goes from all databases; their files stay as large as they are."""
+    """Discard the history of all members. The database files do not shrink."""
     for process in members:
         process.data.history = False
 
 
 def defragment(process: Process) -> None:
-    """The file becomes as large as what is in it."""
+    """Shrink the database file to the size in use."""
     if not process.data.history:
         process.data.size = IN_USE
 
 
 def hash_of(process: Process, leads: Process | None) -> tuple[int, int]:
-    """HashKV: the same for all members whose data is the same."""
+    """Maintenance.HashKV: members with the same data return the same hash."""
     if leads is None:
         raise EtcdError(f"{process.pod}: etcdserver: no leader")
     return 0xBAD if process.data.differs else 0x600D, 0

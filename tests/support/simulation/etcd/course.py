@@ -1,4 +1,4 @@
-"""What an etcd cluster is to be like in the end, and the course on which it gets there."""
+"""The etcd scenario and the state that the cluster must converge to."""
 
 from __future__ import annotations
 
@@ -15,41 +15,41 @@ from tests.support.simulation.volumes import too_small
 
 
 def unwanted(world: EtcdWorld) -> str:
-    """What differs from what was asked for."""
+    """Return how the cluster differs from its spec, or an empty string."""
     leader = world.judge.leader()
     if leader is None:
         return "" if world.judge.destroyed and _reported_as_lost(world) else "there is no leader"
     if world.etcd.alarms.raised:
-        return f"raised are {world.etcd.alarms.listed()}"
+        return f"the active alarms are {world.etcd.alarms.listed()}"
     size = world.spec["size"]
     config = leader.data.config
     names = {f"{NAME}-{i}" for i in range(size)}
     if {p.pod for p in config.values()} != names or any(p.learner or not p.started for p in config.values()):
         return f"the members are {sorted((p.pod, p.learner, p.started) for p in config.values())}"
     if len(world.judge.alive(leader)) != size:
-        return "not all members run"
+        return "some members are not running"
     if any(len(p.data.log) != len(leader.data.log) for p in world.etcd.ensemble):
-        return "not all members have all that was written"
+        return "some members are behind the leader"
     pods = world.api.of(POD)
     if set(pods) != names or not all(p.ready for p in pods.values()):
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
     if wrong := (not world.ephemeral and _unwanted_volumes(world, names)) or _stale_status(world):
         return wrong
     if world.ephemeral and size == 1:
-        return ""  # its only copy is never restarted
+        return ""  # the only copy of the data would not survive a restart
     version = _version(world)
     if any(p.version != version for p in world.etcd.ensemble):
         return f"the versions are {sorted(str(p.version) for p in world.etcd.ensemble)} instead of {version}"
     agreed = leader.data.agreed
     if agreed.downgrade_to is not None or agreed.line != version.line:
-        return f"the members speak {agreed}"
+        return f"the cluster version is {agreed}"
     if {p.revision for p in pods.values()} != {world.kubernetes.revision(NAME)}:
-        return "not all pods are of the present template"
+        return "some pods have an outdated revision"
     return ""
 
 
 def _stale_status(world):
-    """How the stored status differs from a cluster whose members are all well."""
+    """Return how the stored status differs from that of a healthy cluster."""
     status, conditions = world.api.get(world.trade.kind.resource, NAME).status, world.conditions
     reported = {
         "readyMembers": status.get("readyMembers"),
@@ -65,19 +65,19 @@ def _stale_status(world):
         "down": False,
         "lost": False,
     }
-    return "" if reported == actual else f"the status says {reported}"
+    return "" if reported == actual else f"the status reports {reported}"
 
 
 def _unwanted_volumes(world: EtcdWorld, names: set[str]) -> str:
     if {c.removeprefix("data-") for c in world.api.of(PVC)} != names:
-        return f"the claims are {sorted(world.api.of(PVC))}"
+        return f"the PVCs are {sorted(world.api.of(PVC))}"
     if any(claim.metadata.deletion_timestamp for claim in world.api.of(PVC).values()):
-        return "a claim is being deleted"
+        return "a PVC is terminating"
     return too_small(world.api, NAME, world.storage)
 
 
 def _reported_as_lost(world: EtcdWorld) -> bool:
-    """Nothing may be done unasked about a lost majority, and the status says so."""
+    """Whether the status reports a lost majority that the spec does not allow the operator to rebuild."""
     voting = {p.id for p in voters(world.judge.config())}
     left = [v.data for v in world.kubernetes.volumes.values() if v.data and v.data.member in voting]
     if world.spec.get("recovery") and any(is_sound(data) for data in left):
@@ -86,7 +86,7 @@ def _reported_as_lost(world: EtcdWorld) -> bool:
 
 
 def _version(world: EtcdWorld) -> Version:
-    """The version that is asked for, or where that is refused, the present one."""
+    """Return the version in the spec, or the current version if the upgrade is refused."""
     if not any(c["reason"] == "UpgradeRefused" and c["status"] == "True" for c in world.conditions.values()):
         return world.version
     present = parse_version(world.api.get(STATEFUL_SET, NAME).metadata.annotations[VERSION_ANNOTATION])

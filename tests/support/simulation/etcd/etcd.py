@@ -1,4 +1,4 @@
-"""etcd: how a member starts, what it asks of the others before, and what its API does and refuses."""
+"""The simulated etcd server: member startup, the checks before a member joins, and the API."""
 
 from __future__ import annotations
 
@@ -27,33 +27,33 @@ from tests.support.simulation.etcd.raft import (
 )
 from tests.support.simulation.trace import Trace
 
-ENTRIES = 700  # raft entries that one write of this world stands for
-HEALTH_INTERVAL = 5.0  # seconds for which members must have been connected before etcd changes its list
-READY = 0.9  # of the leader's log; etcd promotes no learner that has less
+ENTRIES = 700  # raft entries that one simulated write represents
+HEALTH_INTERVAL = 5.0  # seconds that members must be connected before etcd accepts a membership change
+READY = 0.9  # the fraction of the leader's log that a learner needs for promotion
 
 
 @dataclass(eq=False)
 class Etcd:
-    """All members that run, by pod."""
+    """The running members of one cluster."""
 
     rng: random.Random
     story: Trace
     ensemble: Ensemble
     now: Callable[[], float]
     joins: Callable[[DataDir, Config], None]
-    """Told of each member that starts without data, with the list that it joins by (empty: it forms a cluster)."""
+    """Called when a member starts without data, with the member list that it joins (empty if it bootstraps)."""
     crashed: Callable[[Process], None]
     writes: int = 0
     alarms: Alarms = field(default_factory=Alarms)
     acknowledged: list[int] = field(default_factory=list)
     _ids: itertools.count[int] = field(default_factory=lambda: itertools.count(0xA1))
 
-    # Starting.
+    # Startup.
 
     def start(
         self, pod: str, uid: str, url: str, data: DataDir | None, env: Mapping[str, str], version: Version
     ) -> str | Process:
-        """Start a member. Its last words where it ends at once."""
+        """Start a member. Return its termination message if it exits at once."""
         listed = dict(p.partition("=")[::2] for p in env.get(INITIAL_CLUSTER, "").split(",") if "=" in p)
         if data is None and pod not in listed:  # VerifyJoinExisting runs before any peer is asked
             return "couldn't find local name in the initial cluster configuration"
@@ -98,7 +98,7 @@ class Etcd:
         return data
 
     def _remote(self, urls: set[str], mine: str) -> Process | None:
-        """A member that tells of the others; it need not have a quorum for that."""
+        """Return a peer that can serve the member list, which needs no quorum."""
         found = [
             p for p in self.ensemble
             if any(q.url in urls and q.url != mine and q.pod == p.pod for q in p.data.config.values())
@@ -117,7 +117,7 @@ class Etcd:
         )  # fmt: skip
 
     def stop(self, uid: str) -> None:
-        """End the member in a pod (UID)."""
+        """Stop the member in the pod with this UID."""
         for pod, process in list(self.ensemble.by_pod.items()):
             if process.uid == uid:
                 del self.ensemble.by_pod[pod]
@@ -125,7 +125,7 @@ class Etcd:
     # Running.
 
     def round(self) -> None:
-        """Elections, copying, and members that make themselves known or end."""
+        """Run elections and replication, let new members publish themselves, and stop removed members."""
         self.ensemble.round()
         see_to(self.ensemble)
         for process in self.ensemble:
@@ -139,7 +139,7 @@ class Etcd:
                 self.crashed(process)
 
     def _publish(self, process: Process, me: Peer) -> None:
-        """A member that has just been taken out may not know it yet; then nothing comes of it.
+        """Mark a member as started. This has no effect if the member was just removed and does not know it yet.
 
         Source: etcd, RaftCluster.UpdateAttributes: "skipped attributes update of removed member".
         """
@@ -149,7 +149,7 @@ class Etcd:
             self.ensemble.propose(leader, Entry(leader.data.term, config={**config, me.id: replace(me, started=True)}))
 
     def write(self) -> None:
-        """A client writes through any member. What is committed is acknowledged."""
+        """Perform a client write, which is acknowledged if it is committed."""
         leaders = [p for p in self.ensemble if p.leads]
         if leaders and not self.alarms.stop_writes:
             leader = self.rng.choice(leaders)
@@ -158,7 +158,7 @@ class Etcd:
                 self.acknowledged.append(self.writes)
 
     def go_on(self, leader: Process, entries: int) -> None:
-        """Entries that change nothing."""
+        """Append entries that change no data."""
         for _ in range(-(-entries // ENTRIES)):
             self.ensemble.propose(leader, Entry(leader.data.term))
 
@@ -191,11 +191,11 @@ class Etcd:
         return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in config.values())
 
     def local_members(self, process: Process) -> tuple[MemberListEntry, ...]:
-        """Cluster.MemberList, as this member has it."""
+        """Cluster.MemberList, served from this member's local state."""
         return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in process.data.config.values())
 
     def leader(self, process: Process) -> Process:
-        """Who decides for a member. Raises Unanswered where nobody does."""
+        """Return a member's leader. Raises EtcdError if it has none with a quorum."""
         found = self.ensemble.leader_of(process)
         if found is None:
             raise EtcdError(f"{process.pod}: etcdserver: no leader")
@@ -227,7 +227,7 @@ class Etcd:
         self._change(leader, {**config, member: replace(learner, learner=False)})
 
     def remove(self, process: Process, member: int) -> None:
-        """Cluster.MemberRemove, with what etcd itself refuses."""
+        """Cluster.MemberRemove, including etcd's own safety checks."""
         leader = self.leader(process)
         config = leader.data.config
         if member not in config:
@@ -268,11 +268,11 @@ class Etcd:
 
 
 _FOUNDING: dict[tuple[int, tuple[str, ...]], Entry] = {}
-"""The first entry is the same in all members of the first start, since each makes it from the same list."""
+"""The first log entry, which all initial members share because they derive it from the same member list."""
 
 
 def founding_id(url: str) -> int:
-    """The ID that a member of the first start gives itself: each knows it of all, from the list alone."""
+    """Return the ID of an initial member, which every member can compute from the peer URL."""
     return zlib.crc32(url.encode())
 
 

@@ -1,4 +1,4 @@
-"""What befalls etcd, and what people ask of it. Each takes the world and does one thing, or nothing."""
+"""Faults and user actions for etcd. Each takes the world and may do nothing."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ Fault = Callable[[EtcdWorld], None]
 
 
 def crash_member(world: EtcdWorld) -> None:
-    """A member ends, and its container is started again."""
+    """Crash a member. The kubelet restarts its container."""
     process = _some_member(world)
     if process is not None:
         world.story.say("!! {} crashes", process.pod)
@@ -46,7 +46,7 @@ def crash_member(world: EtcdWorld) -> None:
 
 
 def lose_majority(world: EtcdWorld) -> None:
-    """Once, in some worlds: the volumes of a majority are lost for good."""
+    """Destroy the volumes of a majority. This happens at most once, and only for some seeds."""
     peers = voters(world.judge.config())
     if (
         world.etcd.alarms.raised
@@ -66,7 +66,7 @@ def lose_majority(world: EtcdWorld) -> None:
 
 
 def part_network(world: EtcdWorld) -> None:
-    """A machine is cut off from the other machines, from the operator, or from both."""
+    """Partition a node from the other nodes, from the operator, or from both."""
     node = some_node(world)
     if node is not None:
         node.isolated = world.rng.random() < 0.7
@@ -76,31 +76,31 @@ def part_network(world: EtcdWorld) -> None:
 
 
 def heal_network(world: EtcdWorld) -> None:
-    """All machines reach each other again."""
+    """End all network partitions."""
     for node in world.kubernetes.nodes.values():
         if node.isolated or node.unseen:
             node.isolated = node.unseen = False
             _reconnect(world, node)
-            world.story.say("   {} is reached again", node.name)
+            world.story.say("   {} is reachable again", node.name)
 
 
 def slow_member(world: EtcdWorld) -> None:
-    """A member takes in the log slowly, or no longer does."""
+    """Start or stop slowing down replication to a member."""
     process = _some_member(world)
     if process is not None:
         process.slow = not process.slow
-        world.story.say("!! {} is {}", process.pod, "slow" if process.slow else "quick again")
+        world.story.say("!! {} is {}", process.pod, "slow" if process.slow else "fast again")
 
 
 def write_burst(world: EtcdWorld) -> None:
-    """Clients write much at once."""
+    """Perform several client writes at once."""
     if world.formed:
         for _ in range(world.rng.randint(2, 8)):
             world.etcd.write()
 
 
 def fill_space(world: EtcdWorld) -> None:
-    """History fills a member's database up to the quota."""
+    """Fill a member's database with history up to the quota."""
     leader = world.judge.leader()
     if leader is not None and world.formed:
         process = world.rng.choice(list(world.judge.alive(leader).values()))
@@ -109,7 +109,7 @@ def fill_space(world: EtcdWorld) -> None:
 
 
 def spoil_data(world: EtcdWorld) -> None:
-    """The data of a member cannot be read, or differs from what the others have."""
+    """Make a member's data unreadable, or make it diverge from that of the others."""
     process = _some_member(world)
     leader = world.judge.leader()
     if process is None or leader is None or process.member not in world.judge.alive(leader) or world.judge.destroyed:
@@ -118,24 +118,24 @@ def spoil_data(world: EtcdWorld) -> None:
     if not world.may_lose(run.volume):
         return
     if world.rng.random() < 0.5 and len(leader.data.config) > 2:
-        world.story.say("!! the data of {} differs", process.pod)
+        world.story.say("!! the data of {} diverges", process.pod)
         world.etcd.alarms.differ(process.data)
     else:
-        world.story.say("!! the data of {} is broken", process.pod)
+        world.story.say("!! the data of {} is unreadable", process.pod)
         process.data.broken = "panic: walpb: crc mismatch"
         world.etcd.stop(process.uid)
         world.kubernetes.crashed(world.api.get(POD, process.pod), process.data.broken)
 
 
 def resize(world: EtcdWorld) -> None:
-    """A person asks for another size."""
+    """Change the number of members."""
     size = world.rng.choice((1, 3, 3, 5))
     world.story.say("** spec.size: {}", size)
     world.wish(size=size)
 
 
 def ask_for_room(world: EtcdWorld) -> None:
-    """A person asks for larger volumes."""
+    """Request larger volumes."""
     if not world.ephemeral:
         size = f"{int(world.storage.removesuffix('Gi')) + 8}Gi"
         world.story.say("** spec.storage.size: {}", size)
@@ -143,22 +143,22 @@ def ask_for_room(world: EtcdWorld) -> None:
 
 
 def edit_template(world: EtcdWorld) -> None:
-    """A person changes the pods."""
+    """Edit the pod template."""
     world.story.say("** the pod template is edited")
     world.wish(podTemplate={"metadata": {"annotations": {"edit": str(world.edits)}}})
 
 
 def change_version(world: EtcdWorld) -> None:
-    """A person asks for another version, be it one that cannot be had."""
+    """Change the version, possibly to one that the operator refuses."""
     if world.edits > 1 and world.api.get(STATEFUL_SET, NAME) is None and not world.formed:
-        return  # both places where the present version stands were deleted (docs/etcd.md)
+        return  # both records of the running version were deleted (docs/etcd/failure-modes.md)
     version = world.rng.choice(VERSIONS)
     world.story.say("** spec.version: {}", version)
     world.wish(version=version)
 
 
 def break_image(world: EtcdWorld) -> None:
-    """The registry does not give an image out, or gives it out again."""
+    """Start or stop failing the pulls of an image."""
     image = f"{DEFAULT_REPOSITORY}:v{world.rng.choice((world.spec['version'], *VERSIONS))}"
     broken = world.kubernetes.images
     world.story.say("!! {} {}", image, "can be pulled again" if image in broken else "cannot be pulled")
@@ -166,26 +166,26 @@ def break_image(world: EtcdWorld) -> None:
 
 
 def meddle(world: EtcdWorld) -> None:
-    """A person deletes an object of the operator's."""
+    """Delete an object that the operator manages."""
     resource = world.rng.choice((CONFIG_MAP, SERVICE, DISRUPTION_BUDGET))
     names = sorted(world.api.of(resource))
     if names and world.formed and not world.judge.destroyed and world.api.get(STATEFUL_SET, NAME) is not None:
         name = world.rng.choice(names)
-        world.story.say("!! a person deletes {} {}", resource.kind, name)
+        world.story.say("!! the user deletes {} {}", resource.kind, name)
         world.api.remove(resource, name)
 
 
 def orphan_set(world: EtcdWorld) -> None:
-    """A person deletes the StatefulSet, and leaves its pods."""
+    """Delete the StatefulSet and orphan its pods."""
     if world.formed and world.api.get(STATEFUL_SET, NAME) is not None:
-        world.story.say("!! a person deletes the StatefulSet, and leaves its pods")
+        world.story.say("!! the user deletes the StatefulSet and orphans its pods")
         world.api.remove(STATEFUL_SET, NAME)
 
 
 def clear_out(world: EtcdWorld) -> None:
-    """A person deletes all that is labelled, but the volumes."""
+    """Delete the StatefulSet, its pods, the ConfigMaps and the Services, but not the PVCs."""
     if world.formed and not world.ephemeral and _can_lose_record(world):
-        world.story.say("!! a person deletes everything but the volumes")
+        world.story.say("!! the user deletes everything except the PVCs")
         for resource in (STATEFUL_SET, CONFIG_MAP, SERVICE):
             for name in list(world.api.of(resource)):
                 world.api.remove(resource, name)
@@ -211,19 +211,19 @@ FAULTS: dict[Fault, int] = {
     resize: 6, ask_for_room: 3, edit_template: 4, change_version: 4, pause: 1,
     invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, delete_crd: 1, back_up_and_restore: 2,
 }  # fmt: skip
-"""What happens, and how often."""
+"""The faults with their weights."""
 SUDDEN = (kill_pod, crash_member, lose_volume, node_down, part_network, write_burst)
-"""What may happen between two steps of one look."""
+"""The faults that may occur between two steps of a reconcile."""
 
 
 def mend(world: EtcdWorld) -> None:
-    """All members reach each other, and are quick."""
+    """Reconnect all members and restore their replication speed."""
     for process in world.etcd.ensemble:
         process.since, process.slow = world.api.now, False
 
 
 def rescue_claims(world):
-    """The user follows the AtRisk condition: with the volumes retained, the pods can let go of their PVCs."""
+    """Follow the AtRisk condition: the volumes are retained, so delete the pods to release their PVCs."""
     at_risk = world.conditions.get("AtRisk", {})
     for name, claim in world.api.of(PVC).items():
         pod = world.api.get(POD, name.removeprefix("data-"))
@@ -232,7 +232,7 @@ def rescue_claims(world):
 
 
 def _can_lose_record(world):
-    """Afterwards only the manifest tells the version, and only the PVCs tell how many pods there were."""
+    """Whether the spec and the PVCs alone are enough to recover the version and the number of members."""
     return not world.judge.destroyed and world.made_as_asked() and not world.kubernetes.retained
 
 

@@ -1,4 +1,4 @@
-"""What must never happen, judged by the truth of the world, at the moment at which the operator asks for it."""
+"""The etcd invariants, checked against the actual state at the moment of each write by the operator."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from tests.support.simulation.volumes import is_expanding
 
 
 class Judge(invariants.InvariantChecker):
-    """Knows all of the world, and raises Broken."""
+    """Checks the etcd invariants with full knowledge of the world."""
 
     def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, story: Trace) -> None:
         self._api = api
@@ -33,25 +33,25 @@ class Judge(invariants.InvariantChecker):
         self._ephemeral = ephemeral
         self._story = story
         self.destroyed = False
-        """A fault has destroyed a majority: from then on writes may be missing."""
+        """Whether a fault has destroyed a majority, which excuses missing writes."""
         self.ever_destroyed = False
         self.interrupted = 0
-        """The member that the operator interrupted last and that was not seen to be back."""
+        """The member that the operator disrupted last, until it is back."""
         self.noticed: set[int] = set()
-        """Members that the operator saw alive in a look that it carried out to its end."""
+        """The members that the operator observed as reachable in a completed reconcile."""
         self._newest: tuple[tuple[int, int], Config] = ((0, 0), {})
         self._cluster = 0
         self._had_data: set[int] = set()
 
-    # The truth.
+    # The actual state.
 
     def leader(self) -> Process | None:
-        """The leader that can decide."""
+        """Return the leader that has a quorum, if any."""
         leaders = [p for p in self._etcd.ensemble if p.leads and self._etcd.ensemble.decides(p)]
         return max(leaders, key=lambda p: p.data.term, default=None)
 
     def config(self) -> Config:
-        """The newest member list that was ever committed, also where all that knew it are lost."""
+        """Return the newest committed member list, even if every member that stored it is lost."""
         for volume in self._kubernetes.volumes.values():
             if volume.data is not None and volume.data.commit:
                 at = (volume.data.log[volume.data.commit - 1].term, volume.data.commit)
@@ -59,30 +59,30 @@ class Judge(invariants.InvariantChecker):
         return self._newest[1]
 
     def alive(self, leader: Process) -> dict[int, Process]:
-        """The members that the leader reaches."""
+        """Return the members that the leader can reach."""
         reach = self._etcd.ensemble.reach
         return {p.id: q for p in leader.data.config.values() if (q := reach(leader, p)) is not None}
 
     def record(self) -> ClusterRecord:
-        """What the operator wrote down."""
+        """Return the operator's stored record of the cluster."""
         found = self._api.get(CONFIG_MAP, f"{NAME}-members")
         return (
             ClusterRecord(()) if found is None else decode_record(msgspec.json.decode(found.data, type=dict[str, str]))
         )
 
     def known(self, claims: Iterable[PersistentVolumeClaim]) -> bool:
-        """The operator has written down that these claims hold members' data."""
+        """Whether the operator has recorded that these PVCs hold member data."""
         held = {h.volume for h in self.record().volumes.values() if h.id}
         return all(c.metadata.uid in held for c in claims)
 
     def unnoticed(self, volume: str) -> bool:
-        """A member of the first start is on it that the operator has not seen alive yet, nor written that down."""
+        """Whether the volume holds an initial member that no completed reconcile has observed yet."""
         data = self._kubernetes.volumes[volume].data
         peer = None if data is None else self.config().get(data.member)
         return peer is not None and peer.id == founding_id(peer.url) and peer.id not in self.noticed
 
     def intact(self, without: str = "") -> bool:
-        """A majority of the voters has its data, and will keep it; without one volume."""
+        """Whether a majority of the voters keeps its data, not counting the volume `without`."""
         going = {without} | {
             o.metadata.uid for kind in (PVC, POD) for o in self._api.of(kind).values() if o.metadata.deletion_timestamp
         }
@@ -98,48 +98,48 @@ class Judge(invariants.InvariantChecker):
                 return False
         return True
 
-    # What etcd does.
+    # Events in etcd.
 
     def joins(self, data: DataDir, config: Config) -> None:
-        """A member starts without data."""
+        """Check a member that starts without data."""
         if not config:
             if self._cluster and (self._cluster != data.cluster or self._etcd.acknowledged):
                 raise InvariantViolation("a second cluster was formed")
             self._cluster = data.cluster
         elif data.member in self._had_data and not config[data.member].learner:
-            raise InvariantViolation(f"voter {data.member:x} came back under its old ID without its data")
+            raise InvariantViolation(f"voter {data.member:x} restarted under its old ID without its data")
         self._had_data.add(data.member)
 
     def starts(self, version: Version) -> None:
-        """A member is started by its pod; only neighbouring minors get on with each other."""
+        """Check that a starting member is at most one minor version away from the running members."""
         for process in self._etcd.ensemble if self.rested else ():
             if abs(process.version.minor - version.minor) > 1:
-                raise InvariantViolation(f"{version} is started beside {process.version} of {process.pod}")
+                raise InvariantViolation(f"{version} is started while {process.pod} runs {process.version}")
 
     def forces(self, data: DataDir) -> None:
-        """A cluster of one is made of a member's data."""
+        """Check that a new cluster is forced only after a majority has lost its data."""
         if not self.destroyed or self.intact():
-            raise InvariantViolation(f"a cluster is made of {data.member:x} alone, although a majority has its data")
+            raise InvariantViolation(f"a new cluster is forced from {data.member:x}, but a majority has its data")
         self.destroyed = False
 
     def elected(self, leader: Process) -> None:
-        """A leader has all that was ever acknowledged."""
-        self._story.say("{} leads in term {}", leader.pod, leader.data.term)
+        """Check a newly elected leader."""
+        self._story.say("{} is elected leader in term {}", leader.pod, leader.data.term)
         self.check_writes(leader)
 
     def check_writes(self, leader: Process) -> None:
-        """Nothing that was acknowledged is missing."""
+        """Check that the leader has every acknowledged write."""
         if self.destroyed:
             return
         has = {e.write for e in leader.data.log}
         lost = [w for w in self._etcd.acknowledged if w not in has]
         if lost:
-            raise InvariantViolation(f"{leader.pod} leads without the acknowledged writes {lost}")
+            raise InvariantViolation(f"leader {leader.pod} lacks the acknowledged writes {lost}")
 
-    # What the operator asks for.
+    # Writes by the operator.
 
     def deletes_pod(self, pod: Pod) -> None:
-        """A pod is deleted by the operator."""
+        """Check that deleting a pod loses neither a voter's data nor the quorum."""
         leader = self.leader()
         run = self._kubernetes.running[pod.metadata.uid]
         volume = self._kubernetes.volumes.get(run.volume)
@@ -148,7 +148,7 @@ class Judge(invariants.InvariantChecker):
             peer = self.config().get(data.member)
             if peer is not None and not peer.learner:
                 raise InvariantViolation(
-                    f"the data of voter {data.member:x} goes with the emptyDir of {pod.metadata.name}"
+                    f"the data of voter {data.member:x} is lost with the emptyDir of {pod.metadata.name}"
                 )
         if data is not None and run.volume == pod.metadata.uid and data.term == 1:
             self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
@@ -164,12 +164,10 @@ class Judge(invariants.InvariantChecker):
         if claim is None or data is None or not claim.metadata.deletion_timestamp:
             return
         if data.member in {peer.id for peer in voters(self.config())} and not self._durable():
-            raise InvariantViolation(
-                f"{pod.metadata.name} is deleted, and its terminating claim holds a copy that is needed"
-            )
+            raise InvariantViolation(f"{pod.metadata.name} is deleted, but the data on its terminating PVC is needed")
 
     def _durable(self):
-        """A majority of the voters has its data on claims that stay."""
+        """Whether a majority of the voters has its data on PVCs that are not terminating."""
         staying = [c.metadata.uid for c in self._api.of(PVC).values() if not c.metadata.deletion_timestamp]
         kept = {data.member for uid in staying if (data := self._kubernetes.volumes[uid].data) is not None}
         peers = voters(self.config())
@@ -179,49 +177,49 @@ class Judge(invariants.InvariantChecker):
         peers = voters(leader.data.config)
         others = sum(p.id in alive for p in peers if p.id != member)
         if len(peers) > 2 and others < majority(len(peers)):
-            raise InvariantViolation(f"the restart of {pod} costs the quorum")
+            raise InvariantViolation(f"restarting {pod} loses the quorum")
         self._leads(leader, alive, member, pod)
         steady = alive[member].since < self._api.now - HEALTH_INTERVAL
         if steady and self.interrupted not in (0, member) and self.interrupted in leader.data.config:
-            raise InvariantViolation(f"{pod} is interrupted while {self.interrupted:x} is not back")
+            raise InvariantViolation(f"{pod} is disrupted before {self.interrupted:x} is back")
         self.interrupted = member
 
     def _leads(self, leader: Process, alive: Mapping[int, Process], member: int, pod: str) -> None:
         others = [p for p in voters(leader.data.config) if p.id in alive and p.id != member]
         if leader.member == member and others and leader.version >= MOVE_LEADER_SINCE:
-            raise InvariantViolation(f"{pod} leads, and did not hand over before it went")
+            raise InvariantViolation(f"{pod} is disrupted without transferring its leadership first")
 
     def sees(self) -> None:
-        """Time passes: an interrupted member may be back."""
+        """Notice that the disrupted member is back."""
         leader = self.leader() if self.interrupted else None
         if leader is not None and self.interrupted in self.alive(leader):
             self.interrupted = 0
 
     def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
-        """A claim is deleted by the operator."""
+        """Check that a deleted PVC holds no data of a listed member."""
         volume = self._kubernetes.volumes.get(claim.metadata.uid)
         if volume is not None and volume.data is not None and volume.data.member in self.config():
             raise InvariantViolation(
-                f"{claim.metadata.name} holds the data of member {volume.data.member:x}, and is deleted"
+                f"{claim.metadata.name} is deleted, but holds the data of member {volume.data.member:x}"
             )
 
     def grows(self, name: str, size: str) -> None:
-        """A claim asks for more."""
+        """Check that only one PVC expands at a time."""
         growing = [
             c.metadata.name
             for c in self._api.of(PVC).values()
             if c.metadata.name != name and is_expanding(c) and c.metadata.deletion_timestamp is None
         ]
         if growing:
-            raise InvariantViolation(f"{name} is to grow while {growing} has yet to show that it can")
+            raise InvariantViolation(f"{name} is expanded before {growing} has finished expanding")
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
-        """Another object is deleted by the operator."""
+        """Check that deleting the StatefulSet orphans its pods."""
         if resource == STATEFUL_SET and propagation != "Orphan":
             raise InvariantViolation("the StatefulSet is deleted together with its pods")
 
     def removes(self, member: int) -> None:
-        """A member is taken out of the list."""
+        """Check that removing a member keeps the quorum."""
         leader = self.leader()
         if leader is None or member not in leader.data.config or leader.data.config[member].learner:
             return
@@ -229,21 +227,21 @@ class Judge(invariants.InvariantChecker):
         rest = [p for p in voters(leader.data.config) if p.id != member]
         pod = leader.data.config[member].pod
         if sum(p.id in alive for p in rest) < majority(len(rest)):
-            raise InvariantViolation(f"the removal of {pod} costs the quorum")
+            raise InvariantViolation(f"removing {pod} loses the quorum")
         self._leads(leader, alive, member, pod)
 
     def defragments(self, process: Process) -> None:
-        """A member serves nobody for a while."""
+        """Check a defragmentation, which makes the member unavailable for a while."""
         leader = self.leader()
         if leader is None or self._etcd.alarms.stop_writes or process.member not in leader.data.config:
-            return  # nobody is served anyway
+            return  # the cluster is unavailable anyway
         alive, peers = self.alive(leader), voters(leader.data.config)
         if len(peers) > 2 and sum(p.id in alive for p in peers if p.id != process.member) < majority(len(peers)):
-            raise InvariantViolation(f"defragmenting {process.pod} costs the quorum")
+            raise InvariantViolation(f"defragmenting {process.pod} loses the quorum")
         self._leads(leader, alive, process.member, process.pod)
 
     def adds(self, url: str) -> None:
-        """A member is added."""
+        """Check that a new member's volume holds no data of an earlier member."""
         pod = url.partition("://")[2].partition(".")[0]
         claim = self._api.get(PVC, f"data-{pod}")
         running = self._api.get(POD, pod)
@@ -251,10 +249,10 @@ class Judge(invariants.InvariantChecker):
         volume = self._kubernetes.volumes.get(holder.metadata.uid) if holder is not None else None
         held = self.record().volumes.get(pod)
         if volume is not None and volume.data is not None and held is not None and held.volume == holder.metadata.uid:
-            raise InvariantViolation(f"{pod} is added, and its volume holds the data of {volume.data.member:x}")
+            raise InvariantViolation(f"{pod} is added, but its volume holds the data of {volume.data.member:x}")
 
     def promotes(self, member: int) -> None:
-        """A learner gets its vote."""
+        """Check that a promoted learner has caught up."""
         leader = self.leader()
         if leader is None or member not in leader.data.config:
             return
@@ -262,46 +260,46 @@ class Judge(invariants.InvariantChecker):
         lag = len(leader.data.log) - has
         if lag * ENTRIES > MAX_LAG_ENTRIES:
             raise InvariantViolation(
-                f"{leader.data.config[member].pod} gets its vote, and lacks {lag * ENTRIES} entries"
+                f"{leader.data.config[member].pod} is promoted while {lag * ENTRIES} entries behind"
             )
 
     def scales(self, replicas: int) -> None:
-        """The StatefulSet is applied: pods from this number on will end."""
+        """Check that a replica count removes no pod of a listed member."""
         if self.destroyed and self.leader() is None:
-            return  # all stop before a cluster is made of what is left
+            return  # a rebuild stops all members first
         for peer in self.config().values():
             if not peer.started:
-                continue  # it has no data yet; its pod comes back with the next look at the member list
+                continue  # it has no data yet, and the next reconcile that lists the members restores its pod
             if number(peer.pod) >= replicas and self._api.get(POD, peer.pod) is not None:
-                raise InvariantViolation(f"{peer.pod} is scaled away, and is still in the member list")
+                raise InvariantViolation(f"{peer.pod} is scaled away while it is still in the member list")
 
     def applies(self, manifest: Mapping[str, Any]) -> None:
-        """An object is applied by the operator."""
+        """Check the replica count of an applied StatefulSet."""
         if manifest["kind"] == "StatefulSet":
             self.scales(manifest["spec"]["replicas"])
 
     def reports(self, plan):
-        """The status claims neither more health nor more loss than there is."""
+        """Check that the status overstates neither health nor data loss."""
         conditions = {c.type: (c.status, c.reason) for c in plan.conditions}
         running = {process.member for process in self._etcd.ensemble}
         if plan.status.get("readyMembers", 0) > len(running):
             raise InvariantViolation(
-                f"{plan.status['readyMembers']} members are reported as ready, and {len(running)} run"
+                f"{plan.status['readyMembers']} members are reported as ready, but {len(running)} are running"
             )
         if conditions.get("Available", ("",))[0] == "True" and self.leader() is None:
-            raise InvariantViolation("the cluster is reported as available, and has no leader")
+            raise InvariantViolation("the cluster is reported as available, but has no leader")
         down = [peer.pod for peer in voters(self.config()) if peer.id not in running]
         if conditions.get("Degraded") == ("False", "Healthy") and down:
-            raise InvariantViolation(f"the cluster is reported as healthy, and {down} is down")
+            raise InvariantViolation(f"the cluster is reported as healthy, but {down} is down")
         if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
-            raise InvariantViolation("data is reported as lost, and a majority has always had it")
+            raise InvariantViolation("data is reported as lost, but a majority has always had it")
 
     def looked(self, plan: Plan) -> None:
-        """The operator has carried out a whole look, and told which members it saw."""
+        """Record which members a completed reconcile observed."""
         if plan.status.get("phase") != "Paused":
             self.noticed.update(int(m["id"], 16) for m in plan.status.get("members", ()) if m["role"] != "Unreachable")
 
 
 def is_sound(data: DataDir) -> bool:
-    """It can be read, and is what the others have."""
+    """Whether the data is readable and matches that of the other members."""
     return not data.differs and not data.broken

@@ -1,6 +1,6 @@
-"""The Job controller, and what the one Job does that works on etcd's data: a cluster of one, made of a survivor.
+"""The Job controller and the Job that rebuilds a single-member cluster from a surviving volume.
 
-Another takes the copy of that data away, which nothing here rests on.
+The cleanup Job only deletes a copy of that data, so here it completes without any effect.
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ from tests.support.simulation.trace import Trace
 
 
 class Jobs:
-    """Runs them, one after the other, when their volume is free."""
+    """Runs Jobs one at a time, each once its volume is free."""
 
     def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, story: Trace) -> None:
         self._api = api
@@ -29,7 +29,7 @@ class Jobs:
         self._story = story
 
     def run(self) -> None:
-        """What is to be run and can be."""
+        """Run the pending Jobs that can start."""
         for job in list(self._api.of(JOB).values()):
             part = job.metadata.labels.get(RESTORE_PART_LABEL)
             if job.end is None and part == "tidy":
@@ -41,7 +41,7 @@ class Jobs:
             pod = _claim_of(job).removeprefix("data-")
             volume = None if claim is None else self._kubernetes.volumes[claim.metadata.uid]
             if self._api.get(POD, pod) is not None:
-                continue  # a volume can be used by one pod at a time
+                continue  # only one pod at a time can mount the volume
             if volume is not None and volume.data is not None:
                 self._force_new_cluster(pod, volume.data)
                 status = JobStatus(conditions=(JobCondition("Complete", "True"),))
@@ -50,9 +50,9 @@ class Jobs:
             self._api.put_status(JOB, msgspec.structs.replace(job, status=status))
 
     def _force_new_cluster(self, pod: str, data: DataDir) -> None:
-        """etcd --force-new-cluster: what was not known to be committed goes, and so do all other members."""
+        """Imitate `etcd --force-new-cluster`, which drops uncommitted entries and all other members."""
         self._judge.forces(data)
-        self._story.say("{} becomes a cluster of one", pod)
+        self._story.say("{} becomes a single-member cluster", pod)
         del data.log[data.commit :]
         config = {data.member: data.config[data.member]}
         data.term += 1

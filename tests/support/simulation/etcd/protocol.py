@@ -1,4 +1,4 @@
-"""The minor that members speak with each other: how it rises, how a downgrade lowers it, and who may start."""
+"""The cluster version: how upgrades raise it, how a downgrade lowers it, and which etcd versions can start."""
 
 from __future__ import annotations
 
@@ -10,10 +10,10 @@ STORAGE_HAS_FORMS = (3, 6)
 
 
 def refuses_to_start(data: DataDir | None, remote: Agreed | None, version: Version) -> str:
-    """Why etcd of this version would not start on this data, or beside these members; empty where it would.
+    """Return why this version cannot start on this data or join these members, or an empty string.
 
-    Words and order as of 3.5.35 on data of 3.6 and of 3.6.16 on data of 3.7: 3.5 knows of no forms, and ends at the
-    first entry of its log that raises the minor above its own.
+    The messages and their order follow 3.5.35 on data from 3.6, and 3.6.16 on data from 3.7. etcd 3.5 has no storage
+    version, and exits at the first log entry that raises the cluster version above its own.
     """
     if data is not None and data.storage is not None and STORAGE_HAS_FORMS <= version.line < data.storage:
         return f'{{"msg":"discovery failed","error":"version \\"{_written(data.storage)}.0\\" is not supported"}}'
@@ -25,7 +25,7 @@ def refuses_to_start(data: DataDir | None, remote: Agreed | None, version: Versi
     if data is None and agreed is not None and agreed.downgrade_to is not None:
         return "server version is not allowed to join when downgrade is enabled"
     if data is not None and data.storage is not None and version.line < data.storage:
-        return "the data has the form of a newer version"
+        return "the storage version is newer than the server version"
     return ""
 
 
@@ -37,7 +37,7 @@ def _written(line: Line) -> str:
 
 
 def see_to(ensemble: Ensemble) -> None:
-    """What the leader and each member do every few seconds."""
+    """Run the periodic updates of the cluster version and of each member's storage version."""
     for process in ensemble:
         if process.leads and ensemble.decides(process):
             _lead(ensemble, process)
@@ -48,7 +48,7 @@ def see_to(ensemble: Ensemble) -> None:
 
 
 def _lead(ensemble: Ensemble, leader: Process) -> None:
-    """Move the members to the highest minor that all know, or to the one a downgrade leads to; close a downgrade."""
+    """Raise the cluster version to the lowest member version, or advance a downgrade."""
     members = [ensemble.reach(leader, p) for p in leader.data.config.values()]
     if any(m is None for m in members):
         return
@@ -64,7 +64,7 @@ def _lead(ensemble: Ensemble, leader: Process) -> None:
 
 
 def probe_cluster_version(agreed: Agreed, line: Line) -> tuple[bool, bool]:
-    """What a downgrade to the minor below would be answered."""
+    """Return whether the cluster has this version, and if so whether a downgrade is in progress."""
     return (True, agreed.downgrade_to is not None) if agreed.line == line else (False, False)
 
 

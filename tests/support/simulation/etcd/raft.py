@@ -1,7 +1,7 @@
-"""Raft, as far as it can hurt: logs, terms and votes, elections, and what a member does that has forgotten them.
+"""The parts of Raft that an operator can break: logs, terms, votes, elections, and members that lost their state.
 
-One round stands for the second or two in which etcd finds a leader and copies what it has. Within a round everything
-happens at once; between rounds members come and go, links break, and some are slow.
+One round represents the second or two in which etcd elects a leader and replicates its log. A round is atomic. Between
+rounds, members start and stop, links break, and some members become slow.
 """
 
 from __future__ import annotations
@@ -16,17 +16,17 @@ from etcd_operator.api.versions import Version
 
 @dataclass(frozen=True, slots=True)
 class Peer:
-    """A member in the member list."""
+    """An entry of the member list."""
 
     id: int
     url: str
     learner: bool = False
     started: bool = False
-    """It has made its clients' URLs known."""
+    """Whether the member has published its client URLs."""
 
     @property
     def pod(self) -> str:
-        """The pod that its URL leads to."""
+        """The name of the pod in the peer URL."""
         return _pod_of(self.url)
 
 
@@ -36,7 +36,7 @@ def _pod_of(url: str) -> str:
 
 
 Config = Mapping[int, Peer]
-"""A member list. Never changed in place."""
+"""A member list, never modified in place."""
 
 
 Line = tuple[int, int]
@@ -44,7 +44,7 @@ Line = tuple[int, int]
 
 @dataclass(frozen=True, slots=True)
 class Agreed:
-    """What all members hold to: the minor that they speak, and where a downgrade leads."""
+    """The replicated cluster version and the target of a downgrade, if any."""
 
     line: Line | None = None
     downgrade_to: Line | None = None
@@ -52,7 +52,7 @@ class Agreed:
 
 @dataclass(frozen=True, slots=True, eq=False)
 class Entry:
-    """One entry of the log: a client's write, a new member list or agreement, or (none of it) a new leader's first."""
+    """A log entry: a client write, a member list, a cluster version, or a new leader's empty entry."""
 
     term: int
     write: int = 0
@@ -62,32 +62,32 @@ class Entry:
 
 @dataclass(slots=True, eq=False)
 class DataDir:
-    """What a member keeps on its volume, and must never forget."""
+    """The persistent state on a member's volume."""
 
     cluster: int
     member: int
     log: list[Entry] = field(default_factory=list)
     commit: int = 0
     writes: int = 0
-    """Of clients, among what is committed."""
+    """The number of committed client writes."""
     term: int = 0
     vote: int = 0
     config: Config = field(default_factory=dict)
-    """The member list as of what is committed."""
+    """The committed member list."""
     agreed: Agreed = Agreed()
     storage: Line | None = None
-    """The form that the data has; from 3.6 on."""
+    """The storage version, which exists since etcd 3.6."""
     size: int = 64 << 20
-    """Bytes of the database file."""
+    """The size of the database file in bytes."""
     history: bool = False
-    """It is history that fills it."""
+    """Whether the file is full of history that a compaction would discard."""
     differs: bool = False
-    """It is not what the others have."""
+    """Whether the data diverges from that of the other members."""
     broken: str = ""
-    """Why etcd cannot read it."""
+    """The error that etcd exits with if the data is unreadable."""
 
     def commit_to(self, index: int) -> None:
-        """Take in what is committed; it never goes back."""
+        """Apply the entries up to `index`. The commit index never decreases."""
         for entry in self.log[self.commit : index]:
             if entry.config is not None:
                 self.config = entry.config
@@ -98,16 +98,16 @@ class DataDir:
 
     @property
     def latest(self) -> Config:
-        """The member list as of the last entry, committed or not."""
+        """The newest member list in the log, committed or not."""
         return next((e.config for e in reversed(self.log) if e.config is not None), self.config)
 
     @property
     def changing(self) -> bool:
-        """A change of the member list is not committed yet; raft takes one at a time."""
+        """Whether a membership change is uncommitted. Raft allows only one at a time."""
         return any(e.config is not None for e in self.log[self.commit :])
 
     def as_new_as(self, other: DataDir) -> bool:
-        """Whether its log may lead one that has `other`: raft's rule for a vote."""
+        """Whether this log is at least as up to date as `other`, which Raft requires for a vote."""
         return self._last >= other._last
 
     @property
@@ -117,39 +117,39 @@ class DataDir:
 
 @dataclass(slots=True, eq=False)
 class Process:
-    """A running member: what it knows until it ends."""
+    """A running member and its volatile state."""
 
     pod: str
     uid: str
     data: DataDir
     version: Version
     since: float
-    """When it was connected to the others last."""
+    """The time when it last connected to its peers."""
     leader: int = 0
-    """Who leads, as far as it knows."""
+    """The ID of the leader that it knows of."""
     leads: bool = False
     match: dict[int, int] = field(default_factory=dict)
-    """As a leader: how much of its log each of the others was seen to have."""
+    """The leader's match index for each follower."""
     slow: bool = False
-    """It takes in one entry at a time."""
+    """Whether it replicates only one entry at a time."""
     fresh: bool = False
-    """As slow, until it has caught up for the first time."""
+    """Whether it is slow until it has caught up for the first time."""
     ended: str = ""
-    """Why it ended by itself."""
+    """The termination message, if it exited by itself."""
 
     @property
     def member(self) -> int:
-        """Its ID."""
+        """The member ID."""
         return self.data.member
 
 
 def majority(of: int) -> int:
-    """How many voters decide."""
+    """Return the quorum size for a number of voters."""
     return of // 2 + 1
 
 
 def voters(config: Config) -> list[Peer]:
-    """The members with a vote."""
+    """Return the members that are not learners."""
     return [p for p in config.values() if not p.learner]
 
 
@@ -168,7 +168,7 @@ class Ensemble:
         return iter(list(self.by_pod.values()))
 
     def round(self) -> None:
-        """Members notice who is gone, elect, and copy."""
+        """Detect lost leaders, hold elections and replicate."""
         self.notice()
         self._elect()
         for process in self:
@@ -176,19 +176,19 @@ class Ensemble:
                 self.replicate(process)
 
     def reach(self, one: Process, peer: Peer) -> Process | None:
-        """The process of a member, where `one` gets through to it; whoever else runs in its pod refuses."""
+        """Return a peer's process if `one` can reach it. A different member in the peer's pod does not count."""
         other = self.by_pod.get(peer.pod)
         if other is None or other.data.member != peer.id or other.data.cluster != one.data.cluster:
             return None
         return other if other is one or self._linked(one, other) else None
 
     def decides(self, leader: Process) -> bool:
-        """It reaches a majority, itself included."""
+        """Whether a leader reaches a majority of the voters, including itself."""
         peers = voters(leader.data.config)
         return sum(self.reach(leader, p) is not None for p in peers) >= majority(len(peers))
 
     def leader_of(self, process: Process) -> Process | None:
-        """The leader that a member follows, where that leads and can decide."""
+        """Return the leader that a member follows, if that leader has a quorum."""
         found = self._followed(process)
         return found if found is not None and self.decides(found) else None
 
@@ -200,7 +200,7 @@ class Ensemble:
         return found if found is not None and found.leads else None
 
     def notice(self) -> None:
-        """A leader without a majority steps down, and nobody follows one that is not there (CheckQuorum, leases)."""
+        """Make leaders without a quorum step down, and followers forget unreachable leaders (CheckQuorum, leases)."""
         for process in self:
             if process.leads and not self.decides(process):
                 process.leads, process.leader, process.match = False, 0, {}
@@ -228,7 +228,7 @@ class Ensemble:
         self.crown(candidate, max(q.data.term for q in reached) + 1, granting)
 
     def crown(self, leader: Process, term: int, granting: list[Process]) -> None:
-        """Make it the leader by these votes."""
+        """Install a leader with these votes."""
         for process in granting:
             process.data.term, process.data.vote = term, leader.member
         leader.leads, leader.leader, leader.match = True, leader.member, {}
@@ -237,14 +237,14 @@ class Ensemble:
         self.replicate(leader)
 
     def propose(self, leader: Process, entry: Entry) -> bool:
-        """Append and copy. True where it is committed; False where that is not known (yet)."""
+        """Append and replicate an entry. Return whether it is committed; if not, it may still be committed later."""
         leader.data.log.append(entry)
         index = len(leader.data.log)
         self.replicate(leader)
         return leader.data.commit >= index
 
     def replicate(self, leader: Process) -> None:
-        """Copy what the others lack, and count. Twice, so that they also hear what is committed."""
+        """Replicate the log and advance the commit index. The second pass tells the followers the new index."""
         for _ in range(2):
             for peer in leader.data.config.values():
                 if peer.id != leader.member and leader.leads:
@@ -271,7 +271,7 @@ class Ensemble:
         shared = _shared(mine.log, theirs.log)
         if shared < len(theirs.log):
             if shared < theirs.commit:
-                raise Forked(f"{other.pod} would have to take back what is committed")
+                raise Forked(f"{other.pod} would have to discard committed entries")
             del theirs.log[shared:]
         until = shared + 1 if other.slow or other.fresh else len(mine.log)
         theirs.log += mine.log[shared:until]
@@ -294,11 +294,11 @@ class Ensemble:
 
 
 class Forked(AssertionError):
-    """Two histories: what raft makes impossible as long as no member forgets."""
+    """Committed histories diverge, which Raft rules out unless a member loses its persistent state."""
 
 
 def _shared(one: list[Entry], other: list[Entry]) -> int:
-    """How many entries two logs have in common from the start."""
+    """Return the length of the common prefix of two logs."""
     index = min(len(one), len(other))
     while index and one[index - 1] is not other[index - 1]:
         index -= 1

@@ -1,4 +1,4 @@
-"""What the operator calls of etcd: members, each of which may fail in the middle."""
+"""A fake etcd client for the operator. Any write can fail before or after it takes effect."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from tests.support.simulation.etcd.raft import Line, Process
 
 
 class FakeSession:
-    """etcd_operator.client.cluster.Session with one member of the world."""
+    """Replaces etcd_operator.client.cluster.Session for one simulated member."""
 
     def __init__(self, etcd: Etcd, judge: Judge, gate: Gate, process: Process, address: str) -> None:
         self._etcd = etcd
@@ -53,7 +53,7 @@ class FakeSession:
 
     async def advance_log(self, entries: int) -> None:
         leader = self._etcd.leader(self._process)
-        self._change(f"turn the log by {entries}", lambda: self._etcd.go_on(leader, entries))
+        self._change(f"advance the log by {entries} entries", lambda: self._etcd.go_on(leader, entries))
 
     async def compact(self, revision: int) -> None:
         self._etcd.leader(self._process)
@@ -75,7 +75,7 @@ class FakeSession:
 
     async def cancel_downgrade(self) -> None:
         ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
-        self._change("no downgrade", lambda: protocol.cancel_downgrade(ensemble, leader))
+        self._change("cancel the downgrade", lambda: protocol.cancel_downgrade(ensemble, leader))
 
     async def add_learner(self, url: str) -> int:
         self._judge.adds(url)
@@ -113,7 +113,7 @@ class Wires:
         self._etcd = etcd
 
     def process(self, address: str) -> Process | None:
-        """Who answers at an address."""
+        """Return the member that is reachable at an address."""
         for pod in self._api.of(POD).values():
             if pod.status.pod_ip == address:
                 process = self._etcd.ensemble.by_pod.get(pod.metadata.name)
@@ -123,13 +123,13 @@ class Wires:
         return None
 
     async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
-        """etcd_operator.client.cluster.fetch_statuses."""
+        """Replace etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
         return {a: self._etcd.answer(p, a) for a, p in found.items() if p is not None}
 
     @asynccontextmanager
     async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:
-        """etcd_operator.client.cluster.session."""
+        """Replace etcd_operator.client.cluster.session."""
         process = self.process(address)
         if process is None:
             raise EtcdError(f"{address}: UNAVAILABLE")
@@ -137,7 +137,7 @@ class Wires:
 
     @contextmanager
     def connected(self) -> Iterator[None]:
-        """Wherever the operator would call a member, it calls one of this world."""
+        """Route the operator's etcd calls to the simulated members."""
         new = {"fetch_statuses": self.fetch_statuses, "session": self.session}
         old = {name: getattr(etcd_client, name) for name in new}
         places = [

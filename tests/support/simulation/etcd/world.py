@@ -1,4 +1,4 @@
-"""The world of an etcd cluster."""
+"""The simulated world of an etcd cluster."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
 
 
 class EtcdWorld(World[Judge]):
-    """One etcd cluster and everything around it, from a seed."""
+    """One etcd cluster and its environment, derived from a seed."""
 
     invalid_edits = (
         {"podTemplate": {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "x"}]}]}}},
@@ -54,15 +54,15 @@ class EtcdWorld(World[Judge]):
         self.wires = Wires(self.api, self.kubernetes, self.etcd, self.judge, self.gate)
         spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}
         self.doomed = self.rng.random() < 0.15 and not self.ephemeral
-        """A majority will be lost at once."""
+        """Whether this seed may still destroy a majority of the volumes at once."""
         if self.rng.random() < 0.5:
             spec["recovery"] = {"quorumLoss": "Rebuild"}
         if self.ephemeral:
             spec["storage"] = {"ephemeral": True}
         self.begin({**spec, "tls": {"mode": "Off"}})
         self.story.say(
-            "a cluster of {}, {}", self.spec["size"], "in emptyDirs" if self.ephemeral else
-            "on volumes of their nodes" if self.kubernetes.local_volumes else "on volumes of the network",
+            "a cluster of {} members {}", self.spec["size"], "on emptyDirs" if self.ephemeral else
+            "on local volumes" if self.kubernetes.local_volumes else "on network volumes",
         )  # fmt: skip
 
     @property
@@ -80,7 +80,7 @@ class EtcdWorld(World[Judge]):
         self.judge.sees()
 
     def may_lose(self, volume: str) -> bool:
-        """It leaves a majority with its data; and the operator knows what is on it (docs/limits.md)."""
+        """Whether a majority keeps its data, and the operator has observed the volume's member (docs/limits.md)."""
         judge = self.judge
         if self.kubernetes.volumes[volume].data is None:
             return True
@@ -89,7 +89,7 @@ class EtcdWorld(World[Judge]):
 
     @property
     def storage(self) -> str:
-        """The size of volumes that is asked for."""
+        """The volume size in the spec."""
         return str(self.spec.get("storage", {}).get("size", "8Gi"))
 
     # Members.
@@ -132,25 +132,25 @@ class EtcdWorld(World[Judge]):
         return here is not None and there is not None and not here.isolated and not there.isolated
 
     def node_of(self, process: Process) -> Node | None:
-        """The machine a member runs on."""
+        """Return the Kubernetes node that a member runs on."""
         run = self.kubernetes.running.get(process.uid)
         return None if run is None else self.kubernetes.nodes.get(run.node)
 
-    # What is to be seen.
+    # Observable state.
 
     @property
     def formed(self) -> bool:
-        """The operator knows that there is a cluster, and has said so."""
+        """Whether the operator has recorded that the cluster is bootstrapped."""
         return self.judge.record().existing
 
     @property
     def version(self) -> Version:
-        """The version that is asked for."""
+        """The version in the spec."""
         wanted = parse_version(self.spec["version"])
         assert wanted is not None
         return wanted
 
     def made_as_asked(self) -> bool:
-        """The pods are made with the version that is asked for, and so a lost StatefulSet would be."""
+        """Whether the StatefulSet has the spec's version, so that recreating it would not change the version."""
         found = self.api.get(STATEFUL_SET, NAME)
         return found is not None and bool(found.metadata.annotations[VERSION_ANNOTATION] == str(self.version))

@@ -11,28 +11,28 @@ from concurrent.futures import ProcessPoolExecutor
 from itertools import repeat
 from typing import Any
 
-from tests.support.simulation.es.course import ES
-from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.es.scenario import ES
+from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.run import replay, run
 from tests.support.simulation.scenario import Scenario
 
-COURSES: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ES)}
+SCENARIOS: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ES)}
 
 
 def main() -> int:
     """Run the simulations and return the exit code."""
     parser = argparse.ArgumentParser(prog="tests.world", description=__doc__)
-    parser.add_argument("course", nargs="*", default=list(COURSES), help="applications to simulate (default: all)")
+    parser.add_argument("scenario", nargs="*", default=list(SCENARIOS), help="applications to simulate (default: all)")
     parser.add_argument("--seeds", type=int, default=500, help="number of seeds")
     parser.add_argument("--first", type=int, default=0, help="first seed")
     parser.add_argument("--steps", type=int, default=100, help="number of steps per seed")
     parser.add_argument("--seed", type=int, help="replay this seed and print its trace")
     given = parser.parse_args()
-    courses = [COURSES[name] for name in given.course]
+    scenarios = [SCENARIOS[name] for name in given.scenario]
     if given.seed is not None:
-        return max([_replay(scenario, given.seed, given.steps) for scenario in courses])
+        return max([_replay(scenario, given.seed, given.steps) for scenario in scenarios])
     return max(
-        [_run_seeds(scenario, range(given.first, given.first + given.seeds), given.steps) for scenario in courses]
+        [_run_seeds(scenario, range(given.first, given.first + given.seeds), given.steps) for scenario in scenarios]
     )
 
 
@@ -67,7 +67,7 @@ def _run_seeds(scenario: Scenario[Any], seeds: range, steps: int) -> int:
 
 def _run_batch(scenario: str, seeds: range, steps: int) -> dict[int, str]:
     """Return the failures by seed as text, because an error that holds its world cannot be pickled."""
-    return {seed: f"{type(e).__name__}: {e}" for seed, e in run(COURSES[scenario], seeds, steps).items()}
+    return {seed: f"{type(e).__name__}: {e}" for seed, e in run(SCENARIOS[scenario], seeds, steps).items()}
 
 
 if __name__ == "__main__":

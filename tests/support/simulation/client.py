@@ -39,38 +39,38 @@ class Gate:
             self.killed_in -= 1
             if self.killed_in < 0:
                 self.killed_in = None
-                self._trace.say("the operator is killed before: {}", what)
+                self._trace.log("the operator is killed before: {}", what)
                 raise Killed
         if self._rng.random() < self.failing / 2:
-            self._trace.say("the API server rejects: {}", what)
+            self._trace.log("the API server rejects: {}", what)
             raise ApiError(500, "InternalError", "etcdserver: request timed out")
 
     def after(self, what: str) -> None:
         """Inject a fault after a write has taken effect."""
         self.writes += 1
-        self._trace.say("  -> {}", what)
+        self._trace.log("  -> {}", what)
         if self._rng.random() < self.failing / 2:
-            self._trace.say("the response is lost: {}", what)
+            self._trace.log("the response is lost: {}", what)
             raise Unreachable("no response")
 
 
 class FakeClient:
     """The part of common.kube.client.Client that operators use, backed by the simulated API server."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, judge: InvariantChecker, gate: Gate) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, checker: InvariantChecker, gate: Gate) -> None:
         self._api = api
         self._kubernetes = kubernetes
-        self._judge = judge
+        self._checker = checker
         self._gate = gate
 
     async def list_(
         self, resource: Resource, namespace: str | None, type_: type[Any], label_selector: str = "", **_: Any
     ) -> tuple[list[Any], str]:
         """List the current objects."""
-        wanted = dict(pair.split("=", 1) for pair in label_selector.split(",") if pair)
+        desired = dict(pair.split("=", 1) for pair in label_selector.split(",") if pair)
         found = [
             o for o in self._api.of(resource).values()
-            if all(o.metadata.labels.get(k) == v for k, v in wanted.items())
+            if all(o.metadata.labels.get(k) == v for k, v in desired.items())
         ]  # fmt: skip
         return found, str(self._api.version)
 
@@ -91,13 +91,13 @@ class FakeClient:
         if live.metadata.deletion_timestamp is not None:
             return True
         if resource == POD:
-            self._judge.deletes_pod(live)
+            self._checker.deletes_pod(live)
             self._kubernetes.end(live)
         elif resource == PVC:
-            self._judge.deletes_claim(live)
-            self._kubernetes.end_claim(live)
+            self._checker.deletes_pvc(live)
+            self._kubernetes.delete_pvc(live)
         else:
-            self._judge.deletes(resource, live, propagation)
+            self._checker.deletes(resource, live, propagation)
             self._api.remove(resource, name)
         self._gate.after(what)
         return True
@@ -116,7 +116,7 @@ class FakeClient:
         if "spec" not in patch:
             stored = self._api.patch(resource, name, patch)
         elif resource == PVC:
-            self._judge.grows(name, patch["spec"]["resources"]["requests"]["storage"])
+            self._checker.grows(name, patch["spec"]["resources"]["requests"]["storage"])
             stored = volumes.patch(self._api, name, patch)
         else:
             stored = self._scale(name, patch)
@@ -135,7 +135,7 @@ class FakeClient:
         manifest = {**known, "spec": {**known["spec"], "replicas": patch["spec"]["replicas"]}}
         if not self._api.get(STATEFUL_SET, name).metadata.owner_references:  # orphaned or imported in the meantime
             manifest["metadata"] = {**known["metadata"], "ownerReferences": []}
-        self._judge.applies(manifest)
+        self._checker.applies(manifest)
         return self._api.apply(manifest, patch["spec"].get("persistentVolumeClaimRetentionPolicy"))
 
     async def create(self, manifest: Any) -> bytes:
@@ -151,7 +151,7 @@ class FakeClient:
             return manifest
         what = f"apply {manifest['kind']} {manifest['metadata']['name']}"
         self._gate.before(what)
-        self._judge.applies(manifest)
+        self._checker.applies(manifest)
         stored = self._api.apply(manifest)
         self._gate.after(what)
         return stored

@@ -47,7 +47,7 @@ class Kubernetes:
 
     api: Api
     rng: random.Random
-    story: Trace
+    trace: Trace
     start: Start
     stop: Callable[[str], None]
     """Stops the process of the pod with this UID."""
@@ -112,9 +112,9 @@ class Kubernetes:
 
     def _scale_away(self, pod: Pod, spec: dict[str, Any]) -> None:
         self.end(pod)
-        claim = self.api.get(PVC, f"data-{pod.metadata.name}")
-        if claim is not None and spec["persistentVolumeClaimRetentionPolicy"]["whenScaled"] == "Delete":
-            self.end_claim(claim)
+        pvc = self.api.get(PVC, f"data-{pod.metadata.name}")
+        if pvc is not None and spec["persistentVolumeClaimRetentionPolicy"]["whenScaled"] == "Delete":
+            self.delete_pvc(pvc)
 
     def _read(self, found: StatefulSet) -> tuple[dict[str, Any], str]:
         name, version = found.metadata.name, found.metadata.resource_version
@@ -133,39 +133,41 @@ class Kubernetes:
             return True
         template = templates[0]
         name = f"{template['metadata']['name']}-{pod}"
-        claim = self.api.get(PVC, name)
-        if claim is not None:
-            return claim.metadata.deletion_timestamp is None
+        pvc = self.api.get(PVC, name)
+        if pvc is not None:
+            return pvc.metadata.deletion_timestamp is None
         size, given = template["spec"]["resources"]["requests"]["storage"], template["metadata"]
-        made = PersistentVolumeClaim(
+        created = PersistentVolumeClaim(
             metadata=self._metadata(name, self.api.uid(PVC), given["labels"], given.get("annotations")),
             spec=PVCSpec(resources=Requests({"storage": size})),
             status=PVCStatus("Bound", {"storage": size}),
         )
-        self.bind(made)
+        self.bind(created)
         return True
 
-    def bind(self, claim: PersistentVolumeClaim) -> None:
+    def bind(self, pvc: PersistentVolumeClaim) -> None:
         """Create a PVC, bound to the retained volume of that name or else to an empty one."""
-        self.volumes[claim.metadata.uid] = self.retained.pop(claim.metadata.name, None) or Volume()
-        self.api.put(PVC, claim)
+        self.volumes[pvc.metadata.uid] = self.retained.pop(pvc.metadata.name, None) or Volume()
+        self.api.put(PVC, pvc)
 
     def _make_pod(self, name: str, spec: dict[str, Any], revision: str) -> None:
         uid = self.api.uid(POD)
         template = spec["template"]
         labels = {**template["metadata"]["labels"], "controller-revision-hash": revision}
-        claim = self.api.get(PVC, f"data-{name}")
-        volume = uid if claim is None or not spec.get("volumeClaimTemplates") else claim.metadata.uid
+        pvc = self.api.get(PVC, f"data-{name}")
+        volume = uid if pvc is None or not spec.get("volumeClaimTemplates") else pvc.metadata.uid
         self.volumes.setdefault(volume, Volume())
         self.running[uid] = Running(volume, template=template)
-        notes = template["metadata"].get("annotations", {})
-        pod = Pod(metadata=self._metadata(name, uid, labels, notes), status=PodStatus(phase="Pending"))
+        annotations = template["metadata"].get("annotations", {})
+        pod = Pod(metadata=self._metadata(name, uid, labels, annotations), status=PodStatus(phase="Pending"))
         pod.spec = PodSpec(containers=tuple(_containers(template)))
         self.api.put(POD, pod)
 
-    def _metadata(self, name: str, uid: str, labels: dict[str, str], notes: dict[str, str] | None = None) -> ObjectMeta:
+    def _metadata(
+        self, name: str, uid: str, labels: dict[str, str], annotations: dict[str, str] | None = None
+    ) -> ObjectMeta:
         return ObjectMeta(
-            name=name, namespace=NAMESPACE, uid=uid, labels=labels, annotations=notes or {},
+            name=name, namespace=NAMESPACE, uid=uid, labels=labels, annotations=annotations or {},
             creation_timestamp=self.api.stamp(),
         )  # fmt: skip
 
@@ -177,11 +179,11 @@ class Kubernetes:
                 continue
             run = self.running[pod.metadata.uid]
             volume = self.volumes.get(run.volume)
-            claim = self.api.get(PVC, f"data-{pod.metadata.name}")
-            gone = claim is None or claim.metadata.deletion_timestamp or claim.metadata.uid != run.volume
+            pvc = self.api.get(PVC, f"data-{pod.metadata.name}")
+            gone = pvc is None or pvc.metadata.deletion_timestamp or pvc.metadata.uid != run.volume
             if volume is None or (run.volume != pod.metadata.uid and gone):
-                if claim is not None and not claim.metadata.deletion_timestamp:
-                    run.volume = claim.metadata.uid  # recreated before the pod was scheduled
+                if pvc is not None and not pvc.metadata.deletion_timestamp:
+                    run.volume = pvc.metadata.uid  # recreated before the pod was scheduled
                 continue
             if self.api.now < volume.bound_at:
                 self._report_waiting(
@@ -280,12 +282,12 @@ class Kubernetes:
     def _volumes(self) -> None:
         """Remove terminating PVCs and their volumes once no scheduled pod uses them, and expand the others."""
         expand_volumes(self.api, self.rng)
-        for name, claim in list(self.api.of(PVC).items()):
-            uid = claim.metadata.uid
+        for name, pvc in list(self.api.of(PVC).items()):
+            uid = pvc.metadata.uid
             used = any(
                 self.running[p.metadata.uid].volume == uid and p.spec.node_name for p in self.api.of(POD).values()
             )
-            if claim.metadata.deletion_timestamp and not used:
+            if pvc.metadata.deletion_timestamp and not used:
                 self.api.remove(PVC, name)
                 self.volumes.pop(uid, None)
 
@@ -310,11 +312,11 @@ class Kubernetes:
         self.volumes.pop(pod.metadata.uid, None)
         self.api.remove(POD, pod.metadata.name)
 
-    def end_claim(self, claim: PersistentVolumeClaim) -> None:
+    def delete_pvc(self, pvc: PersistentVolumeClaim) -> None:
         """Delete a PVC, which remains until no pod uses it."""
-        if claim.metadata.deletion_timestamp is None:
-            metadata = msgspec.structs.replace(claim.metadata, deletion_timestamp=self.api.stamp())
-            self.api.put(PVC, msgspec.structs.replace(claim, metadata=metadata))
+        if pvc.metadata.deletion_timestamp is None:
+            metadata = msgspec.structs.replace(pvc.metadata, deletion_timestamp=self.api.stamp())
+            self.api.put(PVC, msgspec.structs.replace(pvc, metadata=metadata))
 
     # Nodes.
 

@@ -16,7 +16,7 @@ def kill_pod(world: World) -> None:
     pod = world.rng.choice(pods)
     if world.ephemeral and not world.may_lose(pod.metadata.uid):
         return
-    world.story.say("!! {} is deleted", pod.metadata.name)
+    world.trace.log("!! {} is deleted", pod.metadata.name)
     world.kubernetes.end(pod)
 
 
@@ -24,44 +24,44 @@ def kill_all_pods(world: World) -> None:
     """Delete all pods at once."""
     if world.ephemeral:
         return
-    world.story.say("!! all pods are deleted")
+    world.trace.log("!! all pods are deleted")
     for pod in list(world.api.of(POD).values()):
         world.kubernetes.end(pod)
 
 
 def lose_volume(world: World) -> None:
     """Force-delete a PVC and its pod, even while it is in use."""
-    claims = list(world.api.of(PVC).values())
-    if not claims:
+    pvcs = list(world.api.of(PVC).values())
+    if not pvcs:
         return
-    claim = world.rng.choice(claims)
-    if not world.may_lose(claim.metadata.uid):
+    pvc = world.rng.choice(pvcs)
+    if not world.may_lose(pvc.metadata.uid):
         return
-    destroy(world, claim)
+    destroy(world, pvc)
 
 
-def destroy(world: World, claim: PersistentVolumeClaim) -> None:
+def destroy(world: World, pvc: PersistentVolumeClaim) -> None:
     """Destroy a volume together with its PVC and its pod."""
-    world.story.say("!! the volume of {} is lost", claim.metadata.name)
-    pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
-    if pod is not None and world.kubernetes.running[pod.metadata.uid].volume == claim.metadata.uid:
+    world.trace.log("!! the volume of {} is lost", pvc.metadata.name)
+    pod = world.api.get(POD, pvc.metadata.name.removeprefix("data-"))
+    if pod is not None and world.kubernetes.running[pod.metadata.uid].volume == pvc.metadata.uid:
         world.kubernetes.vanish(pod)
-    world.api.remove(PVC, claim.metadata.name)
-    world.kubernetes.volumes.pop(claim.metadata.uid, None)
-    world.kubernetes.retained.pop(claim.metadata.name, None)
+    world.api.remove(PVC, pvc.metadata.name)
+    world.kubernetes.volumes.pop(pvc.metadata.uid, None)
+    world.kubernetes.retained.pop(pvc.metadata.name, None)
 
 
-def user_deletes_claim(world: World) -> None:
+def user_deletes_pvc(world: World) -> None:
     """Delete a PVC and its pod without force, as a user who follows a runbook would."""
-    claims = list(world.api.of(PVC).values())
-    if not claims:
+    pvcs = list(world.api.of(PVC).values())
+    if not pvcs:
         return
-    claim = world.rng.choice(claims)
-    pod = world.api.get(POD, claim.metadata.name.removeprefix("data-"))
-    if pod is None or not world.may_lose(claim.metadata.uid):
+    pvc = world.rng.choice(pvcs)
+    pod = world.api.get(POD, pvc.metadata.name.removeprefix("data-"))
+    if pod is None or not world.may_lose(pvc.metadata.uid):
         return
-    world.story.say("!! the user deletes {} and its pod", claim.metadata.name)
-    world.kubernetes.end_claim(claim)
+    world.trace.log("!! the user deletes {} and its pod", pvc.metadata.name)
+    world.kubernetes.delete_pvc(pvc)
     world.kubernetes.end(pod)
 
 
@@ -69,7 +69,7 @@ def node_down(world: World) -> None:
     """Stop a node."""
     node = some_node(world)
     if node is not None and node.ready and not world.ephemeral:
-        world.story.say("!! {} is down", node.name)
+        world.trace.log("!! {} is down", node.name)
         world.kubernetes.node_down(node)
 
 
@@ -77,7 +77,7 @@ def node_back(world: World) -> None:
     """Bring a stopped node back."""
     for node in world.kubernetes.nodes.values():
         if not node.ready:
-            world.story.say("   {} is back", node.name)
+            world.trace.log("   {} is back", node.name)
             world.kubernetes.node_up(node)
             return
 
@@ -92,28 +92,28 @@ def node_gone(world: World) -> None:
     lost += [p.metadata.uid for p in here] if world.ephemeral else []
     if len(lost) > 1 or any(not world.may_lose(uid) for uid in lost):
         return
-    world.story.say("!! {} is permanently lost", node.name)
+    world.trace.log("!! {} is permanently lost", node.name)
     world.kubernetes.node_gone(node)
     world.new_node()
-    for claim in list(world.api.of(PVC).values()):
-        volume = world.kubernetes.volumes[claim.metadata.uid]
+    for pvc in list(world.api.of(PVC).values()):
+        volume = world.kubernetes.volumes[pvc.metadata.uid]
         if volume.node and volume.node not in world.kubernetes.nodes:
-            world.kubernetes.end_claim(claim)
+            world.kubernetes.delete_pvc(pvc)
 
 
 def cordon(world: World) -> None:
     """Cordon a node temporarily."""
     node = some_node(world)
     if node is not None:
-        world.story.say("!! {} is {}", node.name, "uncordoned" if node.cordoned else "cordoned")
+        world.trace.log("!! {} is {}", node.name, "uncordoned" if node.cordoned else "cordoned")
         node.cordoned = not node.cordoned
 
 
 def pause(world: World) -> None:
     """Pause or resume reconciliation."""
     paused = not world.spec.get("paused", False)
-    world.story.say("** spec.paused: {}", paused)
-    world.wish(paused=paused)
+    world.trace.log("** spec.paused: {}", paused)
+    world.edit_spec(paused=paused)
 
 
 def kill_operator(world: World) -> None:
@@ -124,7 +124,7 @@ def kill_operator(world: World) -> None:
 def failing_api(world: World) -> None:
     """Start or stop failing writes, before or after they take effect."""
     world.gate.failing = 0.0 if world.gate.failing else world.rng.choice((0.1, 0.3, 0.8))
-    world.story.say("!! {:.0%} of the writes fail", world.gate.failing)
+    world.trace.log("!! {:.0%} of the writes fail", world.gate.failing)
 
 
 def some_node(world: World) -> Node | None:

@@ -17,13 +17,13 @@ class InvariantViolation(AssertionError):
 class InvariantChecker:
     """Raises InvariantViolation on an unsafe write. A hook that is not overridden allows the write."""
 
-    rested = False
+    converged_once = False
     """Whether the cluster has converged once. Edits during bootstrap are judged differently."""
 
     def deletes_pod(self, pod: Pod) -> None:
         """Check the deletion of a pod."""
 
-    def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
+    def deletes_pvc(self, pvc: PersistentVolumeClaim) -> None:
         """Check the deletion of a PVC."""
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
@@ -38,5 +38,5 @@ class InvariantChecker:
     def reports(self, plan):
         """Check the status that the operator is about to report for what it has just observed."""
 
-    def looked(self, plan: Plan) -> None:
+    def reconciled(self, plan: Plan) -> None:
         """Check the state after a complete reconcile."""

@@ -12,8 +12,8 @@ from common.kube.objects import ContainerState
 class CannotRun(Exception):
     """A container cannot be created yet."""
 
-    def __init__(self, reason: str, words: str) -> None:
-        super().__init__(words)
+    def __init__(self, reason: str, message: str) -> None:
+        super().__init__(message)
         self.reason = reason
 
 
@@ -38,7 +38,7 @@ class Node:
     cordoned: bool = False
     isolated: bool = False
     """Whether its pods are partitioned from the pods of other nodes."""
-    unseen: bool = False
+    unreachable: bool = False
     """Whether its pods are unreachable for the operator."""
     down_since: float = 0.0
 

@@ -24,15 +24,15 @@ class Mutations(dict[str, Mutation]):
         return change
 
     @contextmanager
-    def forgotten(self, name: str) -> Iterator[None]:
+    def applied(self, name: str) -> Iterator[None]:
         """Apply a mutation for the duration of the block."""
         with ExitStack() as stack:
             self[name](stack)
             yield
 
-    def harm(self, name: str, scenario: Scenario[Any], first: Iterable[int] = ()) -> Exception:
+    def first_failure(self, name: str, scenario: Scenario[Any], first: Iterable[int] = ()) -> Exception:
         """Return the failure of the first seed that detects a mutation. The seeds in `first` run before the rest."""
-        with self.forgotten(name):
+        with self.applied(name):
             broken = run(scenario, [*first, *range(SEEDS)], STEPS, stop_at=1)
         assert broken, f"{SEEDS} seeds did not notice: {name}"
         (error,) = broken.values()

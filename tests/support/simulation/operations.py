@@ -25,29 +25,29 @@ def invalid_edit(world):
     if not world.invalid and accepted_spec.spec_to_store(resource) is not None:
         return
     edit = world.rng.choice(world.invalid_edits)
-    world.story.say("** an invalid edit: {}", edit)
+    world.trace.log("** an invalid edit: {}", edit)
     world.submit(edit)
 
 
-def prune_claims(world):
+def prune_pvcs(world):
     """Delete one or all PVCs of running pods, as GitOps tools do. The user retains the volumes, as
     the status advises.
     """
-    used = [claim for name, claim in world.api.of(PVC).items() if world.api.get(POD, name.removeprefix("data-"))]
-    claims = [claim for claim in used if claim.metadata.deletion_timestamp is None]
-    if not claims or not world.formed:
+    used = [pvc for name, pvc in world.api.of(PVC).items() if world.api.get(POD, name.removeprefix("data-"))]
+    pvcs = [pvc for pvc in used if pvc.metadata.deletion_timestamp is None]
+    if not pvcs or not world.formed:
         return
-    for claim in world.rng.choice((claims, [world.rng.choice(claims)])):
-        world.story.say("!! {} is pruned; its volume is retained", claim.metadata.name)
-        world.kubernetes.retained[claim.metadata.name] = world.kubernetes.volumes[claim.metadata.uid]
-        world.kubernetes.end_claim(claim)
+    for pvc in world.rng.choice((pvcs, [world.rng.choice(pvcs)])):
+        world.trace.log("!! {} is pruned; its volume is retained", pvc.metadata.name)
+        world.kubernetes.retained[pvc.metadata.name] = world.kubernetes.volumes[pvc.metadata.uid]
+        world.kubernetes.delete_pvc(pvc)
 
 
 def orphan_and_recreate(world):
     """`kubectl delete --cascade=orphan`, then the original manifest is applied."""
     if world.arrivals or not world.formed:
         return
-    world.story.say("!! the resource is deleted with --cascade=orphan and created again")
+    world.trace.log("!! the resource is deleted with --cascade=orphan and created again")
     for kind, found in _objects(world):
         if found.metadata.owner_references:
             world.api.put_status(kind, replace(found, metadata=replace(found.metadata, owner_references=())))
@@ -60,7 +60,7 @@ def recreate_crd(world):
         return
     if world.kubernetes.retained or not all(s.metadata.owner_references for s in world.api.of(STATEFUL_SET).values()):
         return  # an unbound volume would leave no trace, and an unowned StatefulSet would keep its pods
-    world.story.say("!! the CRD is deleted and created again")
+    world.trace.log("!! the CRD is deleted and created again")
     for kind, found in _objects(world):
         if found.metadata.owner_references:
             world.api.remove(kind, found.metadata.name)
@@ -75,10 +75,10 @@ def export_and_import(world):
     The resource comes back at once, which is the hardest order for the operator. Pods and Jobs are not re-created.
     """
     annotations = _resource(world).metadata.annotations
-    deleting = any(claim.metadata.deletion_timestamp for claim in world.api.of(PVC).values())
+    deleting = any(pvc.metadata.deletion_timestamp for pvc in world.api.of(PVC).values())
     if world.ephemeral or world.arrivals or deleting or inventory.ANNOTATION not in annotations:
         return
-    world.story.say("!! the namespace is exported, deleted and imported")
+    world.trace.log("!! the namespace is exported, deleted and imported")
     for pod in list(world.api.of(POD).values()):
         world.kubernetes.vanish(pod)
     bound_at = world.api.now + world.rng.choice(BIND_SECONDS)
@@ -97,9 +97,9 @@ def export_and_import(world):
 def _import(world, kind, exported, manifest):
     name = exported.metadata.name
     if world.api.get(kind, name) is not None:
-        world.story.say("   {} {} exists and is not imported", kind.kind, name)
+        world.trace.log("   {} {} exists and is not imported", kind.kind, name)
         return
-    world.story.say("   {} {} is imported", kind.kind, name)
+    world.trace.log("   {} {} is imported", kind.kind, name)
     metadata = replace(
         exported.metadata, uid=world.api.uid(kind), owner_references=(), creation_timestamp=world.api.stamp()
     )
@@ -115,7 +115,7 @@ def _import(world, kind, exported, manifest):
 
 
 def _recreate_resource(world, annotations):
-    kind, before = world.trade.kind.resource, _resource(world)
+    kind, before = world.definition.kind.resource, _resource(world)
     metadata = replace(
         before.metadata, uid=world.api.uid(kind), annotations=annotations, creation_timestamp=world.api.stamp()
     )
@@ -124,9 +124,9 @@ def _recreate_resource(world, annotations):
 
 
 def _resource(world):
-    return world.api.get(world.trade.kind.resource, NAME)
+    return world.api.get(world.definition.kind.resource, NAME)
 
 
 def _objects(world):
-    kinds = [kind for kind in world.api.objects if kind not in (POD, world.trade.kind.resource)]
+    kinds = [kind for kind in world.api.objects if kind not in (POD, world.definition.kind.resource)]
     return [(kind, found) for kind in kinds for found in list(world.api.of(kind).values())]

@@ -59,23 +59,23 @@ class OperatorProcess:
         api: Api,
         client: FakeClient,
         gate: Gate,
-        judge: InvariantChecker,
+        checker: InvariantChecker,
         rng: random.Random,
         trace: Trace,
     ) -> None:
         self._definition = definition
-        self._operator, self._key, self._wish = definition.operator, definition.key, definition.kind.resource
+        self._operator, self._key, self._resource_type = definition.operator, definition.key, definition.kind.resource
         self._api = api
         self._client = client
         self._gate = gate
         self._rng = rng
         self._trace = trace
-        self._judge = judge
+        self._checker = checker
         self.world = World(self._operator.kinds, self._operator.watches, clock=lambda: api.now)
         self._bookkeeper = Bookkeeper(
             self._operator, self.world, cast(Client, client), lambda _: self._wake(None, None)
         )
-        self._seen: dict[Resource, int] = dict.fromkeys(definition.watched, 0)
+        self._cursors: dict[Resource, int] = dict.fromkeys(definition.watched, 0)
         self.due = 0.0
         self.awake = True
         self.interlude: Callable[[], None] | None = None
@@ -87,37 +87,37 @@ class OperatorProcess:
         self.awake = True
 
     def _store(self, resource: Resource) -> Any:
-        return self.world.custom[self._key.kind] if resource == self._wish else self.world.store(resource)
+        return self.world.custom[self._key.kind] if resource == self._resource_type else self.world.store(resource)
 
     def catch_up(self, resource: Resource, late: int = 0) -> None:
         """Apply pending watch events to the cache, except for the newest `late` ones."""
         events = self._api.events.get(resource, [])
         until = len(events) - late
-        if until <= self._seen[resource]:
+        if until <= self._cursors[resource]:
             return
         store = self._store(resource)
-        for name, state, version in events[self._seen[resource] : until]:
+        for name, state, version in events[self._cursors[resource] : until]:
             if state is None:
                 store.discard(NAMESPACE, name, str(version))
             else:
                 store.put(state)
-        self._seen[resource] = until
+        self._cursors[resource] = until
 
-    def wants_to_look(self) -> bool:
+    def reconcile_due(self) -> bool:
         """Return whether a cache has changed or a requeue is due."""
         return self.awake or self._api.now >= self.due
 
-    async def look(self) -> None:
+    async def reconcile(self) -> None:
         """Reconcile once and schedule the next reconcile."""
         self.awake = False
         self.due = float("inf")
-        resource = self._store(self._wish).get(NAMESPACE, NAME)
+        resource = self._store(self._resource_type).get(NAMESPACE, NAME)
         if resource is None:
             return
         plan = await compute_plan(self._operator, self._key, resource, self.world)
-        if self._trace.told:
+        if self._trace.enabled:
             self._trace_plan(plan)
-        self._judge.reports(plan)
+        self._checker.reports(plan)
         called = failed = False
         try:
             self._confirm(resource)
@@ -130,14 +130,14 @@ class OperatorProcess:
         try:
             called = await self._act(plan)
         except self._definition.failures as error:
-            self._trace.say("  the reconcile fails: {}", error)
+            self._trace.log("  the reconcile fails: {}", error)
             failed = True
         try:
             await self._report(resource, plan)
         except ApiError:
             failed = True
         if not failed:
-            self._judge.looked(plan)
+            self._checker.reconciled(plan)
         again = (
             RETRY_SECONDS
             if failed
@@ -149,14 +149,14 @@ class OperatorProcess:
             self.due = min(self.due, self._api.now + again)
 
     def _trace_plan(self, plan: Plan) -> None:
-        said = "; ".join(f"{r.code}: {r.message}" for r in plan.reasons)
-        self._trace.say("reconcile: {}", said or "nothing to do")
+        messages = "; ".join(f"{r.code}: {r.message}" for r in plan.reasons)
+        self._trace.log("reconcile: {}", messages or "nothing to do")
 
     def _confirm(self, resource: CustomResource) -> None:
         """The loop's live read of the resource, reduced to noticing that it was re-created."""
-        live = self._api.get(self._wish, NAME)
+        live = self._api.get(self._resource_type, NAME)
         if live.metadata.uid != resource.metadata.uid:
-            self._store(self._wish).put(live)
+            self._store(self._resource_type).put(live)
             raise Conflict(409, "Changed", "the resource was re-created")
 
     def _confirm_missing(self, resource, plan):
@@ -207,12 +207,12 @@ class OperatorProcess:
     async def _report(self, resource: CustomResource, plan: Plan) -> None:
         status = build_status(self._operator, resource, plan, self._api.now)
         resource, status = await self._bookkeeper.before_status(resource, plan, status)
-        live = self._api.get(self._wish, NAME)
+        live = self._api.get(self._resource_type, NAME)
         if merge_patch(resource.status, status):
             self._gate.before("write the status")
-            stored = self._api.put(self._wish, msgspec.structs.replace(live, status=status))
+            stored = self._api.put(self._resource_type, msgspec.structs.replace(live, status=status))
             self._gate.after("write the status")
             asleep = self.awake
-            self._store(self._wish).put(stored)
+            self._store(self._resource_type).put(stored)
             if stored.metadata.generation == resource.metadata.generation:
                 self.awake = asleep  # the event of its own write does not trigger a reconcile

@@ -35,11 +35,11 @@ def replay(scenario: Scenario[W], seed: int, steps: int) -> tuple[str, Exception
     """Run one seed with tracing, and return the trace and the failure, if any."""
     try:
         with cached_builders():
-            world = asyncio.run(run_seed(scenario, seed, steps, told=True))
+            world = asyncio.run(run_seed(scenario, seed, steps, tracing=True))
     except Exception as error:
-        lines = getattr(error, "world").story.lines  # noqa: B009 - set by run_seed
+        lines = getattr(error, "world").trace.lines  # noqa: B009 - set by run_seed
         return "\n".join(lines), error
-    return "\n".join(world.story.lines), None
+    return "\n".join(world.trace.lines), None
 
 
 @contextmanager
@@ -49,15 +49,15 @@ def cached_builders() -> Iterator[None]:
     The results are shared and must never be modified in place, which a test checks.
     """
     original = Templates.render
-    made: dict[tuple[int, str, bytes], dict[str, Any]] = {}
+    cache: dict[tuple[int, str, bytes], dict[str, Any]] = {}
 
     def render(self: Templates, name: str, /, **values: Any) -> dict[str, Any]:
         key = (id(self), name, msgspec.json.encode(values))
-        if key not in made:
-            if len(made) > 20_000:
-                made.clear()
-            made[key] = original(self, name, **values)
-        return made[key]
+        if key not in cache:
+            if len(cache) > 20_000:
+                cache.clear()
+            cache[key] = original(self, name, **values)
+        return cache[key]
 
     Templates.render = render
     try:

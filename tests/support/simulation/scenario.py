@@ -23,26 +23,26 @@ class Scenario(Generic[W]):
     name: str
     world: Callable[[int, bool], W]
     """Creates the world from a seed and a flag that enables tracing."""
-    unwanted: Callable[[W], str]
+    divergence: Callable[[W], str]
     """Returns how the cluster differs from its spec, or an empty string."""
-    mend: Callable[[W], None]
+    clear_faults: Callable[[W], None]
     """Ends the application's faults. Lost data stays lost."""
     faults: Mapping[Callable[[W], None], int]
     """The faults with their weights. Each takes the world and may do nothing."""
-    sudden: Sequence[Callable[[W], None]]
+    mid_reconcile_faults: Sequence[Callable[[W], None]]
     """The faults that may occur between two steps of a reconcile."""
-    heed: Callable[[W], None] = lambda world: None
+    follow_status: Callable[[W], None] = lambda world: None
     """Takes the manual action that the status asks for, after the faults have ended."""
 
 
-async def run_seed(scenario: Scenario[W], seed: int, steps: int, told: bool = False) -> W:
+async def run_seed(scenario: Scenario[W], seed: int, steps: int, tracing: bool = False) -> W:
     """Run one seed. Raises InvariantViolation, with the world in the exception's `world` attribute."""
-    world = scenario.world(seed, told)
+    world = scenario.world(seed, tracing)
     try:
         with world.connected():
             if world.rng.random() < 0.8:
                 await converge(scenario, world)
-                world.judge.rested = True
+                world.checker.converged_once = True
             world.interlude = world.operator.interlude = lambda: interlude(scenario, world)
             for _ in range(steps):
                 await _step(scenario, world)
@@ -62,7 +62,7 @@ async def _step(scenario: Scenario[W], world: W) -> None:
         if world.formed and rng.random() < 0.7:
             world.write()
     elif chance < 0.72:
-        await world.look(late=rng.choice((0.0, 0.0, 0.3, 0.8)))
+        await world.reconcile(late=rng.choice((0.0, 0.0, 0.3, 0.8)))
     elif chance < 0.74:
         _operator_outage(world)
     else:
@@ -72,7 +72,7 @@ async def _step(scenario: Scenario[W], world: W) -> None:
 
 def _operator_outage(world: World) -> None:
     """Let several minutes pass without the operator."""
-    world.story.say("   the operator is down for minutes")
+    world.trace.log("   the operator is down for minutes")
     for _ in range(world.rng.randint(4, 10)):
         world.pass_time(40.0)
 
@@ -81,24 +81,24 @@ def interlude(scenario: Scenario[W], world: W) -> None:
     """Pass time between two steps: a moment with at most one fault, or a long operator freeze with several."""
     frozen = world.rng.random() < 0.3
     if frozen:
-        world.story.say("!! the operator is frozen between two steps")
+        world.trace.log("!! the operator is frozen between two steps")
     for _ in range(4 if frozen else 1):
         world.pass_time(8.0 if frozen else 1.0)
         if world.rng.random() < 0.7:
-            world.rng.choice(scenario.sudden)(world)
+            world.rng.choice(scenario.mid_reconcile_faults)(world)
 
 
 def end_of_faults(scenario: Scenario[W], world: W) -> None:
     """Stop injecting faults and revert the active ones. Lost data stays lost."""
-    world.story.say("-- no more faults from here on")
+    world.trace.log("-- no more faults from here on")
     for node in world.kubernetes.nodes.values():
-        node.ready, node.cordoned, node.isolated, node.unseen = True, False, False, False
+        node.ready, node.cordoned, node.isolated, node.unreachable = True, False, False, False
     world.gate.failing, world.gate.killed_in, world.absent = 0.0, None, 0
     world.interlude = world.operator.interlude = None
     world.kubernetes.images.clear()
-    scenario.mend(world)
+    scenario.clear_faults(world)
     if world.spec.get("paused"):
-        world.wish(paused=False)
+        world.edit_spec(paused=False)
 
 
 async def converge(scenario: Scenario[W], world: W) -> None:
@@ -106,19 +106,19 @@ async def converge(scenario: Scenario[W], world: W) -> None:
     quiet_since, writes = world.api.now, world.gate.writes
     end = world.api.now + TIMEOUT_SECONDS
     for _ in range(MAX_ROUNDS):
-        for resource in world.trade.watched:
+        for resource in world.definition.watched:
             world.operator.catch_up(resource)
-        if world.operator.wants_to_look():
-            await world.look()
-            scenario.heed(world)
-        if world.gate.writes != writes or scenario.unwanted(world):
+        if world.operator.reconcile_due():
+            await world.reconcile()
+            scenario.follow_status(world)
+        if world.gate.writes != writes or scenario.divergence(world):
             quiet_since, writes = world.api.now, world.gate.writes
         elif world.api.now - quiet_since > QUIET_SECONDS:
             return
         if world.api.now > end:
             break
         world.pass_time(_seconds_to_next_event(world))
-    raise InvariantViolation(f"the cluster does not converge: {scenario.unwanted(world)}")
+    raise InvariantViolation(f"the cluster does not converge: {scenario.divergence(world)}")
 
 
 def _seconds_to_next_event(world: World) -> float:

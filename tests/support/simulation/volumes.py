@@ -15,47 +15,45 @@ from common.kube.resource import PVC, STATEFUL_SET
 from tests.support.simulation.api import Api
 
 
-def requested_bytes(claim: PersistentVolumeClaim) -> int:
+def requested_bytes(pvc: PersistentVolumeClaim) -> int:
     """Return the requested size of a PVC in bytes."""
-    return to_bytes(claim.spec.resources.requests["storage"])
+    return to_bytes(pvc.spec.resources.requests["storage"])
 
 
-def is_expanding(claim: PersistentVolumeClaim) -> bool:
+def is_expanding(pvc: PersistentVolumeClaim) -> bool:
     """Return whether a PVC requests more than its current capacity."""
-    return requested_bytes(claim) > to_bytes(claim.status.capacity["storage"])
+    return requested_bytes(pvc) > to_bytes(pvc.status.capacity["storage"])
 
 
 def patch(api: Api, name: str, changes: Mapping[str, Any]) -> PersistentVolumeClaim:
     """Apply the operator's merge patch to the requested size of a PVC."""
-    claim: PersistentVolumeClaim | None = api.get(PVC, name)
-    if claim is None:
+    pvc: PersistentVolumeClaim | None = api.get(PVC, name)
+    if pvc is None:
         raise NotFound(404, "NotFound", f"{name} not found")
-    if changes["metadata"]["uid"] != claim.metadata.uid:
-        raise Conflict(409, "Conflict", f"the UID of {name} is {claim.metadata.uid}")
+    if changes["metadata"]["uid"] != pvc.metadata.uid:
+        raise Conflict(409, "Conflict", f"the UID of {name} is {pvc.metadata.uid}")
     size = changes["spec"]["resources"]["requests"]["storage"]
-    if to_bytes(size) < to_bytes(claim.status.capacity["storage"]):
+    if to_bytes(size) < to_bytes(pvc.status.capacity["storage"]):
         raise Invalid(422, "Invalid", "field can not be less than status.capacity")
-    spec = msgspec.structs.replace(claim.spec, resources=Requests({"storage": size}))
-    made: PersistentVolumeClaim = api.put(PVC, msgspec.structs.replace(claim, spec=spec))
-    return made
+    spec = msgspec.structs.replace(pvc.spec, resources=Requests({"storage": size}))
+    stored: PersistentVolumeClaim = api.put(PVC, msgspec.structs.replace(pvc, spec=spec))
+    return stored
 
 
 def expand_volumes(api: Api, rng: random.Random) -> None:
     """Expand volumes to their requested size after a random delay."""
-    for claim in list(api.of(PVC).values()):
-        if is_expanding(claim) and claim.metadata.deletion_timestamp is None and rng.random() < 0.4:
-            capacity = {"storage": claim.spec.resources.requests["storage"]}
-            api.put(
-                PVC, msgspec.structs.replace(claim, status=msgspec.structs.replace(claim.status, capacity=capacity))
-            )
+    for pvc in list(api.of(PVC).values()):
+        if is_expanding(pvc) and pvc.metadata.deletion_timestamp is None and rng.random() < 0.4:
+            capacity = {"storage": pvc.spec.resources.requests["storage"]}
+            api.put(PVC, msgspec.structs.replace(pvc, status=msgspec.structs.replace(pvc.status, capacity=capacity)))
 
 
 def too_small(api: Api, name: str, size: str) -> str:
     """Describe the existing or future volumes that do not have this size, or return an empty string."""
     spec = msgspec.json.decode(api.get(STATEFUL_SET, name).spec)
-    claims = [c for i in range(spec["replicas"]) if (c := api.get(PVC, f"data-{name}-{i}")) is not None]
-    small = [c.metadata.name for c in claims if is_expanding(c) or requested_bytes(c) != to_bytes(size)]
-    made = spec["volumeClaimTemplates"][0]
-    if to_bytes(made["spec"]["resources"]["requests"]["storage"]) != to_bytes(size):
+    pvcs = [c for i in range(spec["replicas"]) if (c := api.get(PVC, f"data-{name}-{i}")) is not None]
+    small = [c.metadata.name for c in pvcs if is_expanding(c) or requested_bytes(c) != to_bytes(size)]
+    template = spec["volumeClaimTemplates"][0]
+    if to_bytes(template["spec"]["resources"]["requests"]["storage"]) != to_bytes(size):
         small.append("the StatefulSet's next volume")
     return f"not of {size}: {small}" if small else ""

@@ -20,24 +20,24 @@ from tests.support.simulation.operator import OperatorDefinition, OperatorProces
 from tests.support.simulation.trace import Trace
 
 NODES = 7
-J = TypeVar("J", bound=InvariantChecker)
+C = TypeVar("J", bound=InvariantChecker)
 
 
-class World(ABC, Generic[J]):
-    """One cluster and its environment, derived from a seed. Subclasses create `kubernetes` and `judge`."""
+class World(ABC, Generic[C]):
+    """One cluster and its environment, derived from a seed. Subclasses create `kubernetes` and `checker`."""
 
     kubernetes: Kubernetes
-    judge: J
+    checker: C
     ephemeral = False
     """Whether the cluster's data is lost with its pods."""
     invalid_edits: Sequence[Mapping[str, Any]] = ()
     """Top-level fields of the spec with values that the operator rejects."""
 
-    def __init__(self, seed: int, told: bool = False) -> None:
+    def __init__(self, seed: int, tracing: bool = False) -> None:
         self.rng = random.Random(seed)
-        self.story = Trace(told)
+        self.trace = Trace(tracing)
         self.api = Api()
-        self.gate = Gate(self.rng, self.story)
+        self.gate = Gate(self.rng, self.trace)
         self.spec: dict[str, Any] = {}
         self.invalid: Mapping[str, Any] = {}
         """The invalid edit on top of `spec`, if any. The next valid edit reverts it."""
@@ -55,15 +55,15 @@ class World(ABC, Generic[J]):
         for i in range(NODES):
             self.kubernetes.nodes[f"node-{i}"] = Node(f"node-{i}")
         self._nodes = NODES
-        self.client = FakeClient(self.api, self.kubernetes, self.judge, self.gate)
-        self.wish(**spec)
+        self.client = FakeClient(self.api, self.kubernetes, self.checker, self.gate)
+        self.edit_spec(**spec)
         self.operator = self.new_operator()
 
     # Implemented by each application.
 
     @property
     @abstractmethod
-    def trade(self) -> OperatorDefinition:
+    def definition(self) -> OperatorDefinition:
         """The operator under simulation."""
 
     @property
@@ -89,7 +89,7 @@ class World(ABC, Generic[J]):
 
     # The user.
 
-    def wish(self, **changes: Any) -> None:
+    def edit_spec(self, **changes: Any) -> None:
         """Create or edit the resource."""
         self.spec = {**self.spec, **changes}
         self.submit({})
@@ -98,42 +98,42 @@ class World(ABC, Generic[J]):
         """Store `spec`, with an invalid edit on top of it."""
         self.invalid = invalid
         self.edits += 1
-        kind = self.trade.kind
+        kind = self.definition.kind
         metadata = {"name": NAME, "namespace": NAMESPACE, "uid": "uid-of-db"}
-        made = decode(kind, {"metadata": metadata, "spec": {**self.spec, **invalid}})
-        assert invalid or made.problem is None, made.problem
-        before = self.api.get(kind.resource, NAME) or made
+        resource = decode(kind, {"metadata": metadata, "spec": {**self.spec, **invalid}})
+        assert invalid or resource.problem is None, resource.problem
+        before = self.api.get(kind.resource, NAME) or resource
         metadata = msgspec.structs.replace(before.metadata, generation=self.edits)
-        self.api.put(kind.resource, msgspec.structs.replace(made, metadata=metadata, status=before.status))
+        self.api.put(kind.resource, msgspec.structs.replace(resource, metadata=metadata, status=before.status))
 
     @property
     def conditions(self) -> dict[str, dict[str, Any]]:
         """The status conditions by type."""
-        status = self.api.get(self.trade.kind.resource, NAME).status
+        status = self.api.get(self.definition.kind.resource, NAME).status
         return {c["type"]: c for c in status.get("conditions", [])}
 
     # The operator.
 
     def new_operator(self) -> OperatorProcess:
         """Start an operator process with freshly listed caches."""
-        made = OperatorProcess(self.trade, self.api, self.client, self.gate, self.judge, self.rng, self.story)
-        made.interlude = self.interlude
-        for resource in self.trade.watched:
-            made.catch_up(resource)
-        return made
+        process = OperatorProcess(self.definition, self.api, self.client, self.gate, self.checker, self.rng, self.trace)
+        process.interlude = self.interlude
+        for resource in self.definition.watched:
+            process.catch_up(resource)
+        return process
 
-    async def look(self, late: float = 0.0) -> None:
+    async def reconcile(self, late: float = 0.0) -> None:
         """Reconcile once. Each cache lags with probability `late`."""
         if self.absent:
             self.absent -= 1
             return
-        for resource in self.trade.watched:
+        for resource in self.definition.watched:
             if self.rng.random() >= late:
                 self.operator.catch_up(resource)
             elif self.rng.random() < 0.5:
                 self.operator.catch_up(resource, self.rng.randint(1, 6))
         try:
-            await self.operator.look()
+            await self.operator.reconcile()
         except Killed:
             self.absent = self.rng.choice((0, 0, 3, 6))
             self.operator = self.new_operator()
@@ -143,7 +143,7 @@ class World(ABC, Generic[J]):
     def pass_time(self, seconds: float) -> None:
         """Advance the clock, and run everything except the operator."""
         self.api.now += seconds
-        self.story.now = self.api.now
+        self.trace.now = self.api.now
         due = [arrive for at, arrive in self.arrivals if at <= self.api.now]
         self.arrivals = [(at, arrive) for at, arrive in self.arrivals if at > self.api.now]
         for arrive in due:

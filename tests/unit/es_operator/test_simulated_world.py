@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.run import run
 
 

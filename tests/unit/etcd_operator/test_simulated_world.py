@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.run import run
 
 

@@ -8,14 +8,14 @@ from common.kube.resource import POD
 from es_operator.observation.settings import AWARENESS_SETTING
 from es_operator.rules import cluster_settings
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.scenario import converge
-from tests.world.es.test_cases import SEEDS, edited, settled
+from tests.world.es.test_cases import SEEDS, converged, edited
 
 
 async def two_pods_share_a_node(seed):
-    world = await settled(seed)
+    world = await converged(seed)
     for volume in world.kubernetes.volumes.values():
         volume.node = ""  # network storage, so that pods can move
     with world.connected():
@@ -34,7 +34,7 @@ async def remove_the_pod_on_the_other_node(seed):
     with world.connected():
         await converge(ES, world)
         assert {world.es.members[i].machine for i in world.es.shards[-1].started} == {"node-0", "node-1"}
-        world.wish(nodeSets=edited(world, d={"count": 2}))
+        world.edit_spec(nodeSets=edited(world, d={"count": 2}))
         await converge(ES, world)
 
 

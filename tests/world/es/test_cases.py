@@ -11,7 +11,7 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.distribution import DISTRIBUTIONS
 from es_operator.observation.settings import EXCLUDE_SETTING
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.es.world import EsWorld, node_set
 from tests.support.simulation.scenario import converge
 
@@ -19,10 +19,10 @@ MASTERS, DATA = node_set("m", 3, "master"), node_set("d", 3, "data")
 SEEDS = range(5)
 
 
-async def settled(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> EsWorld:
+async def converged(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> EsWorld:
     """Return a converged cluster with three indices."""
     world = EsWorld(seed)
-    world.wish(version="8.19.4", nodeSets=list(node_sets or (MASTERS, DATA)))
+    world.edit_spec(version="8.19.4", nodeSets=list(node_sets or (MASTERS, DATA)))
     with world.connected():
         await converge(ES, world)
         for _ in range(3):
@@ -31,15 +31,15 @@ async def settled(seed: int, *node_sets: dict[str, Any], replicas: int = 1) -> E
     return world
 
 
-async def goes_on(world: EsWorld, looks: int, late: float = 0.0) -> None:
+async def run_reconciles(world: EsWorld, reconciles: int, late: float = 0.0) -> None:
     """Reconcile several times, a few seconds apart, while clients write."""
-    for _ in range(looks):
-        await world.look(late)
+    for _ in range(reconciles):
+        await world.reconcile(late)
         world.pass_time(2.0)
         world.write()
 
 
-def killed_after(world: EsWorld, write: int) -> None:
+def kill_after(world: EsWorld, write: int) -> None:
     """Kill the operator after this many writes. It restarts afterwards."""
     world.gate.killed_in = write
 
@@ -56,7 +56,7 @@ def test_container_that_never_started_has_no_restarts() -> None:
 
     async def begin() -> None:
         with world.connected():
-            await goes_on(world, 30)
+            await run_reconciles(world, 30)
 
     asyncio.run(begin())
     tried = [s for p in world.api.of(POD).values() for s in p.status.container_statuses]
@@ -69,9 +69,9 @@ def test_rolling_restart_does_not_wait_for_unreachable_green(seed: int) -> None:
     """With more replicas than nodes, the cluster stays yellow, and an edit must still reach every node."""
 
     async def case() -> None:
-        world = await settled(seed, MASTERS, DATA, replicas=3)
+        world = await converged(seed, MASTERS, DATA, replicas=3)
         assert all(shard.missing for shard in world.es.shards)
-        world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}, m={"javaOptions": "-Dedit=1"}))
+        world.edit_spec(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}, m={"javaOptions": "-Dedit=1"}))
         with world.connected():
             await converge(ES, world)
 
@@ -83,11 +83,11 @@ def test_allocation_is_restored_after_a_kill_during_a_restart(write: int) -> Non
     """Whichever write the operator is killed after, no temporary setting remains."""
 
     async def case() -> None:
-        world = await settled(write)
-        world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
-        killed_after(world, write)
+        world = await converged(write)
+        world.edit_spec(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
+        kill_after(world, write)
         with world.connected():
-            await goes_on(world, 80)
+            await run_reconciles(world, 80)
             assert world.gate.killed_in is None
             await converge(ES, world)
         assert not world.es.temporary_settings
@@ -101,26 +101,26 @@ def test_restart_and_drain_do_not_block_each_other(seed: int) -> None:
     """An edit requires a rolling restart while a node is being drained."""
 
     async def case() -> None:
-        world = await settled(seed)
-        world.wish(nodeSets=edited(world, d={"count": 2}))
+        world = await converged(seed)
+        world.edit_spec(nodeSets=edited(world, d={"count": 2}))
         with world.connected():
-            await goes_on(world, 2)
-            world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
+            await run_reconciles(world, 2)
+            world.edit_spec(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
             await converge(ES, world)
 
     asyncio.run(case())
 
 
-@pytest.mark.parametrize("looks", range(1, 12, 2))
-def test_node_set_is_renamed_during_a_rolling_restart(looks: int) -> None:
+@pytest.mark.parametrize("reconciles", range(1, 12, 2))
+def test_node_set_is_renamed_during_a_rolling_restart(reconciles: int) -> None:
     """All shards move to the new node set, and the old StatefulSet is deleted."""
 
     async def case() -> None:
-        world = await settled(looks)
-        world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
+        world = await converged(reconciles)
+        world.edit_spec(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
         with world.connected():
-            await goes_on(world, looks)
-            world.wish(nodeSets=edited(world, d={"name": "hot"}))
+            await run_reconciles(world, reconciles)
+            world.edit_spec(nodeSets=edited(world, d={"name": "hot"}))
             await converge(ES, world)
 
     asyncio.run(case())
@@ -131,11 +131,11 @@ def test_scale_down_with_stale_caches_loses_no_shard(seed: int) -> None:
     """The node set shrinks, grows and shrinks again while the operator's caches lag."""
 
     async def case() -> None:
-        world = await settled(seed)
+        world = await converged(seed)
         with world.connected():
             for count in (1, 3, 2, 3, 1):
-                world.wish(nodeSets=edited(world, d={"count": count}))
-                await goes_on(world, 12, late=0.8)
+                world.edit_spec(nodeSets=edited(world, d={"count": count}))
+                await run_reconciles(world, 12, late=0.8)
             await converge(ES, world)
 
     asyncio.run(case())
@@ -147,8 +147,8 @@ def test_interrupted_bootstrap_forms_one_cluster(write: int) -> None:
 
     async def case() -> None:
         world = EsWorld(write)
-        world.wish(version="8.19.4", nodeSets=[MASTERS, DATA])
-        killed_after(world, write)
+        world.edit_spec(version="8.19.4", nodeSets=[MASTERS, DATA])
+        kill_after(world, write)
         with world.connected():
             await converge(ES, world)
         assert len({node.disk.uuid for node in world.es.running.values()}) == 1
@@ -161,13 +161,13 @@ def test_unknown_setting_stops_one_node_and_can_be_reverted(seed: int) -> None:
     """One node exits, the others are not restarted, and the status names the setting."""
 
     async def case() -> None:
-        world = await settled(seed)
-        world.wish(config={"indexes.fielddata.cache.size": "20%"})
+        world = await converged(seed)
+        world.edit_spec(config={"indexes.fielddata.cache.size": "20%"})
         with world.connected():
-            await goes_on(world, 60)
+            await run_reconciles(world, 60)
             assert "indexes.fielddata.cache.size" in world.conditions["ElasticsearchStarts"]["message"]
             assert sum(world.es.joined(n) for n in world.es.members.values()) == 5
-            world.wish(config={})
+            world.edit_spec(config={})
             await converge(ES, world)
 
     asyncio.run(case())
@@ -178,8 +178,8 @@ def test_kubectl_scale_deletes_no_pvc(left: int) -> None:
     """The user scales the StatefulSet down before the operator can react."""
 
     async def case() -> None:
-        world = await settled(left)
-        claims = {name: claim.metadata.uid for name, claim in world.api.of(PVC).items()}
+        world = await converged(left)
+        pvcs = {name: pvc.metadata.uid for name, pvc in world.api.of(PVC).items()}
         scaled = world.api.manifest(world.api.get(STATEFUL_SET, f"{NAME}-es-d"))
         assert scaled is not None
         world.api.apply({**scaled, "spec": {**scaled["spec"], "replicas": left}})
@@ -187,7 +187,7 @@ def test_kubectl_scale_deletes_no_pvc(left: int) -> None:
             world.pass_time(2.0)
         with world.connected():
             await converge(ES, world)
-        assert {name: claim.metadata.uid for name, claim in world.api.of(PVC).items()} == claims
+        assert {name: pvc.metadata.uid for name, pvc in world.api.of(PVC).items()} == pvcs
 
     asyncio.run(case())
 
@@ -197,13 +197,13 @@ def test_allocation_exclusion_of_the_user_is_kept(seed: int) -> None:
     """The excluded node stays empty while the operator drains another node."""
 
     async def case() -> None:
-        world = await settled(seed, MASTERS, node_set("d", 4, "data"))
+        world = await converged(seed, MASTERS, node_set("d", 4, "data"))
         first = f"{NAME}-es-d-0"
         with world.connected():
             world.es.persistent[EXCLUDE_SETTING] = first
-            await goes_on(world, 40)
-            world.wish(nodeSets=edited(world, d={"count": 3}))
-            await goes_on(world, 120)
+            await run_reconciles(world, 40)
+            world.edit_spec(nodeSets=edited(world, d={"count": 3}))
+            await run_reconciles(world, 120)
             assert world.es.temporary_settings == {EXCLUDE_SETTING: first}
             assert {n.name for n in world.es.members.values() if n.data} == {f"{NAME}-es-d-{i}" for i in range(3)}
             assert not any(world.es.members[i].name == first for s in world.es.shards for i in s.started)
@@ -218,14 +218,14 @@ def test_healthy_cluster_gets_at_most_four_requests_a_minute(seed: int) -> None:
     """A request that is added to every reconcile is multiplied by hundreds of clusters."""
 
     async def case() -> None:
-        world = await settled(seed)
-        asked, minutes = world.wires.requests, 10
+        world = await converged(seed)
+        before, minutes = world.network.requests, 10
         with world.connected():
             for _ in range(minutes * 60):
                 world.pass_time(1.0)
-                if world.operator.wants_to_look():
-                    await world.look()
-        assert 0 < world.wires.requests - asked <= 4 * minutes
+                if world.operator.reconcile_due():
+                    await world.reconcile()
+        assert 0 < world.network.requests - before <= 4 * minutes
 
     asyncio.run(case())
 
@@ -246,8 +246,8 @@ def test_roles_are_changed_in_one_edit(before: tuple[dict[str, Any], ...], after
     """A node with shards cannot start without the data role, and old masters must stay until new ones have joined."""
 
     async def case() -> None:
-        world = await settled(1, *before)
-        world.wish(nodeSets=list(after))
+        world = await converged(1, *before)
+        world.edit_spec(nodeSets=list(after))
         with world.connected():
             await converge(ES, world)
 

@@ -7,8 +7,8 @@ from dataclasses import replace
 import pytest
 
 from tests.support.simulation.es import faults
-from tests.support.simulation.es.course import ES
 from tests.support.simulation.es.mutations import MUTATIONS
+from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
@@ -20,7 +20,7 @@ FOCUS = {
     "trust_the_late_caches": (faults.edit_template, faults.create_index, faults.kill_operator),
 }
 """The only faults that are played, where all of them together would rarely lead to the harm."""
-RARELY_NEEDED = {
+KNOWN_SEEDS = {
     "ask_all_nodes_in_turn": 64,
     "forget_the_version_with_the_crd": 41,
     "leave_a_node_that_is_shut_out": 24,
@@ -34,6 +34,6 @@ RARELY_NEEDED = {
 
 @pytest.mark.parametrize("name", MUTATIONS)
 def test_a_forgotten_lesson_is_found_out(name: str) -> None:
-    course = replace(ES, faults=dict.fromkeys(FOCUS[name], 1)) if name in FOCUS else ES
-    harm = MUTATIONS.harm(name, course, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
-    assert isinstance(harm, InvariantViolation), f"it fell over instead of doing harm: {harm!r}"
+    scenario = replace(ES, faults=dict.fromkeys(FOCUS[name], 1)) if name in FOCUS else ES
+    error = MUTATIONS.first_failure(name, scenario, [KNOWN_SEEDS[name]] if name in KNOWN_SEEDS else [])
+    assert isinstance(error, InvariantViolation), f"it fell over instead of doing harm: {error!r}"

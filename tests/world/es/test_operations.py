@@ -10,10 +10,10 @@ from es_operator.objects.names import DRAINED_ANNOTATION
 from es_operator.observation.calls import DeleteDrainedClaim, LowerReplicas, ReplaceBrokenPod
 from tests.support.simulation import operations
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.es.course import ES
+from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.faults import destroy
 from tests.support.simulation.scenario import converge
-from tests.world.es.test_cases import SEEDS, edited, goes_on, settled
+from tests.world.es.test_cases import SEEDS, converged, edited, run_reconciles
 
 DATA, LAST = f"{NAME}-es-d", f"{NAME}-es-d-2"
 RECREATIONS = [operations.export_and_import, operations.orphan_and_recreate, operations.recreate_crd]
@@ -26,10 +26,10 @@ def node_ids(world):
 @pytest.mark.parametrize("operation", RECREATIONS)
 @pytest.mark.parametrize("seed", SEEDS)
 async def test_recreated_resource_adopts_its_cluster(seed, operation):
-    world = await settled(seed)
-    before, uid = node_ids(world), world.api.get(world.trade.kind.resource, NAME).metadata.uid
+    world = await converged(seed)
+    before, uid = node_ids(world), world.api.get(world.definition.kind.resource, NAME).metadata.uid
     operation(world)
-    resource = world.api.get(world.trade.kind.resource, NAME)
+    resource = world.api.get(world.definition.kind.resource, NAME)
     assert resource.metadata.uid != uid
     with world.connected():
         await converge(ES, world)
@@ -39,7 +39,7 @@ async def test_recreated_resource_adopts_its_cluster(seed, operation):
 
 @pytest.mark.parametrize("edit", range(3))
 async def test_invalid_edit_does_not_stop_remediation_after_an_operator_restart(edit):
-    world = await settled(0)
+    world = await converged(0)
     world.submit(world.invalid_edits[edit])
     world.operator = world.new_operator()
     world.api.remove(STATEFUL_SET, DATA)
@@ -51,12 +51,12 @@ async def test_invalid_edit_does_not_stop_remediation_after_an_operator_restart(
 
 async def lowered(seed=0):
     """Return a world in which the operator has just removed a drained node but has not deleted its PVC yet."""
-    world = await settled(seed)
-    world.wish(nodeSets=edited(world, d={"count": 2}))
+    world = await converged(seed)
+    world.edit_spec(nodeSets=edited(world, d={"count": 2}))
     with world.connected():
         while world.api.get(STATEFUL_SET, DATA).replicas == 3:
             world.pass_time(2.0)
-            await world.look()
+            await world.reconcile()
     return world
 
 
@@ -73,10 +73,10 @@ def wait(world, seconds=60):
 
 async def test_a_manual_scale_down_deletes_no_volume_if_the_operator_stopped_during_a_removal():
     world = await lowered()
-    claims = set(world.api.of(PVC))
+    pvcs = set(world.api.of(PVC))
     scale_manually(world, 0)
     wait(world)
-    assert set(world.api.of(PVC)) == claims
+    assert set(world.api.of(PVC)) == pvcs
 
 
 async def test_pvc_of_a_drained_node_is_eventually_deleted():
@@ -88,14 +88,14 @@ async def test_pvc_of_a_drained_node_is_eventually_deleted():
 
 async def refused(world, call, match):
     with world.connected(), pytest.raises(Conflict, match=match):
-        await act(call, world.trade.key, world.operator.world, world.client)
+        await act(call, world.definition.key, world.operator.world, world.client)
 
 
 async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it():
     world = await lowered()
     wait(world)
-    claim = world.api.get(PVC, f"data-{LAST}").metadata
-    call = DeleteDrainedClaim(claim.name, claim.uid, LAST)
+    pvc = world.api.get(PVC, f"data-{LAST}").metadata
+    call = DeleteDrainedClaim(pvc.name, pvc.uid, LAST)
     scale_manually(world, 3)
     await refused(world, call, "running again")
     scale_manually(world, 0)
@@ -105,25 +105,25 @@ async def test_a_drained_pvc_is_kept_if_its_node_is_back_or_the_cluster_needs_it
 
 async def test_the_mark_of_a_drained_pvc_does_not_survive_an_import():
     world = await lowered()
-    claim = world.api.get(PVC, f"data-{LAST}")
-    world.api.patch(PVC, claim.metadata.name, {"metadata": {"annotations": {DRAINED_ANNOTATION: "an-earlier-uid"}}})
+    pvc = world.api.get(PVC, f"data-{LAST}")
+    world.api.patch(PVC, pvc.metadata.name, {"metadata": {"annotations": {DRAINED_ANNOTATION: "an-earlier-uid"}}})
     with world.connected():
-        await goes_on(world, 40)
-    assert world.api.get(PVC, claim.metadata.name).metadata.deletion_timestamp is None
+        await run_reconciles(world, 40)
+    assert world.api.get(PVC, pvc.metadata.name).metadata.deletion_timestamp is None
 
 
 async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_pod_deletion():
-    world = await settled(0)
+    world = await converged(0)
     pod = world.api.get(POD, LAST)
     world.es.stop(pod.metadata.uid)
     world.kubernetes.crashed(pod, "java.lang.OutOfMemoryError")
-    world.kubernetes.end_claim(world.api.get(PVC, f"data-{LAST}"))
+    world.kubernetes.delete_pvc(world.api.get(PVC, f"data-{LAST}"))
     await refused(world, ReplaceBrokenPod(LAST, pod.metadata.uid), "is being deleted")
 
 
 async def test_a_pvc_that_was_pruned_after_the_plan_stops_a_scale_down():
-    world = await settled(0)
+    world = await converged(0)
     world.es.shards.clear()
-    world.kubernetes.end_claim(world.api.get(PVC, f"data-{DATA}-0"))
+    world.kubernetes.delete_pvc(world.api.get(PVC, f"data-{DATA}-0"))
     live = world.api.get(STATEFUL_SET, DATA).metadata
     await refused(world, LowerReplicas(DATA, live.uid, live.resource_version, 2, (LAST,)), "is being deleted")

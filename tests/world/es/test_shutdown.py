@@ -12,14 +12,14 @@ from es_operator.client.cluster import MAX_ENDPOINTS
 from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.operator import OPERATOR
 from tests.support.simulation.cluster import NAME
-from tests.world.es.test_cases import edited, goes_on, settled
+from tests.world.es.test_cases import converged, edited, run_reconciles
 
 
 async def restarting(reconciles, replicas=1):
-    world = await settled(0, replicas=replicas)
-    world.wish(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
+    world = await converged(0, replicas=replicas)
+    world.edit_spec(nodeSets=edited(world, d={"javaOptions": "-Dedit=1"}))
     with world.connected():
-        await goes_on(world, reconciles)
+        await run_reconciles(world, reconciles)
     return world
 
 
@@ -44,8 +44,8 @@ async def test_allocation_is_enabled_wherever_the_restart_is_interrupted(replica
 async def test_allocation_is_enabled_before_the_status_reports_the_restart():
     world = await restarting(3)
     assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
-    cached = world.operator.world.resource(world.trade.key)
-    cached.status["conditions"] = (await settled(0)).api.get(v1.KIND.resource, NAME).status["conditions"]
+    cached = world.operator.world.resource(world.definition.key)
+    cached.status["conditions"] = (await converged(0)).api.get(v1.KIND.resource, NAME).status["conditions"]
     await shut_down(world)
     assert ALLOCATION_SETTING not in world.es.persistent
 
@@ -59,16 +59,16 @@ async def test_allocation_that_the_user_disabled_stays_disabled():
 
 async def test_a_paused_cluster_is_not_changed():
     world = await restarting(3)
-    world.wish(paused=True)
+    world.edit_spec(paused=True)
     with world.connected():
-        await world.look()
+        await world.reconcile()
     await shut_down(world)
     assert world.es.persistent[ALLOCATION_SETTING] == "primaries"
 
 
 async def test_converged_cluster_gets_no_request(monkeypatch):
-    world, requests = await settled(0), []
-    monkeypatch.setattr(world.wires, "ask", lambda *request: requests.append(request))
+    world, requests = await converged(0), []
+    monkeypatch.setattr(world.network, "send", lambda *request: requests.append(request))
     await shut_down(world)
     assert not requests
 

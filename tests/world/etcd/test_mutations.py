@@ -4,21 +4,21 @@ from __future__ import annotations
 
 import pytest
 
-from tests.support.simulation.etcd.course import ETCD
 from tests.support.simulation.etcd.mutations import MUTATIONS
-from tests.support.simulation.etcd.raft import Forked
+from tests.support.simulation.etcd.raft import LogDiverged
+from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.invariants import InvariantViolation
 
 pytestmark = pytest.mark.timeout(600)
-RARELY_NEEDED = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}
+KNOWN_SEEDS = {"keep_a_learner_that_never_starts": 123, "restart_pods_on_terminating_claims": 130}
 """A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 
 
 @pytest.mark.parametrize("name", MUTATIONS)
 def test_mutation_is_detected(name: str) -> None:
-    harm = MUTATIONS.harm(name, ETCD, [RARELY_NEEDED[name]] if name in RARELY_NEEDED else [])
-    assert isinstance(harm, InvariantViolation | Forked), (
-        f"the mutation caused a crash, not an invariant violation: {harm!r}"
+    error = MUTATIONS.first_failure(name, ETCD, [KNOWN_SEEDS[name]] if name in KNOWN_SEEDS else [])
+    assert isinstance(error, InvariantViolation | LogDiverged), (
+        f"the mutation caused a crash, not an invariant violation: {error!r}"
     )
 
 

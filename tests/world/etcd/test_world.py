@@ -8,44 +8,44 @@ from typing import Any
 import msgspec
 
 from common.workload.templates import Templates
-from tests.support.simulation.etcd.course import ETCD
+from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd.world import EtcdWorld
 from tests.support.simulation.run import cached_builders, replay
 from tests.support.simulation.scenario import converge, run_seed
 
 
 def test_seed_replays_exactly() -> None:
-    story, error = replay(ETCD, 7, 60)
+    trace, error = replay(ETCD, 7, 60)
     assert error is None
-    assert (story, None) == replay(ETCD, 7, 60)
-    assert story != replay(ETCD, 8, 60)[0]
+    assert (trace, None) == replay(ETCD, 7, 60)
+    assert trace != replay(ETCD, 8, 60)[0]
 
 
 def test_cached_objects_are_not_modified_in_place() -> None:
-    made: list[tuple[bytes, dict[str, Any]]] = []
+    rendered: list[tuple[bytes, dict[str, Any]]] = []
     with cached_builders():
-        remembered = Templates.render
+        cached = Templates.render
 
         def watched(self: Templates, name: str, /, **values: Any) -> dict[str, Any]:
-            made.append((msgspec.json.encode(outcome := remembered(self, name, **values)), outcome))
+            rendered.append((msgspec.json.encode(outcome := cached(self, name, **values)), outcome))
             return outcome
 
         Templates.render = watched
         try:
             asyncio.run(run_seed(ETCD, 3, 60))
         finally:
-            Templates.render = remembered
-    assert len(made) > 100
-    assert all(msgspec.json.encode(manifest) == before for before, manifest in made)
+            Templates.render = cached
+    assert len(rendered) > 100
+    assert all(msgspec.json.encode(manifest) == before for before, manifest in rendered)
 
 
-def settled(seed: int, **spec: Any) -> EtcdWorld:
+def converged(seed: int, **spec: Any) -> EtcdWorld:
     """Return a converged cluster with five writes."""
     world = EtcdWorld(seed)
-    world.wish(**spec)
+    world.edit_spec(**spec)
 
     async def begin() -> None:
-        with world.wires.connected():
+        with world.network.connected():
             await converge(ETCD, world)
 
     asyncio.run(begin())
@@ -55,21 +55,21 @@ def settled(seed: int, **spec: Any) -> EtcdWorld:
 
 
 def test_write_is_not_acknowledged_without_a_quorum() -> None:
-    world = settled(1, size=3)
+    world = converged(1, size=3)
     members = list(world.etcd.ensemble)
-    assert world.judge.leader() is not None
+    assert world.checker.leader() is not None
     assert world.etcd.acknowledged == [1, 2, 3, 4, 5]
     for process in members[:2]:
         world.etcd.stop(process.uid)
     world.etcd.round()
-    assert world.judge.leader() is None
+    assert world.checker.leader() is None
     world.etcd.write()
     assert world.etcd.acknowledged == [1, 2, 3, 4, 5]
 
 
 def test_partitioned_leader_is_replaced_and_its_log_converges() -> None:
-    world = settled(1, size=3)
-    leader = world.judge.leader()
+    world = converged(1, size=3)
+    leader = world.checker.leader()
     assert leader is not None
     node = world.node_of(leader)
     assert node is not None
@@ -77,7 +77,7 @@ def test_partitioned_leader_is_replaced_and_its_log_converges() -> None:
     leader.data.log.append(leader.data.log[-1])
     for _ in range(10):
         world.etcd.round()
-    other = world.judge.leader()
+    other = world.checker.leader()
     assert other is not None
     assert other is not leader
     node.isolated = False

@@ -20,9 +20,9 @@ from aiohttp import web
 from es_operator.api.versions import parse_version
 from es_operator.client.cluster import PORT
 from tests.support.es.fake_nodes.repositories import Repositories
-from tests.support.simulation.es.answers import Answer, Api
 from tests.support.simulation.es.elasticsearch import Elasticsearch
-from tests.support.simulation.es.node import Disk, Node, settings_in
+from tests.support.simulation.es.http_api import Api, Response
+from tests.support.simulation.es.node import Disk, Node, parse_settings
 from tests.support.simulation.es.shards import Shard
 from tests.support.simulation.trace import Trace
 
@@ -30,11 +30,11 @@ PROCESS = Path(__file__).with_name("process.py")
 """The script that a pod runs instead of Elasticsearch."""
 SPEED = 10.0
 """Simulated seconds per real second, so that shards recover quickly."""
-ROUND = 1.0  # simulated seconds
-SHORTLY = 0.01  # real seconds
+ROUND_SECONDS = 1.0  # simulated seconds
+CLOSE_DELAY_SECONDS = 0.01  # real seconds
 
 
-class Told(msgspec.Struct, frozen=True):
+class Registration(msgspec.Struct, frozen=True):
     """The first message of a node's process."""
 
     name: str
@@ -53,16 +53,16 @@ class Nodes:
         """The UUIDs of all clusters that have formed."""
         self.was_red = False
         self.es = Elasticsearch(
-            random.Random(0), Trace(told=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
+            random.Random(0), Trace(enabled=False), lambda: (time.monotonic() - began) * SPEED, self.formed.append
         )
         self._api = Api(self.es)
         self._repositories = Repositories(self.es)
         self._disks: dict[str, Disk] = {}
-        self._lives = itertools.count()
+        self._process_ids = itertools.count()
         self._processes: dict[asyncio.Task[Any], asyncio.StreamWriter] = {}
 
     async def __aenter__(self) -> Self:
-        self._server = await asyncio.start_server(self._live, "127.0.0.1", 0)
+        self._server = await asyncio.start_server(self._handle_process, "127.0.0.1", 0)
         self.port = int(self._server.sockets[0].getsockname()[1])
         self._passing = asyncio.create_task(self._pass_time())
         return self
@@ -82,7 +82,7 @@ class Nodes:
         oldest = min(node.version for node in self.es.members.values())
         self.es.shards.append(Shard(f"index-{len(self.es.shards)}", 0, replicas, oldest))
         while self._api.health()["status"] != "green":  # noqa: ASYNC110 - there is no event to wait for
-            await asyncio.sleep(ROUND / SPEED)
+            await asyncio.sleep(ROUND_SECONDS / SPEED)
 
     def state(self) -> dict[str, Any]:
         """Return the state that must be the same with and without faults in the operator."""
@@ -99,43 +99,49 @@ class Nodes:
             for shard in self.es.shards:
                 self.was_red |= bool(shard.in_sync) and not shard.started
                 self.es.write(shard)
-            await asyncio.sleep(ROUND / SPEED)
+            await asyncio.sleep(ROUND_SECONDS / SPEED)
 
-    async def _live(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+    async def _handle_process(self, reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
         """Handle one process, from its registration until it exits."""
-        task, life = asyncio.current_task(), str(next(self._lives))
+        task, process_id = asyncio.current_task(), str(next(self._process_ids))
         assert task is not None
         self._processes[task] = writer
         try:
-            told = msgspec.json.decode(await reader.readline(), type=Told)
-            version = parse_version(told.version)
+            registration = msgspec.json.decode(await reader.readline(), type=Registration)
+            version = parse_version(registration.version)
             assert version is not None
-            outcome = self.es.start(told.name, life, self._disks.get(told.data), version, settings_in(told.settings))
+            outcome = self.es.start(
+                registration.name,
+                process_id,
+                self._disks.get(registration.data),
+                version,
+                parse_settings(registration.settings),
+            )
             if isinstance(outcome, str):
                 writer.write(outcome.encode())
                 await writer.drain()
                 return
-            self._disks[told.data] = outcome
-            await self._answer(self.es.running[life], told.address, reader)
+            self._disks[registration.data] = outcome
+            await self._serve(self.es.running[process_id], registration.address, reader)
         finally:
             del self._processes[task]
             writer.close()
 
-    def _said(self, node: Node, method: str, path: str, body: Any) -> Answer:
-        found = self._repositories.answer(method, path, body) if self.es.joined(node) else None
-        return found or self._api.answer(node, method, path, body)
+    def _respond(self, node: Node, method: str, path: str, body: Any) -> Response:
+        found = self._repositories.respond(method, path, body) if self.es.joined(node) else None
+        return found or self._api.respond(node, method, path, body)
 
-    async def _answer(self, node: Node, address: str, reader: asyncio.StreamReader) -> None:
+    async def _serve(self, node: Node, address: str, reader: asyncio.StreamReader) -> None:
         """Serve the node's HTTP API until its process exits."""
         node.ip = address
 
-        async def answer(request: web.Request) -> web.Response:
+        async def respond(request: web.Request) -> web.Response:
             body = await request.json() if request.can_read_body else None
-            status, said = self._said(node, request.method, request.raw_path, body)
-            return web.json_response(said, status=status)
+            status, payload = self._respond(node, request.method, request.raw_path, body)
+            return web.json_response(payload, status=status)
 
         application = web.Application()
-        application.router.add_route("*", "/{path:.*}", answer)
+        application.router.add_route("*", "/{path:.*}", respond)
         runner = web.AppRunner(application, access_log=None, shutdown_timeout=0.0)
         await runner.setup()
         listening = socket.create_server((address, PORT))
@@ -146,5 +152,5 @@ class Nodes:
             self.es.stop(node.uid)
             # asyncio leaks connections that it accepts while the server closes: python/cpython#109564.
             asyncio.get_running_loop().remove_reader(listening)
-            await asyncio.sleep(SHORTLY)
+            await asyncio.sleep(CLOSE_DELAY_SECONDS)
             await runner.cleanup()

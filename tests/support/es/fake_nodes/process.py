@@ -24,10 +24,10 @@ def end(*_: object) -> None:
 signal.signal(signal.SIGTERM, end)
 port, version, settings, data = sys.argv[1:]
 with socket.create_connection(("127.0.0.1", int(port))) as connection:
-    told = {
+    registration = {
         "name": os.environ["POD_NAME"], "address": os.environ["POD_IP"], "version": version,
         "settings": Path(settings).read_text(), "data": data,
     }  # fmt: skip
-    connection.sendall(json.dumps(told).encode() + b"\n")
-    last_words = connection.makefile().read()  # blocks until the server closes the connection
-sys.exit(last_words or 0)
+    connection.sendall(json.dumps(registration).encode() + b"\n")
+    exit_message = connection.makefile().read()  # blocks until the server closes the connection
+sys.exit(exit_message or 0)

@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 from fnmatch import fnmatchcase
 from typing import Any
 
-from tests.support.simulation.es.answers import DONE, Answer, error
 from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.http_api import DONE, Response, error
 from tests.support.simulation.es.shards import Shard
 
 Snapshots = dict[str, dict[str, Any]]
@@ -26,19 +26,21 @@ class Repositories:
     """The type and settings of each repository, by name."""
     stored: dict[str, Snapshots] = field(default_factory=dict)
     """Snapshots by path in the bucket. They remain when their repository is unregistered."""
-    put_back: dict[str, str] = field(default_factory=dict)
+    restored: dict[str, str] = field(default_factory=dict)
     """The source repository of each restored index."""
 
-    def answer(self, method: str, path: str, body: Any) -> Answer | None:
+    def respond(self, method: str, path: str, body: Any) -> Response | None:
         """Return the status and the body, or None if the request is not about snapshots."""
         path, _, query = path.partition("?")
         match method, path.strip("/").split("/"):
             case "POST", ["_nodes", "reload_secure_settings"]:
                 return 200, {}
             case "GET", ["_recovery"]:
-                return 200, {i: {"shards": [{"stage": "DONE", "source": {"repository": r}}]} for i, r in self._back()}
+                return 200, {
+                    i: {"shards": [{"stage": "DONE", "source": {"repository": r}}]} for i, r in self._recovered()
+                }
             case "GET", ["_cluster", "state", "customs"]:
-                going = {r for i, r in self.put_back.items() if (i, r) not in self._back()}
+                going = {r for i, r in self.restored.items() if (i, r) not in self._recovered()}
                 return 200, {"restore": {"snapshots": [{"repository": name} for name in sorted(going)]}}
             case "GET", ["_cluster", "state", "routing_table" | "metadata"]:
                 return 200, {}
@@ -48,11 +50,11 @@ class Repositories:
                 return self._of_repository(method, name, rest, body)
         return None
 
-    def _back(self) -> list[tuple[str, str]]:
+    def _recovered(self) -> list[tuple[str, str]]:
         there = {s.index for s in self.es.shards if s.started}
-        return [(index, repository) for index, repository in self.put_back.items() if index in there]
+        return [(index, repository) for index, repository in self.restored.items() if index in there]
 
-    def _of_repository(self, method: str, name: str, rest: list[str], body: Any) -> Answer:
+    def _of_repository(self, method: str, name: str, rest: list[str], body: Any) -> Response:
         if method == "PUT" and not rest:
             self.registered[name] = body
             return DONE
@@ -77,20 +79,20 @@ class Repositories:
                 return self._restore(name, snapshots[snapshot], body)
         raise AssertionError(f"{method} {rest} on a repository is not simulated")
 
-    def _taken(self, name: str, wish: Mapping[str, Any]) -> dict[str, Any]:
+    def _taken(self, name: str, body: Mapping[str, Any]) -> dict[str, Any]:
         indices = sorted({s.index for s in self.es.shards})
         return {
-            "snapshot": name, "state": "SUCCESS", "indices": indices, "metadata": wish.get("metadata"),
+            "snapshot": name, "state": "SUCCESS", "indices": indices, "metadata": body.get("metadata"),
             "start_time_in_millis": int(time.time() * 1000), "version": str(min(s.created for s in self.es.shards)),
         }  # fmt: skip
 
-    def _restore(self, repository: str, snapshot: Mapping[str, Any], wish: Mapping[str, Any]) -> Answer:
-        to = re.sub(r"\$(\d)", r"\\\1", wish.get("rename_replacement", ""))
+    def _restore(self, repository: str, snapshot: Mapping[str, Any], body: Mapping[str, Any]) -> Response:
+        to = re.sub(r"\$(\d)", r"\\\1", body.get("rename_replacement", ""))
         for index in snapshot["indices"]:
-            name = re.sub(wish["rename_pattern"], to, index, count=1) if to else index
+            name = re.sub(body["rename_pattern"], to, index, count=1) if to else index
             if any(s.index == name for s in self.es.shards):
                 reason = f"cannot restore index [{name}] because an open index with same name already exists"
                 return error(500, "snapshot_restore_exception", reason)
             self.es.shards.append(Shard(name, 0, 1, min(n.version for n in self.es.members.values())))
-            self.put_back[name] = repository
+            self.restored[name] = repository
         return 200, {"accepted": True}

@@ -10,7 +10,7 @@ from typing import Any
 
 from es_operator.api.versions import Version
 from es_operator.observation.settings import ALLOCATION_SETTING, AWARENESS_SETTING, EXCLUDE_SETTING
-from tests.support.simulation.es.node import Disk, Node, refuses_to_start
+from tests.support.simulation.es.node import Disk, Node, startup_error
 from tests.support.simulation.es.shards import ALL, Allocator, Shard
 from tests.support.simulation.trace import Trace
 
@@ -23,7 +23,7 @@ class Elasticsearch:
     """The running nodes and the cluster that they form."""
 
     rng: random.Random
-    story: Trace
+    trace: Trace
     now: Callable[[], float]
     forms: Callable[[str], None]
     """Called with the UUID of each cluster that forms."""
@@ -49,8 +49,8 @@ class Elasticsearch:
     ) -> str | Disk:
         """Start a node. Return its persistent state, or its termination message if it exits at once."""
         disk = disk or Disk(f"id-{next(self._ids)}", version)
-        if words := refuses_to_start(disk, version, settings, self.holds(disk.node_id)):
-            return words
+        if message := startup_error(disk, version, settings, self.holds(disk.node_id)):
+            return message
         disk.version = version
         self.running[uid] = Node(name, uid, disk, version, settings)
         return disk
@@ -82,8 +82,8 @@ class Elasticsearch:
 
     def round(self) -> None:
         """Advance the cluster by about a second."""
-        if self.master is not None and (self.master.ended or not self.decides()):
-            self.story.say("{} is no longer the master", self.master.name)
+        if self.master is not None and (self.master.ended or not self.has_quorum()):
+            self.trace.log("{} is no longer the master", self.master.name)
             self.master = None
         if self.master is None and not self._elect():
             return
@@ -95,21 +95,21 @@ class Elasticsearch:
         self.reconfigure()
         self.allocate()
 
-    def decides(self, without: str = "") -> bool:
+    def has_quorum(self, without: str = "") -> bool:
         """Whether a majority of the voting configuration is running, not counting the node `without` (ID)."""
         there = {n.id for n in self.running.values() if n.master and n.disk.uuid == self.uuid} - {without}
         return len(self.votes & there) * 2 > len(self.votes)
 
     def _elect(self) -> bool:
-        if not self.decides():
+        if not self.has_quorum():
             self._form()
-        if not self.decides() or self.rng.random() < 0.3:
+        if not self.has_quorum() or self.rng.random() < 0.3:
             return False
         voters = [n for n in self._sorted() if n.id in self.votes and n.disk.uuid == self.uuid]
         # A node that is older than the master cannot join it, so it cannot count towards its quorum.
         able = [n for n in voters if sum(v.version >= n.version for v in voters) * 2 > len(self.votes)]
         self.master = self.rng.choice(able)
-        self.story.say("{} is elected master", self.master.name)
+        self.trace.log("{} is elected master", self.master.name)
         if self.members.get(self.master.id) is not self.master:
             self._admit(self.master)
         return True
@@ -118,10 +118,10 @@ class Elasticsearch:
         """Bootstrap a cluster if a majority of the initial masters is running and has never joined one."""
         new = {n.name: n for n in self._sorted() if n.master and not n.disk.uuid}
         for node in new.values():
-            first = [new[name] for name in node.first_masters if name in new]
-            if node in first and len(first) * 2 > len(node.first_masters):
+            first = [new[name] for name in node.initial_masters if name in new]
+            if node in first and len(first) * 2 > len(node.initial_masters):
                 uuid = f"uuid-{next(self._ids)}"
-                self.story.say("{} form the cluster {}", [n.name for n in first], uuid)
+                self.trace.log("{} form the cluster {}", [n.name for n in first], uuid)
                 self.forms(uuid)
                 self.uuid, self.votes = uuid, frozenset(n.id for n in first)
                 for one in first:
@@ -145,11 +145,11 @@ class Elasticsearch:
         self.members[node.id] = node
         if (node.name, ABSENT) in self.exclusions:
             self.exclusions = self.exclusions - {(node.name, ABSENT)} | {(node.name, node.id)}
-        self.story.say("{} joins", node.name)
+        self.trace.log("{} joins", node.name)
 
     def leave(self, node: Node) -> None:
         """Remove a node from the cluster state."""
-        self.story.say("{} has left", node.name)
+        self.trace.log("{} has left", node.name)
         del self.members[node.id]
         for shard in self.shards:
             shard.leave(node.id, self.now())
@@ -184,7 +184,7 @@ class Elasticsearch:
         there = {i: n for i, n in self.members.items() if not n.ended}
         for shard in self.shards:
             if shard.nodes <= there.keys():  # otherwise the master is about to notice that a node has left
-                allocator.tend(shard, there, enabled, self.excluded, self.now())
+                allocator.allocate(shard, there, enabled, self.excluded, self.now())
 
     def write(self, shard: Shard) -> None:
         """Perform a client write."""

@@ -23,13 +23,13 @@ from tests.support.simulation.faults import (
     node_gone,
     pause,
     some_node,
-    user_deletes_claim,
+    user_deletes_pvc,
 )
 from tests.support.simulation.operations import (
     export_and_import,
     invalid_edit,
     orphan_and_recreate,
-    prune_claims,
+    prune_pvcs,
     recreate_crd,
 )
 from tests.support.simulation.volumes import too_small
@@ -42,7 +42,7 @@ def crash_node(world: EsWorld) -> None:
     nodes = list(world.es.running.values())
     if nodes:
         node: Node = world.rng.choice(nodes)
-        world.story.say("!! {} crashes", node.name)
+        world.trace.log("!! {} crashes", node.name)
         world.es.stop(node.uid)
         world.kubernetes.crashed(world.api.get(POD, node.name), "java.lang.OutOfMemoryError: Java heap space")
 
@@ -56,7 +56,7 @@ def lose_machine(world: EsWorld) -> None:
 def delete_crd(world: EsWorld) -> None:
     """Delete and recreate the CRD, once the operator has recorded the version on the PVCs."""
     versions = [volume.data.version for volume in world.kubernetes.volumes.values() if volume.data]
-    records = [claim.metadata.annotations.get(CLUSTER_RECORD_ANNOTATION, "") for claim in world.api.of(PVC).values()]
+    records = [pvc.metadata.annotations.get(CLUSTER_RECORD_ANNOTATION, "") for pvc in world.api.of(PVC).values()]
     if versions and all(f" {max(versions)} " in record for record in records):
         recreate_crd(world)
 
@@ -65,15 +65,17 @@ def cut_off_operator(world: EsWorld) -> None:
     """Start or end a partition between the operator and the pods of a Kubernetes node."""
     node = some_node(world)
     if node is not None:
-        node.unseen = not node.unseen
-        world.story.say("!! {} is {}", node.name, "cut off from the operator" if node.unseen else "reachable again")
+        node.unreachable = not node.unreachable
+        world.trace.log(
+            "!! {} is {}", node.name, "cut off from the operator" if node.unreachable else "reachable again"
+        )
 
 
 def create_index(world: EsWorld) -> None:
     """Create an index."""
     if len(world.es.shards) < 5:
         replicas = world.rng.choice((0, 1, 1, 1, 2))
-        world.story.say("** an index with {} replicas", replicas)
+        world.trace.log("** an index with {} replicas", replicas)
         world.create_index(replicas)
 
 
@@ -81,7 +83,7 @@ def delete_index(world: EsWorld) -> None:
     """Delete an index."""
     if world.es.shards and world.es.master is not None:
         shard = world.es.shards.pop(world.rng.randrange(len(world.es.shards)))
-        world.story.say("** {} is deleted", shard.index)
+        world.trace.log("** {} is deleted", shard.index)
 
 
 def change_replicas(world: EsWorld) -> None:
@@ -89,19 +91,19 @@ def change_replicas(world: EsWorld) -> None:
     if world.es.shards and world.es.master is not None:
         shard = world.rng.choice(world.es.shards)
         replicas = world.rng.choice((0, 1, 1, 2))
-        world.story.say("** {}: {} replicas", shard.index, replicas)
+        world.trace.log("** {}: {} replicas", shard.index, replicas)
         shard.resize(replicas)
 
 
 def resize(world: EsWorld) -> None:
     """Change the node count of a node set."""
-    if world.formed and unmade(world):
+    if world.formed and stateful_set_missing(world):
         return
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     chosen["count"] = world.rng.choice((1, 2, 3, 3, 4) if "data" in chosen["roles"] else (1, 3, 3))
-    world.story.say("** {}: {} nodes", chosen["name"], chosen["count"])
-    world.wish(nodeSets=sets)
+    world.trace.log("** {}: {} nodes", chosen["name"], chosen["count"])
+    world.edit_spec(nodeSets=sets)
 
 
 def edit_template(world: EsWorld) -> None:
@@ -109,8 +111,8 @@ def edit_template(world: EsWorld) -> None:
     sets = [dict(s) for s in world.spec["nodeSets"]]
     for chosen in sets if world.rng.random() < 0.5 else sets[:1]:
         chosen["javaOptions"] = f"-Dedit={world.edits}"
-    world.story.say("** the node sets' javaOptions are edited")
-    world.wish(nodeSets=sets)
+    world.trace.log("** the node sets' javaOptions are edited")
+    world.edit_spec(nodeSets=sets)
 
 
 def add_set(world: EsWorld) -> None:
@@ -119,8 +121,8 @@ def add_set(world: EsWorld) -> None:
     if len(sets) < 4:
         world.sets += 1
         added = node_set(f"n{world.sets}", world.rng.choice((1, 2)), *world.rng.choice((("data",), ("master", "data"))))
-        world.story.say("** a node set is added: {}", added)
-        world.wish(nodeSets=[*sets, added])
+        world.trace.log("** a node set is added: {}", added)
+        world.edit_spec(nodeSets=[*sets, added])
 
 
 def remove_set(world: EsWorld) -> None:
@@ -129,44 +131,44 @@ def remove_set(world: EsWorld) -> None:
     chosen = world.rng.choice(sets)
     left = [s for s in sets if s is not chosen]
     enough = all(any(role in s["roles"] for s in left) for role in ("master", "data"))
-    if enough and world.formed and not half_made(world):
-        world.story.say("** the node set {} is removed", chosen["name"])
-        world.taken_out[chosen["name"]] = chosen
-        world.wish(nodeSets=left)
+    if enough and world.formed and not recreation_pending(world):
+        world.trace.log("** the node set {} is removed", chosen["name"])
+        world.removed_sets[chosen["name"]] = chosen
+        world.edit_spec(nodeSets=left)
 
 
 def rename_set(world: EsWorld) -> None:
     """Rename a node set, which replaces it with a new one."""
-    if not world.formed or half_made(world):
+    if not world.formed or recreation_pending(world):
         return
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
-    world.taken_out[chosen["name"]] = dict(chosen)
+    world.removed_sets[chosen["name"]] = dict(chosen)
     world.sets += 1
-    world.story.say("** the node set {} is renamed to n{}", chosen["name"], world.sets)
+    world.trace.log("** the node set {} is renamed to n{}", chosen["name"], world.sets)
     chosen["name"] = f"n{world.sets}"
-    world.wish(nodeSets=sets)
+    world.edit_spec(nodeSets=sets)
 
 
 def change_roles(world: EsWorld) -> None:
     """Change the roles of a node set, as long as the spec keeps a data node.
 
     The master role is never removed: if the other masters were killed at that moment, the cluster could not elect a
-    master again (docs/elasticsearch/failure-modes.md).
+    master again.
     """
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     chosen["roles"] = ["master"] if set(chosen["roles"]) == {"master", "data"} else ["master", "data"]
     if any("data" in s["roles"] for s in sets):
-        world.story.say("** {}: roles {}", chosen["name"], chosen["roles"])
-        world.wish(nodeSets=sets)
+        world.trace.log("** {}: roles {}", chosen["name"], chosen["roles"])
+        world.edit_spec(nodeSets=sets)
 
 
 def turn_allocation_off(world: EsWorld) -> None:
     """Disable shard allocation, as maintenance guides advise, or enable it again."""
     if world.es.master is not None:
         off = world.es.transient.pop(ALLOCATION_SETTING, None) is None
-        world.story.say("** shard allocation is {}", "off" if off else "on")
+        world.trace.log("** shard allocation is {}", "off" if off else "on")
         if off:
             world.es.transient[ALLOCATION_SETTING] = "none"
 
@@ -175,42 +177,42 @@ def break_image(world: EsWorld) -> None:
     """Start or stop failing the pulls of an image."""
     image = f"{DISTRIBUTIONS['elasticsearch'].repository}:{world.rng.choice((world.spec['version'], *VERSIONS))}"
     broken = world.kubernetes.images
-    world.story.say("!! {} {}", image, "can be pulled again" if image in broken else "cannot be pulled")
+    world.trace.log("!! {} {}", image, "can be pulled again" if image in broken else "cannot be pulled")
     broken.discard(image) if image in broken else broken.add(image)
 
 
-def ask_for_room(world: EsWorld) -> None:
+def expand_storage(world: EsWorld) -> None:
     """Request larger volumes for a node set."""
     sets = [dict(s) for s in world.spec["nodeSets"]]
     chosen = world.rng.choice(sets)
     size = int(size_of(chosen).removesuffix("Gi")) + 10
-    world.story.say("** {}: volumes of {} Gi", chosen["name"], size)
+    world.trace.log("** {}: volumes of {} Gi", chosen["name"], size)
     chosen["storage"] = {"size": f"{size}Gi"}
-    world.wish(nodeSets=sets)
+    world.edit_spec(nodeSets=sets)
 
 
-def mistake_in_config(world: EsWorld) -> None:
+def toggle_unknown_setting(world: EsWorld) -> None:
     """Add a setting that Elasticsearch does not know, or remove it."""
     config = {} if world.spec.get("config") else {"indexes.fielddata.cache.size": "20%"}
-    world.story.say("** spec.config: {}", config)
-    world.wish(config=config)
+    world.trace.log("** spec.config: {}", config)
+    world.edit_spec(config=config)
 
 
 def change_version(world: EsWorld) -> None:
     """Change the version, possibly to one that the operator refuses."""
     version = world.rng.choice(VERSIONS)
-    world.story.say("** spec.version: {}", version)
-    world.wish(version=version)
+    world.trace.log("** spec.version: {}", version)
+    world.edit_spec(version=version)
 
 
-def meddle(world: EsWorld) -> None:
+def delete_managed_object(world: EsWorld) -> None:
     """Delete an object that the operator manages, unless a node set is being removed (docs/limits.md)."""
     resource = world.rng.choice((CONFIG_MAP, SERVICE, DISRUPTION_BUDGET))
     names = sorted(world.api.of(resource))
-    wanted = {f"{NAME}-es-{s['name']}" for s in world.spec["nodeSets"]}
-    if names and world.formed and not world.arrivals and world.api.of(STATEFUL_SET).keys() <= wanted:
+    desired = {f"{NAME}-es-{s['name']}" for s in world.spec["nodeSets"]}
+    if names and world.formed and not world.arrivals and world.api.of(STATEFUL_SET).keys() <= desired:
         name = world.rng.choice(names)
-        world.story.say("!! the user deletes {} {}", resource.kind, name)
+        world.trace.log("!! the user deletes {} {}", resource.kind, name)
         world.api.remove(resource, name)
 
 
@@ -219,43 +221,43 @@ def orphan_set(world: EsWorld) -> None:
     names = [n for s in world.spec["nodeSets"] if (n := f"{NAME}-es-{s['name']}") in world.api.of(STATEFUL_SET)]
     if names and world.formed:
         name = world.rng.choice(names)
-        world.story.say("!! the user deletes the StatefulSet {} and orphans its pods", name)
+        world.trace.log("!! the user deletes the StatefulSet {} and orphans its pods", name)
         world.api.remove(STATEFUL_SET, name)
 
 
-def unmade(world: EsWorld) -> bool:
+def stateful_set_missing(world: EsWorld) -> bool:
     """Whether a node set has no StatefulSet. If its pods are gone too, its previous size is unknown."""
     return any(f"{NAME}-es-{s['name']}" not in world.api.of(STATEFUL_SET) for s in world.spec["nodeSets"])
 
 
-def half_made(world: EsWorld) -> bool:
+def recreation_pending(world: EsWorld) -> bool:
     """Whether the operator has yet to recreate a StatefulSet or the ConfigMap, or to expand volumes.
 
     Removing a node set at that moment would leave its pods without the objects that they need to restart
     (docs/limits.md).
     """
-    wanted = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
+    desired = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
     sets = world.api.of(STATEFUL_SET)
     return (
-        unmade(world)
+        stateful_set_missing(world)
         or world.api.get(CONFIG_MAP, f"{NAME}-es-config") is None
-        or any(too_small(world.api, name, size_of(s)) for name, s in wanted.items() if name in sets)
+        or any(too_small(world.api, name, size_of(s)) for name, s in desired.items() if name in sets)
     )
 
 
-def mend(world: EsWorld) -> None:
+def clear_faults(world: EsWorld) -> None:
     """Enable shard allocation if the user disabled it."""
     world.es.transient.pop(ALLOCATION_SETTING, None)
 
 
 FAULTS: dict[Fault, int] = {
-    kill_pod: 10, kill_all_pods: 2, crash_node: 6, lose_volume: 10, user_deletes_claim: 4, node_down: 4,
+    kill_pod: 10, kill_all_pods: 2, crash_node: 6, lose_volume: 10, user_deletes_pvc: 4, node_down: 4,
     node_back: 5,
     lose_machine: 3, cordon: 2, cut_off_operator: 3, kill_operator: 8, failing_api: 4,
     create_index: 8, delete_index: 2, change_replicas: 3,
-    resize: 8, edit_template: 6, pause: 1, meddle: 2, orphan_set: 1,
-    add_set: 2, remove_set: 2, rename_set: 2, ask_for_room: 3, mistake_in_config: 3,
+    resize: 8, edit_template: 6, pause: 1, delete_managed_object: 2, orphan_set: 1,
+    add_set: 2, remove_set: 2, rename_set: 2, expand_storage: 3, toggle_unknown_setting: 3,
     change_version: 4, change_roles: 2, break_image: 2, turn_allocation_off: 1,
-    invalid_edit: 4, prune_claims: 3, orphan_and_recreate: 1, delete_crd: 1, export_and_import: 2,
+    invalid_edit: 4, prune_pvcs: 3, orphan_and_recreate: 1, delete_crd: 1, export_and_import: 2,
 }  # fmt: skip
-SUDDEN = (kill_pod, crash_node, lose_volume, node_down, create_index)
+MID_RECONCILE_FAULTS = (kill_pod, crash_node, lose_volume, node_down, create_index)

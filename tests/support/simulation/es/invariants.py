@@ -24,7 +24,7 @@ from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.volumes import is_expanding, requested_bytes
 
 
-class Judge(invariants.InvariantChecker):
+class EsChecker(invariants.InvariantChecker):
     """Checks the Elasticsearch invariants with full knowledge of the world."""
 
     def __init__(self, api: Api, kubernetes: Kubernetes, es: Elasticsearch) -> None:
@@ -35,7 +35,7 @@ class Judge(invariants.InvariantChecker):
         """The data node that the operator restarted last, until it is back."""
         self._grown: dict[str, int] = {}
         """The largest size in bytes that a volume has reached, by StatefulSet."""
-        self._heard = 0
+        self._pvc_events = 0
         """The number of PVC events processed so far."""
 
     # The actual state.
@@ -58,8 +58,8 @@ class Judge(invariants.InvariantChecker):
 
     def disk(self, pod: str) -> Disk | None:
         """Return the data on a pod's volume."""
-        claim = self._api.get(PVC, f"data-{pod}")
-        volume = None if claim is None else self._kubernetes.volumes.get(claim.metadata.uid)
+        pvc = self._api.get(PVC, f"data-{pod}")
+        volume = None if pvc is None else self._kubernetes.volumes.get(pvc.metadata.uid)
         return None if volume is None else volume.data
 
     # Events in Elasticsearch.
@@ -73,20 +73,20 @@ class Judge(invariants.InvariantChecker):
         """Check that a starting node is compatible with the running nodes and can read the indices."""
         for other in self._es.running.values():
             older, newer = sorted((version, other.version))
-            if older < oldest_beside(newer):
+            if older < oldest_compatible(newer):
                 raise InvariantViolation(f"{name} is started on {version} while {other.name} runs {other.version}")
         old = [s.index for s in self._es.shards if s.created.major < version.major - 1]
         if old:
             raise InvariantViolation(f"{name} is started on {version}, which cannot open {old}")
 
-    def sees(self) -> None:
+    def tick(self) -> None:
         """Notice that volumes have expanded or that the restarted node is back."""
-        told = self._api.events.get(PVC, [])
-        for name, claim, _ in told[self._heard :]:
-            if claim is not None and not is_expanding(claim):
+        events = self._api.events.get(PVC, [])
+        for name, pvc, _ in events[self._pvc_events :]:
+            if pvc is not None and not is_expanding(pvc):
                 group = name.rpartition("-")[0]
-                self._grown[group] = max(self._grown.get(group, 0), requested_bytes(claim))
-        self._heard = len(told)
+                self._grown[group] = max(self._grown.get(group, 0), requested_bytes(pvc))
+        self._pvc_events = len(events)
         if self._away and any(n.name == self._away and self._es.joined(n) for n in self._es.running.values()):
             self._away = ""
 
@@ -94,19 +94,19 @@ class Judge(invariants.InvariantChecker):
 
     def deletes_pod(self, pod: Pod) -> None:
         """Check a restart. A node that is not in the cluster cannot affect availability."""
-        claim = self._api.get(PVC, f"data-{pod.metadata.name}")
-        if claim is not None and claim.metadata.deletion_timestamp is not None:
+        pvc = self._api.get(PVC, f"data-{pod.metadata.name}")
+        if pvc is not None and pvc.metadata.deletion_timestamp is not None:
             raise InvariantViolation(f"{pod.metadata.name} is restarted while its PVC is being deleted")
         node = self._es.running.get(pod.metadata.uid)
         if node is None or not self._es.joined(node):
             return
-        others = self._thought_there() - {node.id}
+        others = self._apparent_members() - {node.id}
         masters = {i for i in others if self._es.members[i].master}
         if node.master and masters and len(self._es.votes & masters) * 2 <= len(self._es.votes):
             raise InvariantViolation(f"restarting {node.name} loses the master quorum")
         self._interrupts(node, {i for i in others if self._es.members[i].data})
 
-    def _thought_there(self) -> set[str]:
+    def _apparent_members(self) -> set[str]:
         """Return the nodes that appear to be in the cluster. The master and the kubelet notice an exit with a delay."""
         pods = self._api.of(POD)
         return {
@@ -125,14 +125,14 @@ class Judge(invariants.InvariantChecker):
                 raise InvariantViolation(f"{node.name} is restarted before {self._away} is back")
             self._away = node.name
 
-    def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
+    def deletes_pvc(self, pvc: PersistentVolumeClaim) -> None:
         """Check that a deleted PVC has no pod and that the cluster does not need its data."""
-        pod = claim.metadata.name.removeprefix("data-")
+        pod = pvc.metadata.name.removeprefix("data-")
         if self._api.get(POD, pod) is not None:
-            raise InvariantViolation(f"{claim.metadata.name} is deleted while its pod exists")
-        if not self.intact(without=claim.metadata.uid):
+            raise InvariantViolation(f"{pvc.metadata.name} is deleted while its pod exists")
+        if not self.intact(without=pvc.metadata.uid):
             raise InvariantViolation(
-                f"{claim.metadata.name} is deleted, but has the last copy of a shard or a deciding vote"
+                f"{pvc.metadata.name} is deleted, but has the last copy of a shard or a deciding vote"
             )
 
     def grows(self, name: str, size: str) -> None:
@@ -163,9 +163,9 @@ class Judge(invariants.InvariantChecker):
         before = 0 if live is None else msgspec.json.decode(live.spec)["replicas"]
         there = [int(p.metadata.name.rpartition("-")[2]) + 1 for p in self._kubernetes.pods_of(name)]
         for ordinal in range(replicas, max([before, *there])):
-            self._takes_away(f"{name}-{ordinal}")
+            self._removes_node(f"{name}-{ordinal}")
 
-    def _takes_away(self, pod: str) -> None:
+    def _removes_node(self, pod: str) -> None:
         """Check the removal of a node, assuming that its volume is lost too."""
         disk = self.disk(pod)
         if disk is None:
@@ -179,7 +179,7 @@ class Judge(invariants.InvariantChecker):
             raise InvariantViolation(f"{pod} is removed, but is still in the voting configuration")
 
 
-def oldest_beside(version: Version) -> tuple[int, int]:
+def oldest_compatible(version: Version) -> tuple[int, int]:
     """Return the oldest minor version that can be in one cluster with this version."""
     if version.major == 9:
         return (8, 18) if version.minor == 0 else (8, 19)

@@ -12,7 +12,7 @@ from es_operator.api.versions import Version
 
 STATE = "java.lang.IllegalStateException"
 ROLE_LETTERS = {"master": "m", "data": "d", "ingest": "i"}
-KNOWN = ("cluster.", "node.", "network.", "http.", "path.", "discovery.", "xpack.", "indices.", "thread_pool.")
+KNOWN_PREFIXES = ("cluster.", "node.", "network.", "http.", "path.", "discovery.", "xpack.", "indices.", "thread_pool.")
 """The prefixes of the settings that Elasticsearch accepts."""
 
 
@@ -59,21 +59,21 @@ class Node:
         return "data" in self.roles
 
     @property
-    def first_masters(self) -> tuple[str, ...]:
+    def initial_masters(self) -> tuple[str, ...]:
         """The nodes that may bootstrap a new cluster."""
         return tuple(self.settings.get("cluster.initial_master_nodes", ()))
 
 
 @lru_cache(4096)
-def settings_in(text: str) -> Mapping[str, Any]:
+def parse_settings(text: str) -> Mapping[str, Any]:
     """Parse elasticsearch.yml as the operator writes it, with one JSON value per line."""
     pairs = (line.split(": ", 1) for line in text.splitlines())
     return {name: json.loads(value) for name, value in pairs}
 
 
-def refuses_to_start(disk: Disk, version: Version, settings: Mapping[str, Any], holds_shards: bool) -> str:
+def startup_error(disk: Disk, version: Version, settings: Mapping[str, Any], holds_shards: bool) -> str:
     """Return the error that a node exits with at startup, or an empty string."""
-    unknown = next((name for name in settings if not name.startswith(KNOWN)), None)
+    unknown = next((name for name in settings if not name.startswith(KNOWN_PREFIXES)), None)
     if unknown is not None:
         return f"java.lang.IllegalArgumentException: unknown setting [{unknown}] please check that any required plugins"
     if disk.version > version:

@@ -94,7 +94,7 @@ class Allocator:
     aware: bool = False
     """Whether allocation awareness by Kubernetes node is enabled."""
 
-    def tend(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str], now: float) -> None:
+    def allocate(self, shard: Shard, members: Members, enabled: str, excluded: frozenset[str], now: float) -> None:
         """Run one round of allocation for one shard."""
         self._finish(shard, now)
         if not shard.started:

@@ -3,17 +3,17 @@
 from common.kube.resource import POD, PVC
 from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.es.answers import Api
+from tests.support.simulation.es.http_api import Api
 from tests.support.simulation.invariants import InvariantViolation
 
 
-def truth(world):
+def actual_state(world):
     """Return the state that a reconcile can observe now, or None if the operator cannot reach every pod."""
     pods = world.api.of(POD)
-    if any(node.unseen for node in world.kubernetes.nodes.values()):
+    if any(node.unreachable for node in world.kubernetes.nodes.values()):
         return None
     answering = any(node.ip and world.es.joined(node) for node in world.es.running.values())
-    used = (claim.metadata for name, claim in world.api.of(PVC).items() if name.removeprefix("data-") in pods)
+    used = (pvc.metadata for name, pvc in world.api.of(PVC).items() if name.removeprefix("data-") in pods)
     terminating = [meta for meta in used if meta.deletion_timestamp]
     return {
         "health": Api(world.es).health()["status"] if answering else "unknown",
@@ -25,7 +25,7 @@ def truth(world):
 
 def check_status(world, actual):
     """Raise InvariantViolation if the status that was just written contradicts the actual state."""
-    status = world.api.get(world.trade.kind.resource, NAME).status
+    status = world.api.get(world.definition.kind.resource, NAME).status
     conditions = {type_: condition["status"] for type_, condition in world.conditions.items()}
     health = status.get("health", "unknown")
     if health not in ("unknown", actual["health"]):

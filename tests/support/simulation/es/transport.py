@@ -17,14 +17,14 @@ from common.kube.resource import POD
 from tests.support.simulation.api import Api as Kube
 from tests.support.simulation.client import Gate
 from tests.support.simulation.cluster import Kubernetes
-from tests.support.simulation.es.answers import Answer, Api
 from tests.support.simulation.es.elasticsearch import Elasticsearch
+from tests.support.simulation.es.http_api import Api, Response
 from tests.support.simulation.es.node import Node
 
 JSON = HttpHeaders({"content-type": "application/json"})
 
 
-class Wires:
+class Network:
     """Routes requests to the simulated nodes by pod IP."""
 
     def __init__(self, kube: Kube, kubernetes: Kubernetes, es: Elasticsearch, gate: Gate) -> None:
@@ -41,32 +41,32 @@ class Wires:
         for pod in self._kube.of(POD).values():
             if pod.status.pod_ip == address:
                 machine = self._kubernetes.nodes.get(pod.spec.node_name)
-                return self._es.running.get(pod.metadata.uid) if machine and not machine.unseen else None
+                return self._es.running.get(pod.metadata.uid) if machine and not machine.unreachable else None
         return None
 
-    def ask(self, address: str, method: str, path: str, body: bytes | None) -> Answer:
+    def send(self, address: str, method: str, path: str, body: bytes | None) -> Response:
         """Send a request to an address. Raises the same errors as a real connection."""
         self.requests += 1
         node, given = self.node(address), None if body is None else msgspec.json.decode(body)
         if node is None:
             raise elastic_transport.ConnectionError("connection refused")
         if method == "GET":
-            return self._api.answer(node, method, path)
+            return self._api.respond(node, method, path)
         what = f"{method} {path.partition('?')[0]}{'' if given is None else f' {given}'}"
         try:
             self._gate.before(what)
-            answer = self._api.answer(node, method, path, given)
+            response = self._api.respond(node, method, path, given)
             self._gate.after(what)
         except ApiError:
             raise elastic_transport.ConnectionTimeout("the request timed out") from None
-        return answer
+        return response
 
     @contextmanager
     def connected(self) -> Iterator[None]:
         """Connect every transport that is created in this block to the simulated nodes."""
-        wires = self
+        network = self
 
-        class Wire(BaseAsyncNode):
+        class Connection(BaseAsyncNode):
             """A connection to one address."""
 
             async def perform_request(
@@ -77,16 +77,16 @@ class Wires:
                 headers: Any = None,
                 request_timeout: Any = None,
             ) -> NodeApiResponse:
-                status, answer = wires.ask(self.host, method, target, body)
+                status, payload = network.send(self.host, method, target, body)
                 meta = ApiResponseMeta(status, "1.1", JSON, 0.0, self.config)
-                return NodeApiResponse(meta, msgspec.json.encode(answer))
+                return NodeApiResponse(meta, msgspec.json.encode(payload))
 
             async def close(self) -> None:
                 """Do nothing, because there is no socket."""
 
         def transport(nodes: Sequence[NodeConfig], **more: Any) -> AsyncTransport:
-            shuffled = wires._es.rng.sample(nodes, len(nodes))  # the transport's own shuffle, but seeded
-            return AsyncTransport(shuffled, **{**more, "node_class": Wire, "randomize_nodes_in_pool": False})
+            shuffled = network._es.rng.sample(nodes, len(nodes))  # the transport's own shuffle, but seeded
+            return AsyncTransport(shuffled, **{**more, "node_class": Connection, "randomize_nodes_in_pool": False})
 
         with patch.object(elastic_transport, "AsyncTransport", transport):
             yield

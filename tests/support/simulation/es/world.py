@@ -18,11 +18,11 @@ from es_operator.observation.state import UUID_KEY
 from es_operator.operator import OPERATOR
 from tests.support.simulation.cluster import NAME, Kubernetes
 from tests.support.simulation.es.elasticsearch import Elasticsearch
-from tests.support.simulation.es.invariants import Judge
-from tests.support.simulation.es.node import settings_in
+from tests.support.simulation.es.invariants import EsChecker
+from tests.support.simulation.es.node import parse_settings
 from tests.support.simulation.es.shards import Shard
-from tests.support.simulation.es.status import check_status, truth
-from tests.support.simulation.es.transport import Wires
+from tests.support.simulation.es.status import actual_state, check_status
+from tests.support.simulation.es.transport import Network
 from tests.support.simulation.machines import CannotRun, Volume
 from tests.support.simulation.operator import OperatorDefinition
 from tests.support.simulation.world import World
@@ -31,23 +31,23 @@ WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SECRET, SERVICE, DISRUPTION_BUDGE
 VERSIONS = ("7.17.29", "8.18.8", "8.19.0", "8.19.4", "8.19.4", "8.19.9", "9.2.4")
 
 
-class EsWorld(World[Judge]):
+class EsWorld(World[EsChecker]):
     """One Elasticsearch cluster and its environment, derived from a seed."""
 
     invalid_edits = ({"version": "latest"}, {"config": {"cluster.name": "other"}}, {"nodeSets": []})
 
-    def __init__(self, seed: int, told: bool = False) -> None:
-        super().__init__(seed, told)
-        self.es = Elasticsearch(self.rng, self.story, lambda: self.api.now, lambda uuid: self.judge.forms(uuid))
+    def __init__(self, seed: int, tracing: bool = False) -> None:
+        super().__init__(seed, tracing)
+        self.es = Elasticsearch(self.rng, self.trace, lambda: self.api.now, lambda uuid: self.checker.forms(uuid))
         self.kubernetes = Kubernetes(
-            self.api, self.rng, self.story, self._start, self.es.stop, lambda uid: uid in self.es.running,
+            self.api, self.rng, self.trace, self._start, self.es.stop, lambda uid: uid in self.es.running,
             lambda: None, local_volumes=self.rng.random() < 0.2,
         )  # fmt: skip
-        self.judge = Judge(self.api, self.kubernetes, self.es)
-        self.wires = Wires(self.api, self.kubernetes, self.es, self.gate)
+        self.checker = EsChecker(self.api, self.kubernetes, self.es)
+        self.network = Network(self.api, self.kubernetes, self.es, self.gate)
         self.indices = self.sets = 0
         """Counters that give each new index and node set a unique name."""
-        self.taken_out: dict[str, Any] = {}
+        self.removed_sets: dict[str, Any] = {}
         """The node sets that were removed from the spec, by name."""
         self._mounts: dict[str, str] = {}
         """The mounted elasticsearch.yml by pod UID."""
@@ -56,14 +56,14 @@ class EsWorld(World[Judge]):
             [node_set("m", self.rng.choice((1, 3)), "master"), node_set("d", self.rng.choice((2, 3)), "data")],
         ))  # fmt: skip
         self.begin({"version": self.rng.choice(VERSIONS), "nodeSets": sets, "tls": {"mode": "Off"}})
-        self.story.say(
+        self.trace.log(
             "a cluster of version {} with {}",
             self.spec["version"],
             ", ".join(f"{s['count']} {s['name']}" for s in sets),
         )
 
     @property
-    def trade(self) -> OperatorDefinition:
+    def definition(self) -> OperatorDefinition:
         return OperatorDefinition(OPERATOR, v1.KIND, WATCHED, (ApiError, OSError, RequestFailed))
 
     @property
@@ -72,25 +72,25 @@ class EsWorld(World[Judge]):
         return found is not None and bool(msgspec.json.decode(found.data)[UUID_KEY])
 
     def connected(self) -> AbstractContextManager[None]:
-        return self.wires.connected()
+        return self.network.connected()
 
-    async def look(self, late: float = 0.0) -> None:
+    async def reconcile(self, late: float = 0.0) -> None:
         """Reconcile, and check the status if the caches were current and no fault interfered."""
         undisturbed = not (late or self.absent or self.gate.failing) and self.gate.killed_in is None
-        actual, now = truth(self) if undisturbed else None, self.api.now
+        actual, now = actual_state(self) if undisturbed else None, self.api.now
         if (
             not self.absent
             and self.api.get(v1.KIND.resource, NAME).status
             and not list(self.operator.world.store(CONFIG_MAP))
         ):
             self.operator.catch_up(CONFIG_MAP)  # the real loop does a live read before it recreates an object
-        await super().look(late)
+        await super().reconcile(late)
         if actual is not None and self.api.now == now:
             check_status(self, actual)
 
     def work(self) -> None:
         self.es.round()
-        self.judge.sees()
+        self.checker.tick()
         for node in self.es.running.values():
             if not node.ip:
                 pod = self.api.get(POD, node.name)
@@ -98,7 +98,7 @@ class EsWorld(World[Judge]):
 
     def may_lose(self, volume: str) -> bool:
         """Whether every shard keeps a copy and the masters keep the cluster state."""
-        return self.kubernetes.volumes[volume].data is None or self.judge.intact(without=volume)
+        return self.kubernetes.volumes[volume].data is None or self.checker.intact(without=volume)
 
     # Clients.
 
@@ -124,13 +124,13 @@ class EsWorld(World[Judge]):
         text = self._mounts[uid] = self._mounted(self.kubernetes.running[uid].template, self._mounts.get(uid, ""))
         version = parse_version(image_tag(pod.spec.containers[0].image))
         assert version is not None
-        self.judge.starts(pod.metadata.name, version)
-        outcome = self.es.start(pod.metadata.name, uid, volume.data, version, settings_in(text))
+        self.checker.starts(pod.metadata.name, version)
+        outcome = self.es.start(pod.metadata.name, uid, volume.data, version, parse_settings(text))
         if isinstance(outcome, str):
-            self.story.say("{} ends: {}", pod.metadata.name, outcome)
+            self.trace.log("{} ends: {}", pod.metadata.name, outcome)
             return outcome
         volume.data = outcome
-        if "node.attr.k8s_node" in settings_in(text):
+        if "node.attr.k8s_node" in parse_settings(text):
             self.es.running[uid].machine = pod.spec.node_name
         return ""
 
@@ -157,6 +157,6 @@ def node_set(name: str, count: int, *roles: str, **more: Any) -> dict[str, Any]:
     return {"name": name, "count": count, "roles": list(roles or ("master", "data")), **more}
 
 
-def size_of(asked: Mapping[str, Any]) -> str:
+def size_of(spec: Mapping[str, Any]) -> str:
     """Return the volume size of a node set."""
-    return str(asked.get("storage", {"size": "10Gi"})["size"])
+    return str(spec.get("storage", {"size": "10Gi"})["size"])

@@ -12,9 +12,9 @@ from etcd_operator.api.versions import Version
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, UnhealthyClusterError
 from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
 from tests.support.simulation.etcd.alarms import IN_USE, Alarms
-from tests.support.simulation.etcd.protocol import STORAGE_HAS_FORMS, refuses_to_start, see_to
+from tests.support.simulation.etcd.cluster_version import STORAGE_VERSION_SINCE, startup_error, update_versions
 from tests.support.simulation.etcd.raft import (
-    Agreed,
+    ClusterVersion,
     Config,
     DataDir,
     Ensemble,
@@ -37,7 +37,7 @@ class Etcd:
     """The running members of one cluster."""
 
     rng: random.Random
-    story: Trace
+    trace: Trace
     ensemble: Ensemble
     now: Callable[[], float]
     joins: Callable[[DataDir, Config], None]
@@ -57,7 +57,7 @@ class Etcd:
         listed = dict(p.partition("=")[::2] for p in env.get(INITIAL_CLUSTER, "").split(",") if "=" in p)
         if data is None and pod not in listed:  # VerifyJoinExisting runs before any peer is asked
             return "couldn't find local name in the initial cluster configuration"
-        if why_not := refuses_to_start(data, self._agreed() if data is None else None, version):
+        if why_not := startup_error(data, self._agreed() if data is None else None, version):
             return why_not
         if data is not None and data.broken:
             return data.broken
@@ -69,7 +69,7 @@ class Etcd:
         process = Process(pod, uid, kept, version, self.now())
         process.fresh = not kept.log and self.rng.random() < 0.5
         self.ensemble.by_pod[pod] = process
-        self.story.say("{} runs as member {:x}, {} entries", pod, kept.member, len(kept.log))
+        self.trace.log("{} runs as member {:x}, {} entries", pod, kept.member, len(kept.log))
         return process
 
     def _first_start(self, listed: Mapping[str, str], url: str, env: Mapping[str, str]) -> DataDir | str:
@@ -78,9 +78,9 @@ class Etcd:
             return self._join(listed, url, remote)
         if remote is not None and any(p.url == url and p.started for p in remote.data.config.values()):
             return "member has already been bootstrapped"
-        peers = {founding_id(u): Peer(founding_id(u), u) for u in listed.values()}
-        data = DataDir(founding_id(",".join(sorted(listed.values()))), founding_id(url), config=peers)
-        entry = _FOUNDING.setdefault((data.cluster, tuple(listed.values())), Entry(1, config=peers))
+        peers = {initial_member_id(u): Peer(initial_member_id(u), u) for u in listed.values()}
+        data = DataDir(initial_member_id(",".join(sorted(listed.values()))), initial_member_id(url), config=peers)
+        entry = _INITIAL_ENTRIES.setdefault((data.cluster, tuple(listed.values())), Entry(1, config=peers))
         data.log.append(entry)
         data.term = data.commit = 1
         self.joins(data, {})
@@ -105,7 +105,7 @@ class Etcd:
         ]  # fmt: skip
         return max(found, key=lambda p: p.data.commit, default=None)
 
-    def _agreed(self) -> Agreed | None:
+    def _agreed(self) -> ClusterVersion | None:
         leader = next((p for p in self.ensemble if p.leads), None)
         return leader.data.agreed if leader is not None else None
 
@@ -127,7 +127,7 @@ class Etcd:
     def round(self) -> None:
         """Run elections and replication, let new members publish themselves, and stop removed members."""
         self.ensemble.round()
-        see_to(self.ensemble)
+        update_versions(self.ensemble)
         for process in self.ensemble:
             me = process.data.config.get(process.member)
             if me is not None and not me.started:
@@ -157,17 +157,17 @@ class Etcd:
             if self.ensemble.propose(leader, Entry(leader.data.term, write=self.writes)):
                 self.acknowledged.append(self.writes)
 
-    def go_on(self, leader: Process, entries: int) -> None:
+    def advance_log(self, leader: Process, entries: int) -> None:
         """Append entries that change no data."""
         for _ in range(-(-entries // ENTRIES)):
             self.ensemble.propose(leader, Entry(leader.data.term))
 
     # The API of one member.
 
-    def answer(self, process: Process, address: str) -> MemberStatus:
+    def status(self, process: Process, address: str) -> MemberStatus:
         """Maintenance.Status."""
         me = process.data.config.get(process.member)
-        data, states = process.data, process.version.line >= STORAGE_HAS_FORMS
+        data, states = process.data, process.version.line >= STORAGE_VERSION_SINCE
         target = data.agreed.downgrade_to
         return MemberStatus(
             address=address,
@@ -181,8 +181,8 @@ class Etcd:
             db_size=data.size,
             db_size_in_use=data.size if data.history else IN_USE,
             errors=tuple(f"alarm:{a.name}" for a in self.alarms.listed()),
-            storage_version=_written(data.storage) if states else "",
-            downgrade_to=_written(target) if states else "",
+            storage_version=_format_version(data.storage) if states else "",
+            downgrade_to=_format_version(target) if states else "",
         )
 
     def members(self, process: Process) -> tuple[MemberListEntry, ...]:
@@ -254,7 +254,7 @@ class Etcd:
         if not target.data.as_new_as(process.data):
             raise EtcdError("etcdserver: request timed out, leader transfer took too long")
         process.leads, process.match = False, {}
-        self.ensemble.crown(target, process.data.term + 1, [process, target])
+        self.ensemble.make_leader(target, process.data.term + 1, [process, target])
 
     def _change(self, leader: Process, config: Config) -> None:
         if leader.data.changing:
@@ -267,14 +267,14 @@ class Etcd:
         return found if found is not None and (found is leader or self.now() - found.since >= HEALTH_INTERVAL) else None
 
 
-_FOUNDING: dict[tuple[int, tuple[str, ...]], Entry] = {}
+_INITIAL_ENTRIES: dict[tuple[int, tuple[str, ...]], Entry] = {}
 """The first log entry, which all initial members share because they derive it from the same member list."""
 
 
-def founding_id(url: str) -> int:
+def initial_member_id(url: str) -> int:
     """Return the ID of an initial member, which every member can compute from the peer URL."""
     return zlib.crc32(url.encode())
 
 
-def _written(line: Line | None) -> str:
+def _format_version(line: Line | None) -> str:
     return "" if line is None else f"{line[0]}.{line[1]}.0"

@@ -16,22 +16,22 @@ from etcd_operator.rules.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import NAME, Kubernetes, number
-from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, founding_id
+from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import Config, DataDir, Process, majority, voters
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.trace import Trace
 from tests.support.simulation.volumes import is_expanding
 
 
-class Judge(invariants.InvariantChecker):
+class EtcdChecker(invariants.InvariantChecker):
     """Checks the etcd invariants with full knowledge of the world."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, story: Trace) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, ephemeral: bool, trace: Trace) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._etcd = etcd
         self._ephemeral = ephemeral
-        self._story = story
+        self._trace = trace
         self.destroyed = False
         """Whether a fault has destroyed a majority, which excuses missing writes."""
         self.ever_destroyed = False
@@ -47,7 +47,7 @@ class Judge(invariants.InvariantChecker):
 
     def leader(self) -> Process | None:
         """Return the leader that has a quorum, if any."""
-        leaders = [p for p in self._etcd.ensemble if p.leads and self._etcd.ensemble.decides(p)]
+        leaders = [p for p in self._etcd.ensemble if p.leads and self._etcd.ensemble.has_quorum(p)]
         return max(leaders, key=lambda p: p.data.term, default=None)
 
     def config(self) -> Config:
@@ -70,16 +70,16 @@ class Judge(invariants.InvariantChecker):
             ClusterRecord(()) if found is None else decode_record(msgspec.json.decode(found.data, type=dict[str, str]))
         )
 
-    def known(self, claims: Iterable[PersistentVolumeClaim]) -> bool:
+    def known(self, pvcs: Iterable[PersistentVolumeClaim]) -> bool:
         """Whether the operator has recorded that these PVCs hold member data."""
-        held = {h.volume for h in self.record().volumes.values() if h.id}
-        return all(c.metadata.uid in held for c in claims)
+        record = {h.volume for h in self.record().volumes.values() if h.id}
+        return all(c.metadata.uid in record for c in pvcs)
 
     def unnoticed(self, volume: str) -> bool:
         """Whether the volume holds an initial member that no completed reconcile has observed yet."""
         data = self._kubernetes.volumes[volume].data
         peer = None if data is None else self.config().get(data.member)
-        return peer is not None and peer.id == founding_id(peer.url) and peer.id not in self.noticed
+        return peer is not None and peer.id == initial_member_id(peer.url) and peer.id not in self.noticed
 
     def intact(self, without: str = "") -> bool:
         """Whether a majority of the voters keeps its data, not counting the volume `without`."""
@@ -112,7 +112,7 @@ class Judge(invariants.InvariantChecker):
 
     def starts(self, version: Version) -> None:
         """Check that a starting member is at most one minor version away from the running members."""
-        for process in self._etcd.ensemble if self.rested else ():
+        for process in self._etcd.ensemble if self.converged_once else ():
             if abs(process.version.minor - version.minor) > 1:
                 raise InvariantViolation(f"{version} is started while {process.pod} runs {process.version}")
 
@@ -124,7 +124,7 @@ class Judge(invariants.InvariantChecker):
 
     def elected(self, leader: Process) -> None:
         """Check a newly elected leader."""
-        self._story.say("{} is elected leader in term {}", leader.pod, leader.data.term)
+        self._trace.log("{} is elected leader in term {}", leader.pod, leader.data.term)
         self.check_writes(leader)
 
     def check_writes(self, leader: Process) -> None:
@@ -152,16 +152,16 @@ class Judge(invariants.InvariantChecker):
                 )
         if data is not None and run.volume == pod.metadata.uid and data.term == 1:
             self._had_data.discard(data.member)  # it never took part in an election, so it has no vote to forget
-        self._releases_claim(pod, data)
+        self._releases_pvc(pod, data)
         if leader is None or data is None or data.member not in leader.data.config:
             return
         alive = self.alive(leader)
         if data.member in alive and not leader.data.config[data.member].learner:
             self._interrupts(leader, alive, data.member, pod.metadata.name)
 
-    def _releases_claim(self, pod, data):
-        claim = self._api.get(PVC, f"data-{pod.metadata.name}")
-        if claim is None or data is None or not claim.metadata.deletion_timestamp:
+    def _releases_pvc(self, pod, data):
+        pvc = self._api.get(PVC, f"data-{pod.metadata.name}")
+        if pvc is None or data is None or not pvc.metadata.deletion_timestamp:
             return
         if data.member in {peer.id for peer in voters(self.config())} and not self._durable():
             raise InvariantViolation(f"{pod.metadata.name} is deleted, but the data on its terminating PVC is needed")
@@ -189,18 +189,18 @@ class Judge(invariants.InvariantChecker):
         if leader.member == member and others and leader.version >= MOVE_LEADER_SINCE:
             raise InvariantViolation(f"{pod} is disrupted without transferring its leadership first")
 
-    def sees(self) -> None:
+    def tick(self) -> None:
         """Notice that the disrupted member is back."""
         leader = self.leader() if self.interrupted else None
         if leader is not None and self.interrupted in self.alive(leader):
             self.interrupted = 0
 
-    def deletes_claim(self, claim: PersistentVolumeClaim) -> None:
+    def deletes_pvc(self, pvc: PersistentVolumeClaim) -> None:
         """Check that a deleted PVC holds no data of a listed member."""
-        volume = self._kubernetes.volumes.get(claim.metadata.uid)
+        volume = self._kubernetes.volumes.get(pvc.metadata.uid)
         if volume is not None and volume.data is not None and volume.data.member in self.config():
             raise InvariantViolation(
-                f"{claim.metadata.name} is deleted, but holds the data of member {volume.data.member:x}"
+                f"{pvc.metadata.name} is deleted, but holds the data of member {volume.data.member:x}"
             )
 
     def grows(self, name: str, size: str) -> None:
@@ -243,12 +243,17 @@ class Judge(invariants.InvariantChecker):
     def adds(self, url: str) -> None:
         """Check that a new member's volume holds no data of an earlier member."""
         pod = url.partition("://")[2].partition(".")[0]
-        claim = self._api.get(PVC, f"data-{pod}")
+        pvc = self._api.get(PVC, f"data-{pod}")
         running = self._api.get(POD, pod)
-        holder = claim or running if not self._ephemeral else running
+        holder = pvc or running if not self._ephemeral else running
         volume = self._kubernetes.volumes.get(holder.metadata.uid) if holder is not None else None
-        held = self.record().volumes.get(pod)
-        if volume is not None and volume.data is not None and held is not None and held.volume == holder.metadata.uid:
+        record = self.record().volumes.get(pod)
+        if (
+            volume is not None
+            and volume.data is not None
+            and record is not None
+            and record.volume == holder.metadata.uid
+        ):
             raise InvariantViolation(f"{pod} is added, but its volume holds the data of {volume.data.member:x}")
 
     def promotes(self, member: int) -> None:
@@ -294,7 +299,7 @@ class Judge(invariants.InvariantChecker):
         if {"QuorumLost", "DataLost"} & conditions.keys() and not self.ever_destroyed:
             raise InvariantViolation("data is reported as lost, but a majority has always had it")
 
-    def looked(self, plan: Plan) -> None:
+    def reconciled(self, plan: Plan) -> None:
         """Record which members a completed reconcile observed."""
         if plan.status.get("phase") != "Paused":
             self.noticed.update(int(m["id"], 16) for m in plan.status.get("members", ()) if m["role"] != "Unreachable")

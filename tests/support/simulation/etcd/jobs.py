@@ -13,7 +13,7 @@ from etcd_operator.objects.restore import RESTORE_PART_LABEL
 from tests.support.simulation.api import Api
 from tests.support.simulation.cluster import Kubernetes
 from tests.support.simulation.etcd.etcd import Etcd
-from tests.support.simulation.etcd.invariants import Judge
+from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.raft import DataDir, Entry
 from tests.support.simulation.trace import Trace
 
@@ -21,12 +21,12 @@ from tests.support.simulation.trace import Trace
 class Jobs:
     """Runs Jobs one at a time, each once its volume is free."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, story: Trace) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, checker: EtcdChecker, trace: Trace) -> None:
         self._api = api
         self._kubernetes = kubernetes
         self._etcd = etcd
-        self._judge = judge
-        self._story = story
+        self._checker = checker
+        self._trace = trace
 
     def run(self) -> None:
         """Run the pending Jobs that can start."""
@@ -37,9 +37,9 @@ class Jobs:
                 self._api.put_status(JOB, msgspec.structs.replace(job, status=done))
             if job.end is not None or part != "rebuild":
                 continue
-            claim = self._api.get(PVC, _claim_of(job))
+            pvc = self._api.get(PVC, _claim_of(job))
             pod = _claim_of(job).removeprefix("data-")
-            volume = None if claim is None else self._kubernetes.volumes[claim.metadata.uid]
+            volume = None if pvc is None else self._kubernetes.volumes[pvc.metadata.uid]
             if self._api.get(POD, pod) is not None:
                 continue  # only one pod at a time can mount the volume
             if volume is not None and volume.data is not None:
@@ -51,8 +51,8 @@ class Jobs:
 
     def _force_new_cluster(self, pod: str, data: DataDir) -> None:
         """Imitate `etcd --force-new-cluster`, which drops uncommitted entries and all other members."""
-        self._judge.forces(data)
-        self._story.say("{} becomes a single-member cluster", pod)
+        self._checker.forces(data)
+        self._trace.log("{} becomes a single-member cluster", pod)
         del data.log[data.commit :]
         config = {data.member: data.config[data.member]}
         data.term += 1

@@ -43,7 +43,7 @@ Line = tuple[int, int]
 
 
 @dataclass(frozen=True, slots=True)
-class Agreed:
+class ClusterVersion:
     """The replicated cluster version and the target of a downgrade, if any."""
 
     line: Line | None = None
@@ -57,7 +57,7 @@ class Entry:
     term: int
     write: int = 0
     config: Config | None = None
-    agreed: Agreed | None = None
+    agreed: ClusterVersion | None = None
 
 
 @dataclass(slots=True, eq=False)
@@ -74,7 +74,7 @@ class DataDir:
     vote: int = 0
     config: Config = field(default_factory=dict)
     """The committed member list."""
-    agreed: Agreed = Agreed()
+    agreed: ClusterVersion = ClusterVersion()
     storage: Line | None = None
     """The storage version, which exists since etcd 3.6."""
     size: int = 64 << 20
@@ -182,7 +182,7 @@ class Ensemble:
             return None
         return other if other is one or self._linked(one, other) else None
 
-    def decides(self, leader: Process) -> bool:
+    def has_quorum(self, leader: Process) -> bool:
         """Whether a leader reaches a majority of the voters, including itself."""
         peers = voters(leader.data.config)
         return sum(self.reach(leader, p) is not None for p in peers) >= majority(len(peers))
@@ -190,7 +190,7 @@ class Ensemble:
     def leader_of(self, process: Process) -> Process | None:
         """Return the leader that a member follows, if that leader has a quorum."""
         found = self._followed(process)
-        return found if found is not None and self.decides(found) else None
+        return found if found is not None and self.has_quorum(found) else None
 
     def _followed(self, process: Process) -> Process | None:
         if process.leads:
@@ -202,7 +202,7 @@ class Ensemble:
     def notice(self) -> None:
         """Make leaders without a quorum step down, and followers forget unreachable leaders (CheckQuorum, leases)."""
         for process in self:
-            if process.leads and not self.decides(process):
+            if process.leads and not self.has_quorum(process):
                 process.leads, process.leader, process.match = False, 0, {}
         for process in self:
             if process.leader and not process.leads and self._followed(process) is None:
@@ -225,9 +225,9 @@ class Ensemble:
         granting = [q for q in reached if q is candidate or (not q.leader and mine.as_new_as(q.data))]
         if len(granting) < majority(len(peers)):
             return
-        self.crown(candidate, max(q.data.term for q in reached) + 1, granting)
+        self.make_leader(candidate, max(q.data.term for q in reached) + 1, granting)
 
-    def crown(self, leader: Process, term: int, granting: list[Process]) -> None:
+    def make_leader(self, leader: Process, term: int, granting: list[Process]) -> None:
         """Install a leader with these votes."""
         for process in granting:
             process.data.term, process.data.vote = term, leader.member
@@ -271,7 +271,7 @@ class Ensemble:
         shared = _shared(mine.log, theirs.log)
         if shared < len(theirs.log):
             if shared < theirs.commit:
-                raise Forked(f"{other.pod} would have to discard committed entries")
+                raise LogDiverged(f"{other.pod} would have to discard committed entries")
             del theirs.log[shared:]
         until = shared + 1 if other.slow or other.fresh else len(mine.log)
         theirs.log += mine.log[shared:until]
@@ -293,7 +293,7 @@ class Ensemble:
         return next((p for p in self.by_pod.values() if p.data.member == member), None) if member else None
 
 
-class Forked(AssertionError):
+class LogDiverged(AssertionError):
     """Committed histories diverge, which Raft rules out unless a member loses its persistent state."""
 
 

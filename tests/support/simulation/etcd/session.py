@@ -15,24 +15,24 @@ from etcd_operator.observation.members import Alarm
 from tests.support.simulation.api import Api
 from tests.support.simulation.client import Gate
 from tests.support.simulation.cluster import Kubernetes
-from tests.support.simulation.etcd import alarms, protocol
+from tests.support.simulation.etcd import alarms, cluster_version
 from tests.support.simulation.etcd.etcd import Etcd
-from tests.support.simulation.etcd.invariants import Judge
+from tests.support.simulation.etcd.invariants import EtcdChecker
 from tests.support.simulation.etcd.raft import Line, Process
 
 
 class FakeSession:
     """Replaces etcd_operator.client.cluster.Session for one simulated member."""
 
-    def __init__(self, etcd: Etcd, judge: Judge, gate: Gate, process: Process, address: str) -> None:
+    def __init__(self, etcd: Etcd, checker: EtcdChecker, gate: Gate, process: Process, address: str) -> None:
         self._etcd = etcd
-        self._judge = judge
+        self._checker = checker
         self._gate = gate
         self._process = process
         self._address = address
 
     async def status(self) -> MemberStatus:
-        return self._etcd.answer(self._process, self._address)
+        return self._etcd.status(self._process, self._address)
 
     async def members(self) -> Any:
         return self._etcd.members(self._process)
@@ -53,41 +53,41 @@ class FakeSession:
 
     async def advance_log(self, entries: int) -> None:
         leader = self._etcd.leader(self._process)
-        self._change(f"advance the log by {entries} entries", lambda: self._etcd.go_on(leader, entries))
+        self._change(f"advance the log by {entries} entries", lambda: self._etcd.advance_log(leader, entries))
 
     async def compact(self, revision: int) -> None:
         self._etcd.leader(self._process)
         self._change(f"compact to {revision}", lambda: alarms.compact(list(self._etcd.ensemble)))
 
     async def defragment(self) -> None:
-        self._judge.defragments(self._process)
+        self._checker.defragments(self._process)
         self._change(f"defragment {self._process.pod}", lambda: alarms.defragment(self._process))
 
     async def probe_cluster_version(self, line: Line) -> tuple[bool, bool]:
-        return protocol.probe_cluster_version(self._etcd.leader(self._process).data.agreed, line)
+        return cluster_version.probe_cluster_version(self._etcd.leader(self._process).data.agreed, line)
 
     async def auth_enabled(self) -> bool:
         return False
 
     async def enable_downgrade(self, version: str) -> None:
         ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
-        self._change(f"Downgrade to {version}", lambda: protocol.enable_downgrade(ensemble, leader, version))
+        self._change(f"Downgrade to {version}", lambda: cluster_version.enable_downgrade(ensemble, leader, version))
 
     async def cancel_downgrade(self) -> None:
         ensemble, leader = self._etcd.ensemble, self._etcd.leader(self._process)
-        self._change("cancel the downgrade", lambda: protocol.cancel_downgrade(ensemble, leader))
+        self._change("cancel the downgrade", lambda: cluster_version.cancel_downgrade(ensemble, leader))
 
     async def add_learner(self, url: str) -> int:
-        self._judge.adds(url)
+        self._checker.adds(url)
         added: int = self._change(f"MemberAdd {url}", lambda: self._etcd.add_learner(self._process, url))
         return added
 
     async def promote(self, member_id: int) -> None:
-        self._judge.promotes(member_id)
+        self._checker.promotes(member_id)
         self._change(f"MemberPromote {member_id:x}", lambda: self._etcd.promote(self._process, member_id))
 
     async def remove(self, member_id: int) -> None:
-        self._judge.removes(member_id)
+        self._checker.removes(member_id)
         self._change(f"MemberRemove {member_id:x}", lambda: self._etcd.remove(self._process, member_id))
 
     async def move_leader(self, member_id: int) -> None:
@@ -96,20 +96,20 @@ class FakeSession:
     def _change(self, what: str, call: Callable[[], Any]) -> Any:
         try:
             self._gate.before(what)
-            answer = call()
+            result = call()
             self._gate.after(what)
         except ApiError as error:
             raise EtcdError(str(error)) from None
-        return answer
+        return result
 
 
-class Wires:
+class Network:
     """The network between the operator and the members."""
 
-    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, judge: Judge, gate: Gate) -> None:
+    def __init__(self, api: Api, kubernetes: Kubernetes, etcd: Etcd, checker: EtcdChecker, gate: Gate) -> None:
         self._api = api
         self._kubernetes = kubernetes
-        self._session = lambda process, address: FakeSession(etcd, judge, gate, process, address)
+        self._session = lambda process, address: FakeSession(etcd, checker, gate, process, address)
         self._etcd = etcd
 
     def process(self, address: str) -> Process | None:
@@ -118,14 +118,14 @@ class Wires:
             if pod.status.pod_ip == address:
                 process = self._etcd.ensemble.by_pod.get(pod.metadata.name)
                 node = self._kubernetes.nodes.get(pod.spec.node_name)
-                reached = process is not None and process.uid == pod.metadata.uid and node and not node.unseen
+                reached = process is not None and process.uid == pod.metadata.uid and node and not node.unreachable
                 return process if reached else None
         return None
 
     async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
         """Replace etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
-        return {a: self._etcd.answer(p, a) for a, p in found.items() if p is not None}
+        return {a: self._etcd.status(p, a) for a, p in found.items() if p is not None}
 
     @asynccontextmanager
     async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:

@@ -16,10 +16,10 @@ from etcd_operator.operator import OPERATOR
 from tests.support.simulation.api import NAMESPACE
 from tests.support.simulation.cluster import NAME, Kubernetes
 from tests.support.simulation.etcd.etcd import Etcd
-from tests.support.simulation.etcd.invariants import Judge, is_sound
+from tests.support.simulation.etcd.invariants import EtcdChecker, is_sound
 from tests.support.simulation.etcd.jobs import Jobs
 from tests.support.simulation.etcd.raft import Ensemble, Process
-from tests.support.simulation.etcd.session import Wires
+from tests.support.simulation.etcd.session import Network
 from tests.support.simulation.machines import CannotRun, Node, Volume
 from tests.support.simulation.operator import OperatorDefinition
 from tests.support.simulation.world import World
@@ -28,7 +28,7 @@ WATCHED = (POD, STATEFUL_SET, PVC, CONFIG_MAP, SERVICE, DISRUPTION_BUDGET, JOB, 
 VERSIONS = ("3.5.26", "3.5.35", "3.6.11", "3.6.16", "3.6.16", "3.7.3")
 
 
-class EtcdWorld(World[Judge]):
+class EtcdWorld(World[EtcdChecker]):
     """One etcd cluster and its environment, derived from a seed."""
 
     invalid_edits = (
@@ -38,54 +38,54 @@ class EtcdWorld(World[Judge]):
         {"maintenance": {"defragmentation": {"mode": "Schedule"}}},
     )
 
-    def __init__(self, seed: int, told: bool = False) -> None:
-        super().__init__(seed, told)
+    def __init__(self, seed: int, tracing: bool = False) -> None:
+        super().__init__(seed, tracing)
         self.ephemeral = self.rng.random() < 0.25
         self.etcd = Etcd(
-            self.rng, self.story, Ensemble(self.rng, self._linked, self._elected), lambda: self.api.now,
-            lambda data, config: self.judge.joins(data, config), self._crashed,
+            self.rng, self.trace, Ensemble(self.rng, self._linked, self._elected), lambda: self.api.now,
+            lambda data, config: self.checker.joins(data, config), self._crashed,
         )  # fmt: skip
         self.kubernetes = Kubernetes(
-            self.api, self.rng, self.story, self._start, self.etcd.stop, self._ready, lambda: self.jobs.run(),
+            self.api, self.rng, self.trace, self._start, self.etcd.stop, self._ready, lambda: self.jobs.run(),
             local_volumes=self.rng.random() < 0.2,
         )  # fmt: skip
-        self.judge = Judge(self.api, self.kubernetes, self.etcd, self.ephemeral, self.story)
-        self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.judge, self.story)
-        self.wires = Wires(self.api, self.kubernetes, self.etcd, self.judge, self.gate)
+        self.checker = EtcdChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
+        self.jobs = Jobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
+        self.network = Network(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
         spec: dict[str, Any] = {"size": self.rng.choice((1, 3, 3, 3, 5)), "version": self.rng.choice(VERSIONS)}
-        self.doomed = self.rng.random() < 0.15 and not self.ephemeral
+        self.may_lose_majority = self.rng.random() < 0.15 and not self.ephemeral
         """Whether this seed may still destroy a majority of the volumes at once."""
         if self.rng.random() < 0.5:
             spec["recovery"] = {"quorumLoss": "Rebuild"}
         if self.ephemeral:
             spec["storage"] = {"ephemeral": True}
         self.begin({**spec, "tls": {"mode": "Off"}})
-        self.story.say(
+        self.trace.log(
             "a cluster of {} members {}", self.spec["size"], "on emptyDirs" if self.ephemeral else
             "on local volumes" if self.kubernetes.local_volumes else "on network volumes",
         )  # fmt: skip
 
     @property
-    def trade(self) -> OperatorDefinition:
+    def definition(self) -> OperatorDefinition:
         return OperatorDefinition(OPERATOR, v1.KIND, WATCHED)
 
     def connected(self) -> AbstractContextManager[None]:
-        return self.wires.connected()
+        return self.network.connected()
 
     def write(self) -> None:
         self.etcd.write()
 
     def work(self) -> None:
         self.etcd.round()
-        self.judge.sees()
+        self.checker.tick()
 
     def may_lose(self, volume: str) -> bool:
-        """Whether a majority keeps its data, and the operator has observed the volume's member (docs/limits.md)."""
-        judge = self.judge
+        """Whether a majority keeps its data and the member has been observed (docs/etcd/failure-modes.md)."""
+        checker = self.checker
         if self.kubernetes.volumes[volume].data is None:
             return True
         sound = not any(v.data is not None and not is_sound(v.data) for v in self.kubernetes.volumes.values())
-        return sound and self.formed and not judge.unnoticed(volume) and judge.intact(without=volume)
+        return sound and self.formed and not checker.unnoticed(volume) and checker.intact(without=volume)
 
     @property
     def storage(self) -> str:
@@ -104,10 +104,10 @@ class EtcdWorld(World[Judge]):
         image = pod.spec.containers[0].image
         version = parse_version(image.rpartition(":")[2])
         assert version is not None
-        self.judge.starts(version)
+        self.checker.starts(version)
         outcome = self.etcd.start(name, pod.metadata.uid, url, volume.data, env, version)
         if isinstance(outcome, str):
-            self.story.say("{} ends: {}", name, outcome)
+            self.trace.log("{} ends: {}", name, outcome)
             return outcome
         volume.data = outcome.data
         return ""
@@ -117,13 +117,13 @@ class EtcdWorld(World[Judge]):
         return process is not None and self.etcd.ensemble.leader_of(process) is not None
 
     def _crashed(self, process: Process) -> None:
-        self.story.say("{} ends: {}", process.pod, process.ended)
+        self.trace.log("{} ends: {}", process.pod, process.ended)
         pod = self.api.get(POD, process.pod)
         if pod is not None and pod.metadata.uid == process.uid and pod.metadata.deletion_timestamp is None:
             self.kubernetes.crashed(pod, process.ended)
 
     def _elected(self, leader: Process) -> None:
-        self.judge.elected(leader)
+        self.checker.elected(leader)
 
     def _linked(self, one: Process, other: Process) -> bool:
         here, there = self.node_of(one), self.node_of(other)
@@ -141,16 +141,16 @@ class EtcdWorld(World[Judge]):
     @property
     def formed(self) -> bool:
         """Whether the operator has recorded that the cluster is bootstrapped."""
-        return self.judge.record().existing
+        return self.checker.record().existing
 
     @property
     def version(self) -> Version:
         """The version in the spec."""
-        wanted = parse_version(self.spec["version"])
-        assert wanted is not None
-        return wanted
+        desired = parse_version(self.spec["version"])
+        assert desired is not None
+        return desired
 
-    def made_as_asked(self) -> bool:
+    def runs_spec_version(self) -> bool:
         """Whether the StatefulSet has the spec's version, so that recreating it would not change the version."""
         found = self.api.get(STATEFUL_SET, NAME)
         return found is not None and bool(found.metadata.annotations[VERSION_ANNOTATION] == str(self.version))

@@ -1,8 +1,12 @@
-"""A tiny model of Kubernetes and Elasticsearch: enough for the rules to act on, and to be caught when they do harm.
+"""A small synchronous model of Kubernetes and Elasticsearch that runs only the operator's rules.
 
-It knows what both do by themselves: pods are made again, shards leave excluded nodes, copies are built, no replica goes
-from a newer node to an older one, and newer nodes let no older one in. It raises as soon as a step takes away the last
-copy of a shard or the last master. A node ends over a volume that a newer one has written.
+The full simulator (world.py) runs the whole operator, with seeded randomness. This model has no randomness and no I/O,
+so Hypothesis can search and shrink sequences of edits, killed pods and plans that are cut after any step. It covers
+edits that the full simulator never makes: five masters, and a rename or resize at any moment.
+
+It also asserts what the full simulator does not: an apply never lowers the replicas, a scale-down names exactly the
+nodes that it removes, masters leave one at a time and only after a voting exclusion, a deleted StatefulSet has no
+replicas, and a replaced pod really is crashing or unable to join.
 """
 
 from __future__ import annotations
@@ -38,46 +42,46 @@ TICK = 30.0  # seconds
 
 
 def holds_data(node: str) -> bool:
-    """By its name: all but the masters do."""
+    """Whether a node holds data, which all nodes except the masters do."""
     return not node.startswith("c-es-m")
 
 
 @dataclass
 class Running:
-    """A pod; its node joins some ticks after it was made."""
+    """A pod. Its node joins a few ticks after the pod is created."""
 
     uid: str
     group: str
     revision: int
     version: Version
     age: int = 0
-    said: str = ""
-    """Why it ended, which it does again and again."""
+    error: str = ""
+    """The error that the node exits with at every start."""
     shut_out: bool = False
-    """It knocks, and all who are in are newer."""
+    """Whether the node cannot join because every node in the cluster is newer."""
 
     @property
     def joined(self) -> bool:
-        return self.age >= STARTS_AFTER and not self.shut_out and not self.said
+        return self.age >= STARTS_AFTER and not self.shut_out and not self.error
 
 
 @dataclass
 class Shard:
-    """The nodes that have a copy of it, and how many there shall be."""
+    """A shard's desired number of copies and the nodes that hold one."""
 
-    wanted: int
+    copies: int
     nodes: list[str] = field(default_factory=list)
 
 
 @dataclass
-class Simulation:
-    """One cluster with dedicated masters, and data nodes in one set, which may be renamed."""
+class RuleModel:
+    """One cluster with dedicated masters and one set of data nodes, which may be renamed."""
 
     masters: int = 3
     data: int = 3
     template: int = 0
     version: str = "8.19.0"
-    holders: str = "d"
+    data_set: str = "d"
     """The name of the set of data nodes."""
     now: float = NOW
     record: dict[str, str] | None = None
@@ -85,7 +89,7 @@ class Simulation:
     revisions: dict[str, int] = field(default_factory=dict)
     templates: dict[str, str] = field(default_factory=dict)
     versions: dict[str, Version] = field(default_factory=dict)
-    """What each StatefulSet's template says."""
+    """The version in each StatefulSet's template."""
     volumes: dict[str, Version] = field(default_factory=dict)
     """The version that last wrote each node's volume."""
     pods: dict[str, Running] = field(default_factory=dict)
@@ -95,13 +99,13 @@ class Simulation:
     formed: bool = False
     _count: int = 0
 
-    # What is seen.
+    # The observation.
 
     def observe(self) -> Observation:
         java = f"-Dt={self.template}"
         observed = new(spec_of(
             node_set("m", self.masters, roles=["master"], javaOptions=java),
-            node_set(self.holders, self.data, roles=["data"], javaOptions=java),
+            node_set(self.data_set, self.data, roles=["data"], javaOptions=java),
             version=self.version,
         ))  # fmt: skip
         record = None
@@ -119,8 +123,8 @@ class Simulation:
             ),
             pods=tuple(
                 Pod(
-                    name, p.uid, p.group, str(p.revision), ready=p.age >= STARTS_AFTER and not p.said, ip="10.0.0.1",
-                    said=p.said, trouble="CrashLoopBackOff" if p.said else "", created=self.now - p.age * TICK,
+                    name, p.uid, p.group, str(p.revision), ready=p.age >= STARTS_AFTER and not p.error, ip="10.0.0.1",
+                    said=p.error, trouble="CrashLoopBackOff" if p.error else "", created=self.now - p.age * TICK,
                     ready_since=self.now - (p.age - STARTS_AFTER) * TICK,
                 )
                 for name, p in sorted(self.pods.items())
@@ -157,7 +161,7 @@ class Simulation:
 
     def _health(self) -> Health:
         started = [len(self._started(s)) for s in self.shards]
-        missing = sum(s.wanted - n for s, n in zip(self.shards, started, strict=True))
+        missing = sum(s.copies - n for s, n in zip(self.shards, started, strict=True))
         if not all(started):
             return Health("red", unassigned_shards=missing)
         return Health("yellow" if missing else "green", unassigned_shards=missing)
@@ -167,22 +171,22 @@ class Simulation:
         for number, shard in enumerate(self.shards):
             started = self._started(shard)
             rows += [ShardCopy("i", str(number), "STARTED", node, i == 0) for i, node in enumerate(started)]
-            rows += [ShardCopy("i", str(number), "UNASSIGNED")] * (shard.wanted - len(started))
+            rows += [ShardCopy("i", str(number), "UNASSIGNED")] * (shard.copies - len(started))
         return tuple(rows)
 
-    # What both do by themselves.
+    # Kubernetes and Elasticsearch.
 
     def pass_time(self) -> None:
         self.now += TICK
         for pod in self.pods.values():
             pod.age += 1
-        wanted = {f"{name}-{i}": name for name, count in self.replicas.items() for i in range(count)}
-        self.pods = {name: pod for name, pod in self.pods.items() if name in wanted}
-        for name, group in wanted.items():
+        desired = {f"{name}-{i}": name for name, count in self.replicas.items() for i in range(count)}
+        self.pods = {name: pod for name, pod in self.pods.items() if name in desired}
+        for name, group in desired.items():
             if name not in self.pods:
                 self._count += 1
                 self._start(name, group)
-        self._knock()
+        self._admit_nodes()
         first = set(filter(None, (self.record or {}).get(INITIAL_MASTERS_KEY, "").split(",")))
         if not self.formed and first and len(first & set(self.joined)) * 2 > len(first):
             self.formed = True
@@ -192,12 +196,12 @@ class Simulation:
     def _start(self, name: str, group: str) -> None:
         version = self.versions[group]
         before = self.volumes.get(name, version)
-        said = f"cannot downgrade a node from version [{before}] to version [{version}]" if before > version else ""
+        error = f"cannot downgrade a node from version [{before}] to version [{version}]" if before > version else ""
         self.volumes[name] = max(before, version)
-        self.pods[name] = Running(f"pod-{self._count}", group, self.revisions[group], version, said=said)
+        self.pods[name] = Running(f"pod-{self._count}", group, self.revisions[group], version, error=error)
 
-    def _knock(self) -> None:
-        """A node that has just started is let in unless all who are in are newer; once in, it stays."""
+    def _admit_nodes(self) -> None:
+        """Admit a node that has just started, unless every node in the cluster is newer. An admitted node stays."""
         for pod in self.pods.values():
             inside = [p.version for p in self.pods.values() if p.age > STARTS_AFTER and p.joined]
             if self.formed and (pod.age == STARTS_AFTER or pod.shut_out):
@@ -210,22 +214,22 @@ class Simulation:
             there = self._started(shard)
             primary = max((self.pods[n].version for n in there[:1]), default=None)
             room = [n for n in free if n not in shard.nodes and (not primary or self.pods[n].version >= primary)]
-            if there and len(there) < shard.wanted and room and self.settings.get(ALLOCATION_SETTING, "all") == "all":
+            if there and len(there) < shard.copies and room and self.settings.get(ALLOCATION_SETTING, "all") == "all":
                 shard.nodes = [*there, room.pop(0)]
             for node, other in zip([n for n in there if n in excluded], room, strict=False):
                 shard.nodes.remove(node)
                 shard.nodes.append(other)
 
-    # What the operator does.
+    # The operator.
 
-    def look(self, cut_after: int | None = None) -> None:
-        """One look; the operator is killed after so many steps."""
-        for step in analyze(self.observe()).steps[:cut_after]:
+    def reconcile(self, max_steps: int | None = None) -> None:
+        """Reconcile once. The operator is killed after `max_steps` steps."""
+        for step in analyze(self.observe()).steps[:max_steps]:
             if not self._act(step.action):
                 return
 
     def _act(self, action: Action) -> bool:
-        """False where a live look refuses: then the rest of the plan is not tried."""
+        """Perform an action. Return False if a precondition fails, which aborts the plan."""
         match action:
             case Apply(object=manifest):
                 self._apply(dict(manifest))
@@ -237,7 +241,7 @@ class Simulation:
                 self._set(ALLOCATION_SETTING, shards or "")
             case ExcludeFromVoting(node=node):
                 self.exclusions.add(node)
-                assert self.voters, "nobody is left to be elected"
+                assert self.voters, "no master is left to elect"
             case ClearVotingExclusions():
                 self.exclusions.clear()
             case Flush():
@@ -250,7 +254,7 @@ class Simulation:
                 assert self.pods[name].shut_out, f"{name} has joined"
                 del self.pods[name]
             case ReplaceBrokenPod(pod=name):
-                assert self.pods[name].said, f"{name} is not broken"
+                assert self.pods[name].error, f"{name} is not broken"
                 del self.pods[name]
             case _:
                 raise AssertionError(f"unexpected: {action}")
@@ -267,7 +271,7 @@ class Simulation:
             self.record = {k: str(v) for k, v in manifest["data"].items()}
         if kind == "StatefulSet":
             count = int(str(manifest["spec"]["replicas"]))
-            assert count >= self.replicas.get(name, 0), "an apply never takes a node away"
+            assert count >= self.replicas.get(name, 0), "an apply must not remove a node"
             self.replicas[name] = count
             template = str(manifest["spec"]["template"])
             annotations: Any = manifest["metadata"]["annotations"]
@@ -282,7 +286,7 @@ class Simulation:
             return True
         for shard in self.shards:
             started = self._started(shard)
-            assert started != [name] or shard.wanted == 1, f"{name} holds the last copy"
+            assert started != [name] or shard.copies == 1, f"{name} holds the last copy"
         others = [n for n in self.voters if n != name]
         assert others or not name.startswith("c-es-m") or len(self.voters) == 1, "no master would be left"
         del self.pods[name]
@@ -290,29 +294,29 @@ class Simulation:
 
     def _lower(self, call: LowerReplicas) -> None:
         for shard in self.shards:
-            assert not set(shard.nodes) & set(call.nodes), "a node with a shard is taken away"
+            assert not set(shard.nodes) & set(call.nodes), "a node with a shard is removed"
         gone = set(call.nodes)
         assert {f"{call.workload}-{i}" for i in range(call.replicas, self.replicas[call.workload])} == gone
         if call.workload.startswith("c-es-m"):
-            assert gone <= self.exclusions, "a master goes that still votes"
+            assert gone <= self.exclusions, "a master is removed while it still votes"
             assert len(gone) == 1
         self.replicas[call.workload] = call.replicas
 
-    def heed(self) -> None:
-        """What a person does who reads that there is no way back: ask for the newest that a node has started on."""
+    def follow_status(self) -> None:
+        """Respond to a refused downgrade as a user would: request the newest version that a node has started on."""
         newest = max(self.volumes.values(), default=Version(0, 0, 0))
         if (parse_version(self.version) or newest) < newest:
             self.version = str(newest)
 
-    # What shall be true in the end.
+    # The final state.
 
-    def settled(self) -> bool:
+    def converged(self) -> bool:
         return (
             self.formed
-            and self.replicas == {"c-es-m": self.masters, f"c-es-{self.holders}": self.data}
+            and self.replicas == {"c-es-m": self.masters, f"c-es-{self.data_set}": self.data}
             and len(self.joined) == self.masters + self.data
             and all(p.revision == self.revisions[p.group] for p in self.pods.values())
             and not self.settings
             and not self.exclusions
-            and all(len(self._started(s)) == s.wanted for s in self.shards)
+            and all(len(self._started(s)) == s.copies for s in self.shards)
         )

@@ -6,45 +6,45 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from es_operator.api.versions import parse_version
 from es_operator.objects.names import DRAINED_ANNOTATION
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.es.faults import FAULTS, SUDDEN, mend
-from tests.support.simulation.es.user import heed
+from tests.support.simulation.es.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults
+from tests.support.simulation.es.user import follow_status
 from tests.support.simulation.es.world import EsWorld, size_of
 from tests.support.simulation.scenario import Scenario
 from tests.support.simulation.volumes import too_small
 
 
-def unwanted(world: EsWorld) -> str:
+def divergence(world: EsWorld) -> str:
     """Return how the cluster differs from its spec, or an empty string."""
     es = world.es
     if es.master is None:
         return "there is no master"
     sets = {f"{NAME}-es-{s['name']}": s for s in world.spec["nodeSets"]}
-    wanted = {f"{name}-{i}": set(s["roles"]) for name, s in sets.items() for i in range(s["count"])}
+    desired = {f"{name}-{i}": set(s["roles"]) for name, s in sets.items() for i in range(s["count"])}
     joined = {n.name: set(n.roles) for n in es.members.values() if es.joined(n)}
-    if joined != wanted:
+    if joined != desired:
         return f"the nodes are {sorted(joined)}"
     if set(world.api.of(STATEFUL_SET)) != set(sets):
         return f"the StatefulSets are {sorted(world.api.of(STATEFUL_SET))}"
     pods = world.api.of(POD)
-    if set(pods) != set(wanted) or not all(p.ready for p in pods.values()):
+    if set(pods) != set(desired) or not all(p.ready for p in pods.values()):
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
     if any(p.revision != world.kubernetes.revision(name) for name in sets for p in world.kubernetes.pods_of(name)):
         return "some pods have an outdated revision"
     if es.temporary_settings or es.transient or es.exclusions:
         return f"settings or voting exclusions remain: {es.persistent} {es.transient} {es.exclusions}"
-    volumes = {name.removeprefix("data-"): claim for name, claim in world.api.of(PVC).items()}
+    volumes = {name.removeprefix("data-"): pvc for name, pvc in world.api.of(PVC).items()}
     if left := sorted(
         n for n, c in volumes.items() if c.metadata.annotations.get(DRAINED_ANNOTATION) == c.metadata.uid
     ):
         return f"the PVCs of {left} are marked as drained"
-    if any(claim.metadata.deletion_timestamp for claim in volumes.values()) or world.arrivals:
+    if any(pvc.metadata.deletion_timestamp for pvc in volumes.values()) or world.arrivals:
         return "a PVC is terminating, or an import is not finished"
     if not world.formed:
         return "the cluster UUID is not recorded"
-    return _unwanted_copies(world) or _unwanted_version(world) or _unwanted_volumes(world)
+    return _shard_divergence(world) or _version_divergence(world) or _volume_divergence(world)
 
 
-def _unwanted_copies(world: EsWorld) -> str:
+def _shard_divergence(world: EsWorld) -> str:
     holders = sum(n.data for n in world.es.members.values())
     for shard in world.es.shards:
         if len(shard.started) != min(shard.replicas + 1, holders) or not shard.settled:
@@ -52,20 +52,20 @@ def _unwanted_copies(world: EsWorld) -> str:
     return ""
 
 
-def _unwanted_version(world: EsWorld) -> str:
+def _version_divergence(world: EsWorld) -> str:
     """Require the version in the spec, or any single version if the upgrade is refused."""
     versions = {n.version for n in world.es.members.values()}
-    held = world.conditions.get("VersionAsAsked")
-    if held is not None and held["reason"] in ("UpgradeRefused", "IndicesTooOld") and len(versions) == 1:
+    record = world.conditions.get("VersionAsAsked")
+    if record is not None and record["reason"] in ("UpgradeRefused", "IndicesTooOld") and len(versions) == 1:
         return ""
     return (
         "" if versions == {parse_version(world.spec["version"])} else f"the versions are {sorted(map(str, versions))}"
     )
 
 
-def _unwanted_volumes(world: EsWorld) -> str:
+def _volume_divergence(world: EsWorld) -> str:
     sizes = {f"{NAME}-es-{s['name']}": size_of(s) for s in world.spec["nodeSets"]}
     return next((wrong for name, size in sizes.items() if (wrong := too_small(world.api, name, size))), "")
 
 
-ES = Scenario("es", EsWorld, unwanted, mend, FAULTS, SUDDEN, heed)
+ES = Scenario("es", EsWorld, divergence, clear_faults, FAULTS, MID_RECONCILE_FAULTS, follow_status)

@@ -4,24 +4,26 @@ from __future__ import annotations
 
 from etcd_operator.api.versions import Version
 from etcd_operator.client.cluster import EtcdError
-from tests.support.simulation.etcd.raft import Agreed, DataDir, Ensemble, Entry, Line, Process
+from tests.support.simulation.etcd.raft import ClusterVersion, DataDir, Ensemble, Entry, Line, Process
 
-STORAGE_HAS_FORMS = (3, 6)
+STORAGE_VERSION_SINCE = (3, 6)
 
 
-def refuses_to_start(data: DataDir | None, remote: Agreed | None, version: Version) -> str:
+def startup_error(data: DataDir | None, remote: ClusterVersion | None, version: Version) -> str:
     """Return why this version cannot start on this data or join these members, or an empty string.
 
     The messages and their order follow 3.5.35 on data from 3.6, and 3.6.16 on data from 3.7. etcd 3.5 has no storage
     version, and exits at the first log entry that raises the cluster version above its own.
     """
-    if data is not None and data.storage is not None and STORAGE_HAS_FORMS <= version.line < data.storage:
-        return f'{{"msg":"discovery failed","error":"version \\"{_written(data.storage)}.0\\" is not supported"}}'
+    if data is not None and data.storage is not None and STORAGE_VERSION_SINCE <= version.line < data.storage:
+        return (
+            f'{{"msg":"discovery failed","error":"version \\"{_format_version(data.storage)}.0\\" is not supported"}}'
+        )
     agreed = data.agreed if data is not None else remote
     if agreed is not None and agreed.line is not None and version.line < agreed.line:
-        told = (e.agreed.line for e in data.log if e.agreed and e.agreed.line) if data is not None else ()
-        first = next((line for line in told if line > version.line), agreed.line)
-        return f'{{"msg":"{_TOO_OLD}","determined-cluster-version":"{_written(first)}"}}'
+        versions = (e.agreed.line for e in data.log if e.agreed and e.agreed.line) if data is not None else ()
+        first = next((line for line in versions if line > version.line), agreed.line)
+        return f'{{"msg":"{_TOO_OLD}","determined-cluster-version":"{_format_version(first)}"}}'
     if data is None and agreed is not None and agreed.downgrade_to is not None:
         return "server version is not allowed to join when downgrade is enabled"
     if data is not None and data.storage is not None and version.line < data.storage:
@@ -32,22 +34,22 @@ def refuses_to_start(data: DataDir | None, remote: Agreed | None, version: Versi
 _TOO_OLD = "invalid downgrade; server version is lower than determined cluster version"
 
 
-def _written(line: Line) -> str:
+def _format_version(line: Line) -> str:
     return f"{line[0]}.{line[1]}"
 
 
-def see_to(ensemble: Ensemble) -> None:
+def update_versions(ensemble: Ensemble) -> None:
     """Run the periodic updates of the cluster version and of each member's storage version."""
     for process in ensemble:
-        if process.leads and ensemble.decides(process):
-            _lead(ensemble, process)
+        if process.leads and ensemble.has_quorum(process):
+            _update_cluster_version(ensemble, process)
     for process in ensemble:
         line = process.data.agreed.line
-        if line is not None and process.version.line >= STORAGE_HAS_FORMS:
+        if line is not None and process.version.line >= STORAGE_VERSION_SINCE:
             process.data.storage = min(line, process.version.line)
 
 
-def _lead(ensemble: Ensemble, leader: Process) -> None:
+def _update_cluster_version(ensemble: Ensemble, leader: Process) -> None:
     """Raise the cluster version to the lowest member version, or advance a downgrade."""
     members = [ensemble.reach(leader, p) for p in leader.data.config.values()]
     if any(m is None for m in members):
@@ -56,14 +58,14 @@ def _lead(ensemble: Ensemble, leader: Process) -> None:
     agreed = leader.data.agreed
     if agreed.downgrade_to is not None:
         if agreed.line != agreed.downgrade_to:
-            _agree(ensemble, leader, Agreed(agreed.downgrade_to, agreed.downgrade_to))
+            _propose(ensemble, leader, ClusterVersion(agreed.downgrade_to, agreed.downgrade_to))
         elif all(line == agreed.downgrade_to for line in lines):
-            _agree(ensemble, leader, Agreed(agreed.line))
+            _propose(ensemble, leader, ClusterVersion(agreed.line))
     elif agreed.line is None or agreed.line < min(lines):
-        _agree(ensemble, leader, Agreed(min(lines)))
+        _propose(ensemble, leader, ClusterVersion(min(lines)))
 
 
-def probe_cluster_version(agreed: Agreed, line: Line) -> tuple[bool, bool]:
+def probe_cluster_version(agreed: ClusterVersion, line: Line) -> tuple[bool, bool]:
     """Return whether the cluster has this version, and if so whether a downgrade is in progress."""
     return (True, agreed.downgrade_to is not None) if agreed.line == line else (False, False)
 
@@ -76,15 +78,15 @@ def enable_downgrade(ensemble: Ensemble, leader: Process, target: str) -> None:
         raise EtcdError("etcdserver: invalid downgrade target version")
     if agreed.downgrade_to is not None:
         raise EtcdError("etcdserver: cluster has a downgrade job in progress")
-    _agree(ensemble, leader, Agreed(agreed.line, (major, minor)))
+    _propose(ensemble, leader, ClusterVersion(agreed.line, (major, minor)))
 
 
 def cancel_downgrade(ensemble: Ensemble, leader: Process) -> None:
     """Maintenance.Downgrade, CANCEL."""
     if leader.data.agreed.downgrade_to is None:
         raise EtcdError("etcdserver: no inflight downgrade job")
-    _agree(ensemble, leader, Agreed(leader.data.agreed.line))
+    _propose(ensemble, leader, ClusterVersion(leader.data.agreed.line))
 
 
-def _agree(ensemble: Ensemble, leader: Process, agreed: Agreed) -> None:
+def _propose(ensemble: Ensemble, leader: Process, agreed: ClusterVersion) -> None:
     ensemble.propose(leader, Entry(leader.data.term, agreed=agreed))

@@ -6,7 +6,7 @@ from common.kube.resource import POD, PVC, STATEFUL_SET
 from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.objects.names import VERSION_ANNOTATION
 from tests.support.simulation.cluster import NAME
-from tests.support.simulation.etcd.faults import FAULTS, SUDDEN, mend, rescue_claims
+from tests.support.simulation.etcd.faults import FAULTS, MID_RECONCILE_FAULTS, clear_faults, release_pvcs
 from tests.support.simulation.etcd.invariants import is_sound
 from tests.support.simulation.etcd.raft import voters
 from tests.support.simulation.etcd.world import EtcdWorld
@@ -14,11 +14,11 @@ from tests.support.simulation.scenario import Scenario
 from tests.support.simulation.volumes import too_small
 
 
-def unwanted(world: EtcdWorld) -> str:
+def divergence(world: EtcdWorld) -> str:
     """Return how the cluster differs from its spec, or an empty string."""
-    leader = world.judge.leader()
+    leader = world.checker.leader()
     if leader is None:
-        return "" if world.judge.destroyed and _reported_as_lost(world) else "there is no leader"
+        return "" if world.checker.destroyed and _reported_as_lost(world) else "there is no leader"
     if world.etcd.alarms.raised:
         return f"the active alarms are {world.etcd.alarms.listed()}"
     size = world.spec["size"]
@@ -26,14 +26,14 @@ def unwanted(world: EtcdWorld) -> str:
     names = {f"{NAME}-{i}" for i in range(size)}
     if {p.pod for p in config.values()} != names or any(p.learner or not p.started for p in config.values()):
         return f"the members are {sorted((p.pod, p.learner, p.started) for p in config.values())}"
-    if len(world.judge.alive(leader)) != size:
+    if len(world.checker.alive(leader)) != size:
         return "some members are not running"
     if any(len(p.data.log) != len(leader.data.log) for p in world.etcd.ensemble):
         return "some members are behind the leader"
     pods = world.api.of(POD)
     if set(pods) != names or not all(p.ready for p in pods.values()):
         return f"the pods are {sorted((n, p.ready) for n, p in pods.items())}"
-    if wrong := (not world.ephemeral and _unwanted_volumes(world, names)) or _stale_status(world):
+    if wrong := (not world.ephemeral and _volume_divergence(world, names)) or _stale_status(world):
         return wrong
     if world.ephemeral and size == 1:
         return ""  # the only copy of the data would not survive a restart
@@ -50,7 +50,7 @@ def unwanted(world: EtcdWorld) -> str:
 
 def _stale_status(world):
     """Return how the stored status differs from that of a healthy cluster."""
-    status, conditions = world.api.get(world.trade.kind.resource, NAME).status, world.conditions
+    status, conditions = world.api.get(world.definition.kind.resource, NAME).status, world.conditions
     reported = {
         "readyMembers": status.get("readyMembers"),
         "Available": conditions.get("Available", {}).get("status"),
@@ -68,17 +68,17 @@ def _stale_status(world):
     return "" if reported == actual else f"the status reports {reported}"
 
 
-def _unwanted_volumes(world: EtcdWorld, names: set[str]) -> str:
+def _volume_divergence(world: EtcdWorld, names: set[str]) -> str:
     if {c.removeprefix("data-") for c in world.api.of(PVC)} != names:
         return f"the PVCs are {sorted(world.api.of(PVC))}"
-    if any(claim.metadata.deletion_timestamp for claim in world.api.of(PVC).values()):
+    if any(pvc.metadata.deletion_timestamp for pvc in world.api.of(PVC).values()):
         return "a PVC is terminating"
     return too_small(world.api, NAME, world.storage)
 
 
 def _reported_as_lost(world: EtcdWorld) -> bool:
     """Whether the status reports a lost majority that the spec does not allow the operator to rebuild."""
-    voting = {p.id for p in voters(world.judge.config())}
+    voting = {p.id for p in voters(world.checker.config())}
     left = [v.data for v in world.kubernetes.volumes.values() if v.data and v.data.member in voting]
     if world.spec.get("recovery") and any(is_sound(data) for data in left):
         return False
@@ -94,4 +94,4 @@ def _version(world: EtcdWorld) -> Version:
     return present
 
 
-ETCD = Scenario("etcd", EtcdWorld, unwanted, mend, FAULTS, SUDDEN, rescue_claims)
+ETCD = Scenario("etcd", EtcdWorld, divergence, clear_faults, FAULTS, MID_RECONCILE_FAULTS, release_pvcs)

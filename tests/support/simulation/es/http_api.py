@@ -12,13 +12,13 @@ from tests.support.simulation.es.elasticsearch import ABSENT, Elasticsearch
 from tests.support.simulation.es.node import ROLE_LETTERS, Node
 from tests.support.simulation.es.shards import Shard
 
-Answer = tuple[int, Any]
-MOST_EXCLUSIONS = 10  # cluster.max_voting_config_exclusions
+Response = tuple[int, Any]
+MAX_EXCLUSIONS = 10  # cluster.max_voting_config_exclusions
 GIB = 1 << 30
-DONE: Answer = (200, {"acknowledged": True})
+DONE: Response = (200, {"acknowledged": True})
 
 
-def error(status: int, type_: str, reason: str) -> Answer:
+def error(status: int, type_: str, reason: str) -> Response:
     """Return an error response in Elasticsearch's format."""
     return status, {"error": {"type": type_, "reason": reason}, "status": status}
 
@@ -29,7 +29,7 @@ class Api:
 
     es: Elasticsearch
 
-    def answer(self, node: Node, method: str, path: str, body: Any = None) -> Answer:
+    def respond(self, node: Node, method: str, path: str, body: Any = None) -> Response:
         """Return the status and the body. A node without a master reports only its cluster UUID."""
         if path.startswith("/_cluster/state/version?local=true"):
             return 200, {"cluster_uuid": node.disk.uuid or "_na_"}
@@ -39,7 +39,7 @@ class Api:
         parts = path.strip("/").split("/")
         return self._read(parts) if method == "GET" else self._change(method, parts, parse_qs(query), body)
 
-    def _read(self, parts: list[str]) -> Answer:
+    def _read(self, parts: list[str]) -> Response:
         match parts:
             case ["_cluster", "health"]:
                 return 200, self.health()
@@ -72,7 +72,7 @@ class Api:
                 return 200, {"migration_status": "NO_MIGRATION_NEEDED"}
         raise AssertionError(f"GET {parts} is not simulated")
 
-    def _change(self, method: str, parts: list[str], query: Mapping[str, list[str]], body: Any) -> Answer:
+    def _change(self, method: str, parts: list[str], query: Mapping[str, list[str]], body: Any) -> Response:
         match method, parts:
             case "PUT", ["_cluster", "settings"]:
                 for kind, known in (("persistent", self.es.persistent), ("transient", self.es.transient)):
@@ -91,25 +91,25 @@ class Api:
                 return 200, self._explain(body)
         raise AssertionError(f"{method} {parts} is not simulated")
 
-    def _explain(self, asked: Mapping[str, Any]) -> dict[str, Any]:
+    def _explain(self, spec: Mapping[str, Any]) -> dict[str, Any]:
         """Explain an allocation. Awareness is the only decider that is reported."""
         es = self.es
-        shard = next(s for s in es.shards if s.index == asked["index"])
-        source = next((i for i in shard.started if es.members[i].name == asked["current_node"]), "")
+        shard = next(s for s in es.shards if s.index == spec["index"])
+        source = next((i for i in shard.started if es.members[i].name == spec["current_node"]), "")
         free = [i for i, n in es.members.items() if n.data and n.name not in es.excluded and i not in shard.nodes]
         blocked = [i for i in free if not es.allocator.spreads(shard, es.members, i, source)]
         deciders = [{"explanation": "there are too many copies of the shard on nodes with this attribute"}]
         decisions = [{"node_name": es.members[i].name, "deciders": deciders} for i in blocked]
         return {"can_move_to_other_node": "no" if blocked else "yes", "node_allocation_decisions": decisions}
 
-    def _exclude(self, name: str) -> Answer:
+    def _exclude(self, name: str) -> Response:
         es = self.es
         found = {(name, n.id) for n in es.members.values() if n.name == name}
         if not found and min(n.version for n in es.members.values()) < Version(7, 8, 0):
             reason = f"add voting config exclusions request for [{name}] matched no master-eligible nodes"
             return error(400, "illegal_argument_exception", reason)
         found = found or {(name, ABSENT)}
-        if len(es.exclusions | found) > MOST_EXCLUSIONS:
+        if len(es.exclusions | found) > MAX_EXCLUSIONS:
             return error(400, "illegal_argument_exception", f"add voting config exclusions request for [{name}]")
         es.exclusions |= found
         es.reconfigure()
@@ -153,9 +153,9 @@ class Api:
         ]  # fmt: skip
 
     def _disk(self, node: Node) -> dict[str, str]:
-        held = sum(node.id in s.started for s in self.es.shards)
+        record = sum(node.id in s.started for s in self.es.shards)
         return {
-            "node": node.name, "shards": str(held), "disk.indices": str(held * GIB), "disk.used": str(held * GIB),
+            "node": node.name, "shards": str(record), "disk.indices": str(record * GIB), "disk.used": str(record * GIB),
             "disk.total": str(100 * GIB),
         }  # fmt: skip
 

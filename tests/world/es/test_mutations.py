@@ -1,4 +1,4 @@
-"""The world bites: whichever lesson the operator forgets, some seed turns red."""
+"""Every mutation of the Elasticsearch operator makes some seed violate an invariant."""
 
 from __future__ import annotations
 
@@ -16,10 +16,10 @@ FOCUS = {
     "ask_all_nodes_in_turn": (faults.change_version, faults.kill_pod, faults.rename_set, faults.node_down),
     "forget_pods_without_a_stateful_set": (faults.resize, faults.orphan_set, faults.create_index),
     "forget_the_version_with_the_crd": (faults.change_version, faults.delete_crd, faults.add_set),
-    "restart_pods_whose_pvc_is_terminating": (faults.edit_template, faults.prune_claims),
+    "restart_pods_whose_pvc_is_terminating": (faults.edit_template, faults.prune_pvcs),
     "trust_the_late_caches": (faults.edit_template, faults.create_index, faults.kill_operator),
 }
-"""The only faults that are played, where all of them together would rarely lead to the harm."""
+"""The only faults to inject for mutations that the full mix of faults rarely exposes."""
 KNOWN_SEEDS = {
     "ask_all_nodes_in_turn": 64,
     "forget_the_version_with_the_crd": 41,
@@ -29,11 +29,11 @@ KNOWN_SEEDS = {
     "trust_the_late_caches": 45,
     "upgrade_without_looking_first": 85,
 }
-"""A seed that notices, where few do: it is played first, and the others if the world has changed since."""
+"""A seed that detects a mutation that few seeds do. It runs first; the others run if it no longer does."""
 
 
 @pytest.mark.parametrize("name", MUTATIONS)
-def test_a_forgotten_lesson_is_found_out(name: str) -> None:
+def test_mutation_is_detected(name: str) -> None:
     scenario = replace(ES, faults=dict.fromkeys(FOCUS[name], 1)) if name in FOCUS else ES
     error = MUTATIONS.first_failure(name, scenario, [KNOWN_SEEDS[name]] if name in KNOWN_SEEDS else [])
-    assert isinstance(error, InvariantViolation), f"it fell over instead of doing harm: {error!r}"
+    assert isinstance(error, InvariantViolation), f"the mutation caused a crash, not an invariant violation: {error!r}"

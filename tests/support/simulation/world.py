@@ -20,7 +20,7 @@ from tests.support.simulation.operator import OperatorDefinition, OperatorProces
 from tests.support.simulation.trace import Trace
 
 NODES = 7
-C = TypeVar("J", bound=InvariantChecker)
+C = TypeVar("C", bound=InvariantChecker)
 
 
 class World(ABC, Generic[C]):

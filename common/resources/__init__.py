@@ -1,1 +1,1 @@
-"""Resource types: Structs become CRDs, old versions become the hub type."""
+"""Resource kinds: declaration, CRD generation and registration, and decoding."""

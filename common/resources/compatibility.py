@@ -1,4 +1,4 @@
-"""Schemas only grow: what an old manifest could say, a new schema must still take and keep."""
+"""Detection of breaking CRD changes: a new schema must accept and preserve everything that the old one did."""
 
 from __future__ import annotations
 
@@ -15,9 +15,9 @@ _UPPER: Final = ("maximum", "maxLength", "maxItems", "maxProperties")
 
 
 def breaking_changes(old_crd: Node, new_crd: Node) -> list[str]:
-    """Every way in which the new CRD takes less than the old one. Empty where what was written for the old still works.
+    """List the ways in which the new CRD accepts less than the old one.
 
-    A pattern or CEL rule that changed is named too, though it may be wider: only a person can tell.
+    A changed pattern or CEL rule is always listed, because there is no general way to tell whether it accepts more.
     """
     old, new = old_crd["spec"], new_crd["spec"]
     changes = [f"{part} changed" for part in ("group", "scope") if old[part] != new[part]]
@@ -128,7 +128,7 @@ def _changed(old: Node, new: Node, path: str) -> list[str]:
         changes.append(f"{path}: default {old['default']} became {new.get('default', 'nothing')}")
     keys = "x-kubernetes-list-map-keys"
     if new.get(keys) and new[keys] != old.get(keys):
-        changes.append(f"{path}: items are told apart by {', '.join(new[keys])} now")
+        changes.append(f"{path}: list map keys changed to {', '.join(new[keys])}")
     return changes
 
 

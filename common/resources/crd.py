@@ -1,4 +1,4 @@
-"""Kinds -> CustomResourceDefinitions."""
+"""CustomResourceDefinitions generated from kinds."""
 
 from __future__ import annotations
 
@@ -11,12 +11,12 @@ from common.resources.schema import ANYTHING, Schema, structural_schema
 
 MANAGED_BY = "app.kubernetes.io/managed-by"
 MANAGED_BY_TRIAD = "triad"
-"""The value of MANAGED_BY on a CRD that our operators may change. One without it is somebody else's."""
+"""The operators only update CRDs whose MANAGED_BY label has this value."""
 REVISION = "triad.dev/schema-revision"
 
 
 def build_crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
-    """The CRDs of all kinds of an operator, in the order of their first versions."""
+    """Return one CRD for each group and plural, in order of first appearance."""
     types: dict[str, list[Kind]] = {}
     for kind in kinds:
         types.setdefault(f"{kind.resource.plural}.{kind.resource.group}", []).append(kind)
@@ -24,14 +24,13 @@ def build_crds(kinds: Iterable[Kind]) -> list[dict[str, Any]]:
 
 
 def build_crd(versions: Sequence[Kind]) -> dict[str, Any]:
-    """The CRD of one type. Names are those of its first version.
+    """Return the CRD for the versions of one kind, with the names of the first version.
 
-    Its conversion strategy is None: the API server changes nothing but the apiVersion, and the operator converts.
-    So no webhook has to be there for a resource to be read.
+    The conversion strategy is None and the operator converts, so reading a resource never depends on a webhook.
     """
     first = versions[0]
     if sum(kind.storage for kind in versions) != 1:
-        raise ValueError(f"{first.key}: exactly one version is the stored one")
+        raise ValueError(f"{first.key}: exactly one version must be the storage version")
     resource = first.resource
     return {
         "apiVersion": CRD.api_version,
@@ -76,7 +75,7 @@ def _object_schema(kind: Kind) -> Schema:
     spec = structural_schema(kind.spec, preserve_unknown=kind.preserve_unknown)
     if kind.spec_rules:
         spec["x-kubernetes-validations"] = [_rule(rule) for rule in kind.spec_rules]
-    # A status comes from operators only, of this release or a newer one: so nothing in it is dropped or refused.
+    # A newer operator may have written the status, so its unknown fields are preserved.
     status = structural_schema(kind.status, preserve_unknown=True) if kind.status else {"type": "object", **ANYTHING}
     return {
         "description": kind.doc or spec.get("description", f"{kind.resource.kind} of {kind.resource.group}."),

@@ -1,4 +1,4 @@
-"""JSON of a custom resource -> CustomResource. What a person wrote wrong is reported, never raised."""
+"""Decoding of custom resources. An invalid spec is reported as a problem, not raised."""
 
 from __future__ import annotations
 
@@ -12,26 +12,23 @@ from common.kube.objects import ObjectMeta
 from common.resources.fields import PATTERN_DESCRIPTIONS
 from common.resources.kind import CustomResource, Kind, Problem
 
-MAX_MESSAGE_LENGTH = 300  # characters; a condition's message is read by people, and may quote what they wrote
+MAX_MESSAGE_LENGTH = 300  # condition messages may quote user input
 _ERROR_LOCATION = re.compile(r"^(?P<what>.*?)(?: - at (?P<key>`key` in )?`(?P<path>\$[^`]*)`)?$", re.DOTALL)
 _MISSING = re.compile(r"^Object missing required field `(?P<name>.+)`$")
 _PATTERN = re.compile(r"^Expected `str` matching regex (?P<regex>'.*'|\".*\")$", re.DOTALL)
 _NULL = re.compile(r", got `null`$")
 _PATH_SEGMENT = re.compile(r"\.(?P<name>[^.\[]+)|\[(?P<index>\d+)\]")
-_DESCRIPTIONS = {repr(pattern): words for pattern, words in PATTERN_DESCRIPTIONS.items()}
 _UNPRINTABLE = re.compile(r"[\x00-\x1f\x7f-\x9f\u2028\u2029]+")
 
 
 class Malformed(ValueError):
-    """Not even the metadata of a custom resource; the API server never sends one."""
+    """The object has no usable metadata. The API server never returns such an object."""
 
 
 def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
-    """Decode a resource of this kind.
+    """Decode a resource, ignoring unknown fields. Raises Malformed if it has no usable metadata.
 
-    A stored resource may be older than the schema, and a CRD may be somebody else's: so defaults are filled in and
-    types are checked here once more, whatever the API server did. Fields that the type does not name are ignored.
-    Raises Malformed where there is no usable metadata.
+    Defaults and validation are applied again: the resource may predate the schema, or the CRD may be another project's.
     """
     try:
         manifest = msgspec.json.decode(raw) if isinstance(raw, bytes) else raw
@@ -51,7 +48,7 @@ def decode(kind: Kind, raw: bytes | Mapping[str, Any]) -> CustomResource:
 
 
 def decode_spec(kind: Kind, raw: Any) -> tuple[Any, Problem | None]:
-    """The spec as an instance of `kind.spec`, or None and the reason."""
+    """Return the spec as an instance of `kind.spec`, or None and the problem."""
     try:
         return _convert(raw, kind.spec), None
     except msgspec.ValidationError as error:
@@ -66,10 +63,9 @@ def _canonical(spec: Any) -> bytes:
 
 
 def _convert(raw: Any, type_: type[Any]) -> Any:
-    """Convert, with null taken for absent where the type has no null: that is what Kubernetes means by it.
+    """Convert to `type_`, treating null as absent for fields that are not nullable, as Kubernetes does.
 
-    msgspec stops at the first null, so each round takes one field's out, and only where the type says no: inside
-    embedded objects a null has a meaning of its own.
+    Only the nulls that msgspec rejects are dropped, one field per pass: null is meaningful inside embedded objects.
     """
     raw = {} if raw is None else raw
     while True:
@@ -86,10 +82,9 @@ def _convert(raw: Any, type_: type[Any]) -> Any:
 
 
 def _drop_null(raw: Any, steps: list[re.Match[str]]) -> Any:
-    """A copy of `raw` that lacks the null at the end of the path; None where the path leads to none.
+    """Return a copy of `raw` without the null at the end of the path, or None if there is no such null.
 
-    Items of a list are of one type, so all are treated alike: thousands of nulls would take minutes one by one. So an
-    index says only that there is a list: the next one's may be shorter.
+    An index in the path matches every item of the list, because dropping thousands of nulls one by one takes minutes.
     """
     if not steps:
         return None
@@ -108,11 +103,7 @@ def _drop_null(raw: Any, steps: list[re.Match[str]]) -> Any:
 
 
 def format_validation_error(error: str, root: str) -> str:
-    """msgspec's words made a line for people: the place first, then what is expected there.
-
-    >>> readable("Expected `int`, got `str` - at `$.size`", "spec")
-    'spec.size: Expected int, got str'
-    """
+    """Rewrite a msgspec error as one line, such as `spec.size: Expected int, got str`."""
     location = _ERROR_LOCATION.match(error)
     what, path, key = (location["what"], location["path"] or "$", location["key"]) if location else (error, "$", None)
     where = root + path[1:]
@@ -121,10 +112,11 @@ def format_validation_error(error: str, root: str) -> str:
     else:
         if pattern := _PATTERN.match(what):
             what = "Expected " + _describe_pattern(pattern["regex"])
-        line = f"{where}: {'A key here: ' if key else ''}{what.replace('`', '').replace(' | null, got', ', got')}"
+        line = f"{where}: {'Invalid key: ' if key else ''}{what.replace('`', '').replace(' | null, got', ', got')}"
     line = _UNPRINTABLE.sub(" ", line)
     return line if len(line) <= MAX_MESSAGE_LENGTH else line[: MAX_MESSAGE_LENGTH - 1] + "…"
 
 
 def _describe_pattern(quoted: str) -> str:
-    return _DESCRIPTIONS.get(quoted, f"a string that matches {quoted}")
+    descriptions = (text for pattern, text in PATTERN_DESCRIPTIONS.items() if repr(pattern) == quoted)
+    return next(descriptions, "a string in the format that the field's description gives")

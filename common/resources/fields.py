@@ -1,10 +1,7 @@
-r"""Building blocks for API fields: descriptions, constraints, Kubernetes types, and checks of their values.
+"""Building blocks for API fields: descriptions, constraints and common Kubernetes types.
 
-    size: Annotated[int, doc("Number of members.", defaulted=True), Meta(ge=1, le=7)] = 3
-
-Limits stand beside the type that they limit: `Annotated[int, Meta(ge=1)] | None`, not around the union. An alias with
-a limit takes no second one of the same sort: write `Annotated[str, Meta(pattern=LABEL_PATTERN, max_length=30)]`.
-Write patterns with `matching`: Python's `$` also matches before a trailing newline, Go's does not.
+Put a constraint inside a union, as in `Annotated[int, Meta(ge=1)] | None`. A constraint of an alias cannot be
+overridden, so repeat its pattern: `Annotated[str, Meta(pattern=LABEL_PATTERN, max_length=30)]`.
 """
 
 from __future__ import annotations
@@ -20,29 +17,33 @@ DEFAULTED = "defaulted"
 
 
 SCHEMALESS = Meta(extra={"unlisted": True})
-"""On a field whose type is a Struct: the schema names none of its fields, and keeps whatever stands there.
+"""Leaves a Struct's fields out of the schema, so that they are only validated on decoding.
 
-For what stands in many places of one type, so that its CRD stays small: the API server keeps each in memory, several
-times. What is wrong there is found when the resource is decoded.
+This keeps a CRD small when a type occurs in it many times. The API server holds several copies of each in memory.
 """
 
 
 def doc(text: str, *, defaulted: bool = False) -> Meta:
-    """Describe a field. With `defaulted` its default also goes into the schema, so that the API server stores it.
+    """Describe a field. With `defaulted`, its default goes into the schema and the API server stores it.
 
-    A stored default stays with the resource when a later release chooses another: right for a version or a size, where
-    a change would disturb a running cluster; wrong for what should follow the operator.
+    A stored default does not change with the operator. Use it where a change would disrupt a running cluster.
     """
     return Meta(description=text, extra={DEFAULTED: True} if defaulted else None)
 
 
-def matching(regex: str) -> Meta:
-    """The whole string matches; the syntax must be common to Python and RE2."""
-    return Meta(pattern=rf"^(?:{regex})\Z")
+def matching(regex: str, expected: str = "") -> Meta:
+    """Require the whole string to match `regex`, which must be valid in Python and RE2.
+
+    Decode errors show `expected` instead of the pattern, so it should give an example.
+    """
+    pattern = rf"^(?:{regex})\Z"  # unlike Go's, Python's $ also matches before a trailing newline
+    if expected:
+        PATTERN_DESCRIPTIONS.setdefault(pattern, expected)
+    return Meta(pattern=pattern)
 
 
 def keyed(*names: str) -> Meta:
-    """A list whose items are told apart by these fields: the API server refuses duplicates, appliers may share it."""
+    """Make a list a map with these keys: the API server rejects duplicates and merges items by key."""
     return Meta(extra_json_schema={"x-kubernetes-list-type": "map", "x-kubernetes-list-map-keys": list(names)})
 
 
@@ -52,7 +53,7 @@ def rule(cel: str, message: str) -> Meta:
 
 
 PRESERVE_UNKNOWN = Meta(extra_json_schema={"x-kubernetes-preserve-unknown-fields": True})
-"""On a field whose type is a Struct: fields that the Struct does not name are kept."""
+"""Preserves the unknown fields of a Struct."""
 
 QUANTITY_PATTERN = r"^(?:[+-]?(?:[0-9]+|[0-9]+\.[0-9]*|\.[0-9]+)(?:[KMGTPE]i|[numkMGTPE]|[eE][+-]?[0-9]+)?)\Z"
 PROMETHEUS_DURATION_PATTERN = (
@@ -62,72 +63,78 @@ GO_DURATION_PATTERN = r"^(?:0|(?:[0-9]+(?:\.[0-9]*)?(?:ns|us|µs|ms|s|m|h))+)\Z"
 LABEL_PATTERN = r"^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)\Z"
 SUBDOMAIN_PATTERN = r"^(?:[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9]*[a-z0-9])?)*)\Z"
 IMAGE_PATTERN = r"^(?:[A-Za-z0-9][-A-Za-z0-9._/:@]*)\Z"
+TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
 
 PATTERN_DESCRIPTIONS = {
     QUANTITY_PATTERN: "a quantity such as 500m, 2 or 10Gi",
     PROMETHEUS_DURATION_PATTERN: "a duration such as 30s or 1h30m",
     GO_DURATION_PATTERN: "a duration such as 30s or 1h30m",
-    LABEL_PATTERN: "lower-case letters, digits and '-', with a letter or digit at both ends",
-    SUBDOMAIN_PATTERN: "the name of an object: lower-case letters, digits, '-' and '.'",
-    IMAGE_PATTERN: "the name of an image",
+    LABEL_PATTERN: "lower-case letters, digits and '-', such as my-name",
+    SUBDOMAIN_PATTERN: "a lower-case DNS name such as my-name or example.com",
+    IMAGE_PATTERN: "an image reference such as registry.example.com/app:1.0",
 }
-"""What a pattern means, for messages that people read."""
+"""What decode errors show instead of each pattern. `matching` adds to it."""
 
 _EMBEDDED = {"type": "object", "x-kubernetes-preserve-unknown-fields": True}
 _INT_OR_STRING = {"x-kubernetes-int-or-string": True}
 
 Embedded = Annotated[dict[str, Any], Meta(extra_json_schema=_EMBEDDED)]
-"""A piece of a core object (affinity, a pod template): anything goes; the API server checks it when it is applied."""
+"""Part of a core object, such as an affinity. The API server validates it when the operator applies that object."""
 EmbeddedList = list[Embedded]
-"""Such as tolerations or volumes."""
 IntOrString = Annotated[int | Annotated[str, Meta(max_length=255)], Meta(extra_json_schema=_INT_OR_STRING)]
-"""A port by number or name, a number or a percentage."""
+"""A port number or name, or a count or percentage."""
 IntOrText = Annotated[int | str, Meta(extra_json_schema=_INT_OR_STRING)]
-"""Text of any length that may be a mere number, such as an expression."""
+"""Unbounded text that may be a bare number, such as a PromQL expression."""
 Quantity = Annotated[
     int | Annotated[str, Meta(pattern=QUANTITY_PATTERN, max_length=64)], Meta(extra_json_schema=_INT_OR_STRING)
 ]
-"""An amount of cpu, memory or storage. Read it with common.kube.quantity."""
+"""An amount of CPU, memory or storage. Parse it with common.kube.quantity."""
 Duration = Annotated[str, Meta(pattern=PROMETHEUS_DURATION_PATTERN, max_length=64)]
-"""As Prometheus writes durations: days and weeks, no fractions."""
+"""A Prometheus duration: units up to years, no fractions."""
 GoDuration = Annotated[str, Meta(pattern=GO_DURATION_PATTERN, max_length=64)]
-"""As Go writes durations: fractions, hours at most."""
+"""A Go duration: units up to hours, fractions allowed."""
 Label = Annotated[str, Meta(pattern=LABEL_PATTERN, max_length=63)]
-"""A DNS label: what pods, Services and zones are named with."""
+"""A DNS label, such as the name of a Service."""
 ObjectName = Annotated[str, Meta(pattern=SUBDOMAIN_PATTERN, max_length=253)]
-"""The name of a Secret, ConfigMap, StorageClass, …"""
 Image = Annotated[str, Meta(pattern=IMAGE_PATTERN, max_length=512)]
-"""An image with or without its tag and digest."""
+Timestamp = Annotated[str, matching(TIME_PATTERN, "an RFC 3339 time such as 2026-01-31T12:00:00Z")]
 Text = Annotated[str, Meta(max_length=4096)]
-"""Free text; bounded, since it comes back in objects, messages and logs."""
+"""Free text. It is bounded because it is copied into objects, messages and logs."""
 
 
 class Resources(Struct, frozen=True, omit_defaults=True):
-    """What a container asks for and may use at most."""
+    """Compute resources of a container."""
 
-    requests: Annotated[dict[str, Quantity], doc("Least that is set aside for it."), Meta(max_length=32)] = {}
-    limits: Annotated[dict[str, Quantity], doc("Most that it may use."), Meta(max_length=32)] = {}
+    requests: Annotated[dict[str, Quantity], doc("Resource requests of the container."), Meta(max_length=32)] = {}
+    limits: Annotated[dict[str, Quantity], doc("Resource limits of the container."), Meta(max_length=32)] = {}
 
 
 class PasswordSource(Struct, rename="camel", frozen=True, kw_only=True):
-    """A key of a Secret."""
+    """Reference to the Secret key that contains a password."""
 
-    name: ObjectName
-    key: Annotated[str, Meta(min_length=1, max_length=253)] = "password"
+    name: Annotated[ObjectName, doc("Name of a Secret in the same namespace.")]
+    key: Annotated[str, doc("Key in the Secret. Defaults to password."), Meta(min_length=1, max_length=253)] = (
+        "password"
+    )
 
 
 class StatusCondition(Struct, rename="camel", frozen=True, kw_only=True):
-    """A condition as the API conventions write it."""
+    """One aspect of the current state of the resource."""
 
-    type: Annotated[str, Meta(max_length=316)]
-    status: Annotated[str, doc("True, False or Unknown.")]
-    reason: Annotated[str, doc("One word for machines.")] = ""
-    message: Annotated[str, doc("A sentence for people.")] = ""
-    last_transition_time: Annotated[str | None, doc("When the status last changed.")] = None
-    observed_generation: Annotated[int | None, doc("The generation that this was seen at.")] = None
+    type: Annotated[str, doc("Type of the condition, in CamelCase."), Meta(max_length=316)]
+    status: Annotated[str, doc("Status of the condition: True, False or Unknown.")]
+    reason: Annotated[str, doc("Machine-readable reason for the status, in CamelCase.")] = ""
+    message: Annotated[str, doc("Human-readable details.")] = ""
+    last_transition_time: Annotated[str | None, doc("Time of the last status change (RFC 3339).")] = None
+    observed_generation: Annotated[int | None, doc("Generation that the condition is based on.")] = None
 
 
-Conditions = Annotated[list[StatusCondition], doc("How it is, and why."), keyed("type")]
+Conditions = Annotated[list[StatusCondition], doc("Latest observations of the resource's state."), keyed("type")]
+ObservedGeneration = Annotated[int, doc("Generation of the resource that this status is based on.")]
+StartTime = Annotated[str, doc("Time when the operation started (RFC 3339).")]
+CompletionTime = Annotated[str, doc("Time when the operation succeeded or failed (RFC 3339).")]
+StatusMessage = Annotated[str, doc("Details of the phase, such as what the operation is waiting for or why it failed.")]
+CertificatesExpire = Annotated[str, doc("Earliest expiry time of the cluster's certificates (RFC 3339).")]
 
 
 _DURATION_PART = re.compile(r"([0-9]+(?:\.[0-9]*)?|\.[0-9]+)(ns|us|µs|ms|s|m|h)")
@@ -135,7 +142,7 @@ _UNIT_SECONDS = {"ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1.0, "m":
 
 
 def duration_seconds(duration: str) -> float | None:
-    """Seconds of `1h30m`; None for what is no duration."""
+    """Convert a Go duration such as `1h30m` to seconds, or return None if it is invalid."""
     if duration == "0":
         return 0.0
     if not duration or _DURATION_PART.sub("", duration):
@@ -165,14 +172,12 @@ class _PVC(Struct):
 
 
 def check_pvc(pvc: Mapping[str, Any] | None, field: str) -> None:
-    """Raises ValueError where a PersistentVolumeClaim is not shaped like one; as a part of a Struct's making it becomes
-    the resource's problem, with its place.
-    """
+    """Raise ValueError if an embedded PVC is malformed. Call it from `__post_init__`, so that decoding reports it."""
     _check_shape(pvc, _PVC, field)
 
 
 def check_pvc_spec(spec: Mapping[str, Any] | None, field: str) -> None:
-    """The same for the spec of one alone."""
+    """Raise ValueError if an embedded PVC spec is malformed."""
     _check_shape(spec, _PVCSpec, field)
 
 

@@ -11,12 +11,12 @@ import msgspec
 from common.kube.objects import Object
 from common.kube.resource import Resource
 
-MAX_LABEL_LENGTH = 63  # characters of a label's value, or of a DNS label
+MAX_LABEL_LENGTH = 63  # limit of both label values and DNS labels
 
 
 @dataclass(frozen=True)
 class Column:
-    """A column of `kubectl get`; those with a priority above 0 show with `-o wide` only."""
+    """A printer column. Columns with a priority above 0 appear only with `-o wide`."""
 
     name: str
     path: str
@@ -27,12 +27,12 @@ class Column:
 
 
 AGE = Column("Age", ".metadata.creationTimestamp", "date")
-"""The API server leaves its own Age column out as soon as a type names columns."""
+"""The API server omits its default Age column when a CRD declares printer columns."""
 
 
 @dataclass(frozen=True)
 class Scale:
-    """Where the scale subresource (`kubectl scale`, autoscalers) finds its numbers."""
+    """The field paths of the scale subresource."""
 
     spec_path: str = ".spec.size"
     status_path: str = ".status.size"
@@ -41,7 +41,7 @@ class Scale:
 
 @dataclass(frozen=True)
 class ValidationRule:
-    """A CEL rule and what to tell whoever breaks it. The API server checks it; decode cannot."""
+    """A CEL rule and its error message. Only the API server evaluates it."""
 
     rule: str
     message: str
@@ -64,7 +64,7 @@ class OneShot:
 
 
 class CustomResource(Object, kw_only=True):
-    """One resource as last seen. Shared by all who read it: never changed in place."""
+    """A decoded resource. Instances are shared through the cache and must not be modified."""
 
     kind: Kind
     spec: Any
@@ -79,23 +79,23 @@ class CustomResource(Object, kw_only=True):
 
     @property
     def hub(self) -> Any:
-        """The same wish in the newest type's words."""
+        """The resource converted to the hub version."""
         return self.kind.to_hub(self)
 
 
 def no_conversion(resource: CustomResource) -> Any:
-    """The conversion of a hub type: none."""
+    """Return the resource unchanged."""
     return resource
 
 
 @dataclass(frozen=True, eq=False)
 class Kind:
-    """One version of a type, declared once beside its Structs; CRD, decoding and conversion follow from it."""
+    """One version of a resource kind. Its CRD, decoding and conversion are derived from this declaration."""
 
     resource: Resource
     spec: type[Any]
     status: type[Any] | None
-    """None where the status has no schema of its own: then anything may stand there."""
+    """None for a status without a schema."""
     singular: str
     short_names: tuple[str, ...] = ()
     categories: tuple[str, ...] = ()
@@ -103,20 +103,20 @@ class Kind:
     scale: Scale | None = None
     served: bool = True
     storage: bool = True
-    """True for one version of each type: the one that the API server keeps in its store."""
+    """Whether this is the storage version. Exactly one version of a kind is."""
     to_hub: Callable[[CustomResource], Any] = no_conversion
     spec_rules: tuple[ValidationRule, ...] = ()
     preserve_unknown: bool = False
-    """Keep fields that the schema does not name, at every level of the spec, and take null for absent.
+    """Preserve unknown fields at every level of the spec, and allow null for optional fields.
 
-    For types that lived without a schema or whose schema is larger than ours: what their users write must come through.
+    For kinds whose original CRD had no schema, or has more fields than this one.
     """
     family: str = "cluster"
-    """Kinds of one family name their objects alike, so that two resources of one name cannot both be served."""
+    """Kinds of one family generate the same object names, so their resources cannot share a name."""
     doc: str = ""
-    """The sentence that `kubectl explain` opens with."""
+    """The description that `kubectl explain` prints first."""
     revision: int = 1
-    """Goes up with every change of the schema: so an older operator leaves a newer one's CRD alone."""
+    """Increase it when fields or validation change, so that an older operator does not revert the CRD."""
     accepted_spec: Literal["status", "annotation"] | None = None
     """Where the last accepted spec is stored. `status` needs the field `lastAcceptedSpec` in the status schema;
     `annotation` is for kinds whose CRD may belong to another project and prune that field."""
@@ -126,7 +126,7 @@ class Kind:
 
     def __post_init__(self) -> None:
         if len(self.key) > MAX_LABEL_LENGTH:
-            raise ValueError(f"{self.key} is too long for the label that names it on every owned object")
+            raise ValueError(f"{self.key} is too long to be a label value on owned objects")
 
     @property
     def key(self) -> str:
@@ -135,14 +135,14 @@ class Kind:
 
 
 class Problem(msgspec.Struct, frozen=True):
-    """A CamelCase code for machines, and one line for people that names the place and says what is expected there."""
+    """Why a resource is invalid: a CamelCase reason, and a message that names the field and what is expected."""
 
     code: str
     message: str
 
 
 class InvalidResource(Exception):
-    """A person must change something; `problem` says what. Nothing gets better by trying again."""
+    """The user must fix the resource. Retrying does not help."""
 
     def __init__(self, code: str, message: str) -> None:
         super().__init__(message)

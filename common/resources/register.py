@@ -1,7 +1,6 @@
-"""CRDs into the API server when an operator starts: nothing else has to be installed.
+"""CRD installation at operator startup.
 
-It goes carefully, since a CRD is shared by everybody: one that is somebody else's, or a newer operator's, is left as it
-is. A CRD that is as it should be costs one read.
+CRDs are shared by the whole cluster, so those of another project or a newer operator are never modified.
 """
 
 from __future__ import annotations
@@ -25,14 +24,14 @@ from common.resources.crd import MANAGED_BY, MANAGED_BY_TRIAD, REVISION
 
 log = logging.getLogger(__name__)
 
-ESTABLISH_SECONDS = 60.0  # an API server needs well under one; this bounds a start on one that is overloaded
+ESTABLISH_SECONDS = 60.0  # normally takes under a second; this allows for an overloaded API server
 INSTALL_VARIABLE = "TRIAD_INSTALL_CRDS"
 
 Crd = Mapping[str, Any]
 
 
 class RegistrationError(Exception):
-    """The types cannot be served; the message says which and why."""
+    """The CRDs cannot be installed or served."""
 
 
 class CrdCondition(msgspec.Struct, frozen=True):
@@ -44,22 +43,19 @@ class CrdCondition(msgspec.Struct, frozen=True):
 
 
 class CrdStatus(msgspec.Struct, frozen=True):
-    """How far the API server is with a CRD."""
+    """The status of a CRD."""
 
     conditions: tuple[CrdCondition, ...] | None = ()
 
 
 class LiveCrd(RawObject, kw_only=True):
-    """A CRD as it is."""
+    """A CRD as read from the API server."""
 
     status: CrdStatus = CrdStatus()
 
     @property
     def established(self) -> bool:
-        """True when the API server serves it.
-
-        Raises RegistrationError when its names are taken: then it never will.
-        """
+        """Whether the API server serves the CRD. Raises RegistrationError if its names conflict with another CRD."""
         conditions = {c.type: c for c in self.status.conditions or ()}
         names = conditions.get("NamesAccepted")
         if names is not None and names.status == "False":
@@ -69,24 +65,21 @@ class LiveCrd(RawObject, kw_only=True):
 
 
 async def register(client: Client, crds: Sequence[Crd], field_manager: str) -> None:
-    """Make the CRDs so, and return when the API server serves all of them.
-
-    With TRIAD_INSTALL_CRDS=false they are only checked. Raises RegistrationError or an ApiError.
-    """
+    """Install or update the CRDs, and wait until they are established."""
     install = os.environ.get(INSTALL_VARIABLE) or "true"
     if install not in ("true", "false"):
         raise RegistrationError(f"{INSTALL_VARIABLE} is {install!r}. Set it to true or false")
     if install == "false":
         await _check_installed(client, crds)
         return
-    waited_for: set[str] = set()
+    pending: set[str] = set()
     try:
         async with asyncio.timeout(ESTABLISH_SECONDS):
             names = await asyncio.gather(*(_ensure_crd(client, crd, field_manager) for crd in crds))
-            waited_for |= {name for name in names if name is not None}
-            await _wait_established(client, waited_for)
+            pending |= {name for name in names if name is not None}
+            await _wait_established(client, pending)
     except TimeoutError:
-        which = ", ".join(sorted(waited_for)) or "none was even applied"
+        which = ", ".join(sorted(pending)) or "none could be applied"
         raise RegistrationError(f"CRDs not established within {ESTABLISH_SECONDS:.0f} s: {which}") from None
 
 
@@ -108,20 +101,20 @@ def _stored_version(crd: Crd) -> Resource:
 
 
 async def _ensure_crd(client: Client, crd: Crd, field_manager: str) -> str | None:
-    """Apply one CRD where that is ours to do. Its name, where it has to be waited for."""
+    """Apply one CRD if it is ours to manage. Return its name if it is not established yet."""
     name: str = crd["metadata"]["name"]
     try:
         raw = await client.get(CRD, None, name)
     except Forbidden:
-        log.warning("CRD is not ours to read, taken as installed", extra={"crd": name})
+        log.warning("No permission to read CRD; assuming that it is installed", extra={"crd": name})
         return None
     live = None if raw is None else msgspec.json.decode(raw, type=LiveCrd)
     if raw is not None and (why := skip_reason(msgspec.json.decode(raw), crd)):
-        log.info("CRD left as it is", extra={"crd": name, "why": why})
+        log.info("Skipping CRD update", extra={"crd": name, "why": why})
         return None
     if live is not None and live.metadata.deletion_timestamp is not None:
-        # It and all its resources are about to go. The next start makes it anew.
-        raise RegistrationError(f"CRD {name}: somebody deletes it, and that has not ended")
+        # The next start recreates it.
+        raise RegistrationError(f"CRD {name} is being deleted. Restart the operator when it is gone")
     desired = with_applied_hash(crd)
     if live is None or differs(desired, live):
         try:
@@ -129,26 +122,25 @@ async def _ensure_crd(client: Client, crd: Crd, field_manager: str) -> str | Non
         except Forbidden:
             if live is None:
                 raise
-            log.warning("CRD is not ours to change, left as it is", extra={"crd": name})
+            log.warning("No permission to update CRD; using the installed version", extra={"crd": name})
         else:
             log.info("CRD applied", extra={"crd": name})
     return None if live.established else name
 
 
 def skip_reason(live: Crd, desired: Crd) -> str | None:
-    """Why the live CRD must not be replaced by ours; None where it may.
+    """Return why the installed CRD must not be replaced, or None if it may be.
 
-    An annotation can be forgotten when a schema grows. So a CRD of the same revision that knows more than ours is a
-    newer one too; only a higher revision may take something away.
+    At equal revisions, a CRD that accepts more than ours counts as newer, in case a revision bump was forgotten.
     """
     metadata = live["metadata"]
     if metadata.get("labels", {}).get(MANAGED_BY) != MANAGED_BY_TRIAD:
-        return f"it has no label {MANAGED_BY}={MANAGED_BY_TRIAD}, so it is somebody else's"
-    existing, here = (_revision(crd) for crd in (live, desired))
-    if existing > here:
-        return f"a newer operator made it: its revision is {existing}, ours {here}"
-    if existing == here and (changes := breaking_changes(live, desired)):
-        return "it takes what ours does not: " + "; ".join(changes[:3])
+        return f"it is managed by another tool (no label {MANAGED_BY}={MANAGED_BY_TRIAD})"
+    installed, ours = (_revision(crd) for crd in (live, desired))
+    if installed > ours:
+        return f"a newer operator installed it (revision {installed}; this operator has {ours})"
+    if installed == ours and (changes := breaking_changes(live, desired)):
+        return "the update would be a breaking change: " + "; ".join(changes[:3])
     return None
 
 
@@ -158,7 +150,6 @@ def _revision(crd: Crd) -> int:
 
 
 async def _wait_established(client: Client, names: set[str]) -> None:
-    """Until all are established: told by a watch."""
     while names:
         crds, version = await client.list_(CRD, None, LiveCrd, f"{MANAGED_BY}={MANAGED_BY_TRIAD}")
         names -= {crd.metadata.name for crd in crds if crd.metadata.name in names and crd.established}
@@ -167,13 +158,13 @@ async def _wait_established(client: Client, names: set[str]) -> None:
 
 
 async def _watch(client: Client, names: set[str], version: str) -> None:
-    """Take those that become established out of `names`; returns when none is left or the watch ended."""
+    """Remove CRDs from `names` as they become established, until none is left or the watch ends."""
     try:
         async for event in client.watch(CRD, None, LiveCrd, version, f"{MANAGED_BY}={MANAGED_BY_TRIAD}"):
             if isinstance(event, Bookmark) or event.object.metadata.name not in names:
                 continue
             if event.type == "DELETED":
-                raise RegistrationError(f"CRD {event.object.metadata.name}: deleted while it was waited for")
+                raise RegistrationError(f"CRD {event.object.metadata.name} was deleted before it was established")
             if event.object.established:
                 names.discard(event.object.metadata.name)
             if not names:

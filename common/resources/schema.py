@@ -1,11 +1,7 @@
-"""Types -> structural schemas, as a CRD needs them.
+"""Structural schemas for CRDs, generated from Python types.
 
-msgspec's own JSON schemas use $ref and anyOf, which the API server refuses. So its description of types is walked here:
-a Struct becomes an object whose description is its docstring, `T | None` becomes a field that may be absent, and what
-`Annotated` says of a field becomes description and limits. What has no structural schema raises Unsupported, with the
-place, when the CRD is made: never at a user's.
-
-Source: Kubernetes, "CustomResourceDefinition: Specifying a structural schema".
+The API server rejects the $ref and anyOf in msgspec's own JSON schemas, so this module walks msgspec's type information
+instead. See "Specifying a structural schema" in the Kubernetes documentation.
 """
 
 from __future__ import annotations
@@ -24,14 +20,11 @@ ANYTHING: Schema = {"x-kubernetes-preserve-unknown-fields": True}
 
 
 class Unsupported(TypeError):
-    """A type that no structural schema can describe. A mistake of ours."""
+    """A type cannot be expressed as a structural schema. This is a programming error."""
 
 
 def structural_schema(type_: Any, *, preserve_unknown: bool = False) -> Schema:
-    """The schema of a type.
-
-    With `preserve_unknown` every object keeps fields that it does not name, and fields that may be absent may be null.
-    """
+    """Return the schema of a type. `preserve_unknown` keeps unknown fields and makes optional fields nullable."""
     return _SchemaBuilder(preserve_unknown).schema(types.type_info(type_), ())
 
 
@@ -40,7 +33,7 @@ class _SchemaBuilder:
         self._preserve_unknown = preserve_unknown
         self._within: list[type[Any]] = []
 
-    def schema(self, type_: types.Type, path: tuple[str, ...]) -> Schema:  # noqa: C901, PLR0912 - one case a type
+    def schema(self, type_: types.Type, path: tuple[str, ...]) -> Schema:  # noqa: C901, PLR0912 - one case per type
         match type_:
             case types.Metadata(extra={"unlisted": True}, extra_json_schema=extra):
                 return _ordered({"type": "object", **ANYTHING, **(extra or {})})
@@ -76,7 +69,7 @@ class _SchemaBuilder:
 
     def _struct(self, type_: types.StructType, path: tuple[str, ...]) -> Schema:
         if type_.cls in self._within:
-            raise Unsupported(f"{_format_path(path)}: {type_.cls.__name__} contains itself, a CRD cannot")
+            raise Unsupported(f"{_format_path(path)}: {type_.cls.__name__} contains itself; a CRD cannot be recursive")
         self._within.append(type_.cls)
         properties = {f.encode_name: self._field(f, (*path, f.encode_name)) for f in type_.fields}
         self._within.pop()
@@ -110,7 +103,7 @@ class _SchemaBuilder:
                 merged |= self.schema(member, path)
             del merged["type"]
             return {"x-kubernetes-int-or-string": True, **merged}
-        raise Unsupported(f"{_format_path(path)}: of unions only int | str and T | None have a structural schema")
+        raise Unsupported(f"{_format_path(path)}: the only supported unions are int | str and T | None")
 
 
 def _unwrap(type_: types.Type) -> types.Type:
@@ -118,8 +111,9 @@ def _unwrap(type_: types.Type) -> types.Type:
 
 
 MAX_SCHEMA_INTEGER = 2**63 - 512
-"""The API server keeps a maximum as a float: from here on that is 2**63, which as a whole number becomes the least one
-there is, and every value is refused. Larger values do not fit its numbers anyway."""
+"""The API server stores a maximum as a float. From this value up, it rounds to 2**63 and overflows to the lowest int64,
+which rejects every value.
+"""
 
 
 def _range(type_: types.IntType | types.FloatType) -> Schema:
@@ -152,11 +146,11 @@ def _enum(values: Sequence[Any], path: tuple[str, ...]) -> Schema:
     for json_type, python_type in (("string", str), ("integer", int)):
         if all(type(value) is python_type for value in values):
             return {"type": json_type, "enum": list(values)}
-    raise Unsupported(f"{_format_path(path)}: the values of an enum are all strings or all whole numbers")
+    raise Unsupported(f"{_format_path(path)}: enum values must be all strings or all integers")
 
 
 def _default(field: types.Field, path: tuple[str, ...]) -> Any:
-    """The default as JSON. A Struct's is {}: the API server then fills in the defaults of its fields."""
+    """Return the default as JSON. For a Struct it is {}, which makes the API server default the nested fields."""
     if field.default_factory is not msgspec.NODEFAULT:
         value = field.default_factory()
     elif field.default is not msgspec.NODEFAULT:
@@ -165,15 +159,15 @@ def _default(field: types.Field, path: tuple[str, ...]) -> Any:
         raise Unsupported(f"{_format_path(path)}: has no default to put into the schema")
     if isinstance(value, msgspec.Struct):
         if value != type(value)():
-            raise Unsupported(f"{_format_path(path)}: give the defaults to the fields of {type(value).__name__}")
+            raise Unsupported(f"{_format_path(path)}: set the defaults on the fields of {type(value).__name__}")
         return {}
     if value is None:
-        raise Unsupported(f"{_format_path(path)}: None is no default, just leave the field out")
+        raise Unsupported(f"{_format_path(path)}: None cannot be a schema default; remove defaulted=True")
     return msgspec.to_builtins(value, str_keys=True)
 
 
 def _docstring(cls: type[Any]) -> str:
-    """The docstring's first paragraph on one line; msgspec gives classes that have none an artificial one."""
+    """Return the first paragraph of the class's own docstring, on one line."""
     written = cls.__dict__.get("__doc__") or ""
     return " ".join(inspect.cleandoc(written).split("\n\n")[0].split())
 
@@ -182,7 +176,7 @@ _FIRST = ("description", "type", "default", "enum", "nullable")
 
 
 def _ordered(schema: Mapping[str, Any]) -> Schema:
-    """What people look for comes first."""
+    """Put the most informative keys first."""
     return {key: schema[key] for key in (*_FIRST, *(k for k in schema if k not in _FIRST)) if key in schema}
 
 

@@ -12,11 +12,18 @@ BUCKET_PATTERN = r"[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]"
 PREFIX_PATTERN = r"[A-Za-z0-9!_.*'()-][A-Za-z0-9!_.*'()/-]{0,255}"
 ENDPOINT_PATTERN = r"https?://[A-Za-z0-9.:\[\]-]{1,253}(/[A-Za-z0-9._/-]{0,255})?"
 CronSchedule = Annotated[str, Meta(min_length=1, max_length=128)]
-"""`*/5 * * * *`, `@hourly` or `@every 2m`: as a CronJob takes it."""
+BucketName = Annotated[str, matching(BUCKET_PATTERN, "a bucket name such as my-backups")]
+Prefix = Annotated[str, matching(PREFIX_PATTERN, "a key prefix such as production/db")]
+Endpoint = Annotated[str, matching(ENDPOINT_PATTERN, "a URL such as https://s3.example.com")]
+StatusBucket = Annotated[str, doc("Name of the S3 bucket that is used.")]
+SnapshotTime = Annotated[str, doc("Time when the snapshot was taken (RFC 3339).")]
+LastSnapshotTime = Annotated[str, doc("Time of the last successful snapshot (RFC 3339).")]
+SnapshotPhase = Annotated[str, doc("Phase of the snapshot: Pending, Running, Succeeded or Failed.")]
+ScheduleName = Annotated[str, doc("Name of the schedule that took the snapshot. Empty for an on-demand snapshot.")]
 
 
 class S3Location(Struct, rename="camel", frozen=True, kw_only=True):
-    """A place in S3, as somebody says it: the older types let buckets have names that `Destination` does not."""
+    """An unvalidated S3 location. The legacy APIs allow bucket names that `Destination` rejects."""
 
     bucket: str
     prefix: str | None = None
@@ -27,34 +34,30 @@ class S3Location(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class Destination(S3Location, rename="camel", frozen=True, kw_only=True):
-    """A place in S3."""
+    """The S3 location where snapshots are stored."""
 
-    bucket: Annotated[str, doc("Name of the bucket. It is never created."), matching(BUCKET_PATTERN)]
+    bucket: Annotated[BucketName, doc("Name of the bucket, which must already exist.")]
     prefix: Annotated[
-        Annotated[str, matching(PREFIX_PATTERN)] | None,
-        doc("Prefix of the keys; one that names the cluster if not set. One cluster, one prefix."),
+        Prefix | None,
+        doc("Key prefix, unique to one cluster. Defaults to <namespace>/<name>, plus /<uid> for Elasticsearch."),
     ] = None
-    endpoint: Annotated[
-        Annotated[str, matching(ENDPOINT_PATTERN)] | None, doc("URL of the S3 server; that of AWS if not set.")
-    ] = None
-    region: Annotated[Label | None, doc("Region of the bucket.")] = None
-    path_style: Annotated[bool, doc("Name the bucket in the path instead of the host, as most S3 servers want.")] = (
-        False
-    )
+    endpoint: Annotated[Endpoint | None, doc("S3 URL, such as https://s3.example.com. Defaults to AWS.")] = None
+    region: Annotated[Label | None, doc("Region of the bucket, such as eu-west-1.")] = None
+    path_style: Annotated[bool, doc("Use path-style URLs, which most S3-compatible servers require.")] = False
     secret_name: Annotated[
         ObjectName | None,
         doc(
-            "Secret with access-key and secret-key (and session-token), or with the AWS files credentials and config, "
-            "and ca.crt for a server with an authority of its own. Without it the pod's own identity is used."
+            "Name of a Secret with access-key, secret-key and optionally session-token, or with the AWS files "
+            "credentials and config. Add ca.crt for a private CA. If unset, the pod's identity is used."
         ),
     ] = None
 
 
 class Retention(Struct, rename="camel", frozen=True, kw_only=True):
-    """How many snapshots are kept. The last good one is never deleted."""
+    """Which snapshots of the schedule to keep; all by default. The newest successful one is never deleted."""
 
-    count: Annotated[Annotated[int, Meta(ge=1, le=10000)] | None, doc("Keep this many.")] = None
-    max_age: Annotated[GoDuration | None, doc("Keep those that are younger, such as 168h.")] = None
+    count: Annotated[Annotated[int, Meta(ge=1, le=10000)] | None, doc("Maximum number of snapshots to keep.")] = None
+    max_age: Annotated[GoDuration | None, doc("Maximum age of a snapshot, such as 168h.")] = None
 
     @property
     def oldest(self) -> int | None:
@@ -63,28 +66,28 @@ class Retention(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class SnapshotSchedule(Struct, rename="camel", frozen=True, kw_only=True):
-    """Snapshots at set times."""
+    """A schedule of snapshots."""
 
-    name: Annotated[str, Meta(pattern=LABEL_PATTERN, max_length=20), doc("Tells the schedules of a cluster apart.")]
-    schedule: Annotated[CronSchedule, doc("When: cron, @hourly, @daily, or @every 2m.")]
-    suspend: Annotated[bool, doc("Take none for the time being.")] = False
-    destination: Annotated[Destination, doc("Where they go.")]
-    retention: Annotated[Retention, doc("How many are kept; all, if nothing is said.")] = Retention()
+    name: Annotated[str, doc("Unique name of the schedule."), Meta(pattern=LABEL_PATTERN, max_length=20)]
+    schedule: Annotated[CronSchedule, doc("Cron expression, macro such as @daily, or interval such as @every 2h.")]
+    suspend: Annotated[bool, doc("Stop taking snapshots on this schedule.")] = False
+    destination: Destination
+    retention: Retention = Retention()
 
 
 class ScheduleWithDrill(SnapshotSchedule, rename="camel", frozen=True, kw_only=True):
-    """Snapshots at set times, and proofs that they restore."""
+    """A schedule of snapshots, with optional restore drills."""
 
     drill: Annotated[
         CronSchedule | None,
-        doc("When to prove that the last snapshot restores: a throw-away member starts from it and is compared."),
+        doc("Schedule, such as @daily, for drills that verify the latest snapshot on a temporary member."),
     ] = None
 
 
 class DrillStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """A proof that a snapshot restores, or that it does not."""
+    """Result of the last restore drill."""
 
-    time: str = ""
-    key: Annotated[str, doc("The snapshot that was tried.")] = ""
-    succeeded: bool = False
-    message: str = ""
+    time: Annotated[str, doc("Time of the drill (RFC 3339).")] = ""
+    key: Annotated[str, doc("Key of the snapshot that was tested.")] = ""
+    succeeded: Annotated[bool, doc("Whether the snapshot was restored and verified.")] = False
+    message: Annotated[str, doc("Details of the result.")] = ""

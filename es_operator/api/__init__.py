@@ -1,1 +1,1 @@
-"""Resource types and versions. data.triad.dev/v1 is the hub, and enterprises.upmc.com/v1 converts to it."""
+"""Resource kinds and Elasticsearch versions. data.triad.dev/v1 is the hub; enterprises.upmc.com/v1 converts to it."""

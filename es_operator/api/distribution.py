@@ -1,4 +1,4 @@
-"""What differs between Elasticsearch and OpenSearch in the image: names and places. What they can is in versions.py."""
+"""Names and paths in the Elasticsearch and OpenSearch images. Feature differences are in versions.py."""
 
 from __future__ import annotations
 
@@ -10,24 +10,24 @@ DistributionName = Literal["elasticsearch", "opensearch"]
 
 
 class Distribution(Struct, frozen=True, kw_only=True):
-    """One of the two."""
+    """The image layout of one distribution."""
 
     program: str
-    """After which its files are named: <program>.yml, <program>.keystore."""
+    """The base name of its files: <program>.yml, <program>.keystore."""
     repository: str
-    """Upstream's images, without a tag."""
+    """The repository of the official images."""
     java_options: str
-    """The variable with options of the JVM."""
+    """The name of the environment variable for JVM options."""
     environment: dict[str, str] = {}
 
     @property
     def home(self) -> str:
-        """Its folder in the image."""
+        """The installation directory in the image."""
         return f"/usr/share/{self.program}"
 
     @property
     def template_values(self) -> dict[str, Any]:
-        """For the templates of pods."""
+        """The values for the pod templates."""
         return {
             "home": self.home, "program": self.program, "java_variable": self.java_options,
             "environment": self.environment,
@@ -44,7 +44,7 @@ DISTRIBUTIONS: dict[DistributionName, Distribution] = {
         program="opensearch",
         repository="docker.io/opensearchproject/opensearch",
         java_options="OPENSEARCH_JAVA_OPTS",
-        # Else the image makes certificates that everybody knows, and from 2.12 on does not start without a password.
+        # Otherwise the image installs publicly known demo certificates, and from 2.12 requires an admin password.
         environment={"DISABLE_INSTALL_DEMO_CONFIG": "true", "DISABLE_SECURITY_PLUGIN": "true"},
     ),
 }

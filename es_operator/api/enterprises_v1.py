@@ -1,8 +1,7 @@
 """The enterprises.upmc.com/v1 ElasticsearchCluster kind and its conversion to the hub type.
 
-It never had a schema: nothing was ever refused, so unknown fields stay and missing ones have a default. Three roles
-over zones; the image's tag is the only version. `Scheduler` and the top-level `type` are internals of that operator
-which leaked into the objects: they stay in the object and mean nothing.
+The original CRD had no schema, so unknown fields are preserved and every field has a default. The version comes from
+the image tag. `Scheduler` and the top-level `type` are internals of the original operator and are ignored.
 """
 
 from __future__ import annotations
@@ -22,49 +21,48 @@ from es_operator.api.versions import image_tag
 
 SCHEDULE_NAME = "snapshot"
 DEFAULT_SCHEDULE = "@daily"
-"""Where none is given."""
 DEFAULT_IMAGE = "docker.elastic.co/elasticsearch/elasticsearch:6.8.23"
-"""For resources that name none: their volumes hold what 6.1 wrote, which 6.8 reads and anything newer does not."""
+"""The original default was 6.1, and 6.8 is the newest version that can start on its data."""
 DEFAULT_SIZE = "10Gi"
 CLIENT, MASTER, DATA = "client", "master", "data"
 _PULL_POLICIES: dict[str, PullPolicy] = {"Always": "Always", "IfNotPresent": "IfNotPresent", "Never": "Never"}
 
 
 def snapshot_schedules(name: str, legacy: ClusterSpec) -> list[IndexSchedule]:
-    """None unless it is switched on; the keys are those of a Secret that the operator makes of them."""
+    """Return the snapshot schedule, if enabled. Inline S3 keys are replaced by a reference to a generated Secret."""
     if not snapshots_enabled(legacy):
         return []
     spec = legacy.snapshot
-    place = Destination(
+    destination = Destination(
         bucket=spec.bucket_name,
         region=spec.repo_region or None,
         endpoint=spec.repo_endpoint or None,
-        path_style=bool(spec.repo_endpoint),  # few stores but AWS's have a name for each bucket
+        path_style=bool(spec.repo_endpoint),  # most S3-compatible servers require path-style URLs
         secret_name=s3_secret_name(name) if has_s3_keys(legacy) else None,
     )
-    return [IndexSchedule(name=SCHEDULE_NAME, schedule=spec.cron_schedule or DEFAULT_SCHEDULE, destination=place)]
+    return [IndexSchedule(name=SCHEDULE_NAME, schedule=spec.cron_schedule or DEFAULT_SCHEDULE, destination=destination)]
 
 
 def snapshots_enabled(legacy: ClusterSpec) -> bool:
-    """Whether snapshots are asked for, and of a sort that is taken."""
+    """Whether snapshots are enabled, with a supported type and a bucket."""
     return (
         legacy.snapshot.scheduler_enabled and legacy.snapshot.type in ("", "s3") and bool(legacy.snapshot.bucket_name)
     )
 
 
 def has_s3_keys(legacy: ClusterSpec) -> bool:
-    """Without keys the nodes' own identity is used, as then."""
+    """Whether the spec has inline S3 keys. Without them, the nodes' own identity is used."""
     keys = legacy.snapshot.repo_authentication
     return bool(keys.access_key and keys.secret_key)
 
 
 def s3_secret_name(cluster: str) -> str:
-    """The Secret that takes the keys out of the resource."""
+    """Return the name of the Secret that the inline S3 keys are copied to."""
     return f"elastic-{cluster}-snapshot"
 
 
 def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
-    """The same wish as node sets."""
+    """Convert the three legacy roles to a v1 spec with node sets."""
     legacy: ClusterSpec = resource.spec
     image = legacy.elastic_search_image or DEFAULT_IMAGE
     return ElasticsearchClusterSpec(
@@ -156,17 +154,17 @@ def _quantities(amounts: MemoryAndCpu) -> dict[str, int | str]:
 
 
 def ignored_fields(legacy: ClusterSpec) -> tuple[str, ...]:
-    """Fields that are set and that this release does nothing about, by the names that users know."""
-    set_here = {
+    """Return the fields that are set but have no effect."""
+    ignored = {
         "snapshot.scheduler-enabled": legacy.snapshot.scheduler_enabled and not snapshots_enabled(legacy),
-        "instrumentation.statsd-host (Elasticsearch's own images have nothing that would read it)": (
+        "instrumentation.statsd-host (the official images have no StatsD plugin)": (
             bool(legacy.instrumentation.statsd_host) and _is_official_image(legacy.elastic_search_image)
         ),
-        "kibana (without an image there is none)": legacy.kibana is not None and not legacy.kibana.image,
-        "cerebro (without an image there is none)": legacy.cerebro is not None and not legacy.cerebro.image,
+        "kibana (image is not set)": legacy.kibana is not None and not legacy.kibana.image,
+        "cerebro (image is not set)": legacy.cerebro is not None and not legacy.cerebro.image,
         "image-pull-policy": bool(legacy.image_pull_policy) and legacy.image_pull_policy not in _PULL_POLICIES,
     }
-    return tuple(name for name, given in set_here.items() if given)
+    return tuple(name for name, given in ignored.items() if given)
 
 
 def _is_official_image(image: str) -> bool:
@@ -174,13 +172,13 @@ def _is_official_image(image: str) -> bool:
 
 
 def plaintext_credential_fields(legacy: ClusterSpec) -> tuple[str, ...]:
-    """Fields that hold a credential in plain text: whoever may read the resource can read it."""
-    held = {
+    """Return the fields that expose a credential to anyone who can read the resource."""
+    credentials = {
         "snapshot.authentication.password": legacy.snapshot.authentication.password,
         "snapshot.repo-authentication.access-key": legacy.snapshot.repo_authentication.access_key,
         "snapshot.repo-authentication.secret-key": legacy.snapshot.repo_authentication.secret_key,
     }
-    return tuple(name for name, value in held.items() if value)
+    return tuple(name for name, value in credentials.items() if value)
 
 
 KIND = Kind(
@@ -192,13 +190,13 @@ KIND = Kind(
         Column("State", ".status.state"),
         Column("Health", ".status.health"),
         Column("Nodes", ".status.nodes", "integer", "Nodes that have joined."),
-        Column("Ready", ".status.ready", "string", "Ready pods of wanted nodes."),
+        Column("Ready", ".status.ready", "string", "Ready pods out of desired nodes."),
         Column("Message", ".status.message", priority=1),
         AGE,
     ),
     to_hub=hub_of,
     preserve_unknown=True,
-    doc="An Elasticsearch cluster by three roles, as of 2017.",
+    doc="An Elasticsearch cluster with client, master and data nodes, in the legacy API.",
     revision=4,
     accepted_spec="status",
     live_status=("state", "message", "health", "nodes", "ready"),

@@ -7,20 +7,29 @@ from typing import Annotated
 from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
-from common.resources.fields import Conditions, Embedded, EmbeddedList, Text, doc, matching
-from common.snapshot.api import ENDPOINT_PATTERN
+from common.resources.fields import (
+    CertificatesExpire,
+    Conditions,
+    Embedded,
+    EmbeddedList,
+    ObservedGeneration,
+    Text,
+    doc,
+    matching,
+)
+from common.snapshot.api import ENDPOINT_PATTERN, LastSnapshotTime
 from es_operator.api.snapshots import SnapshotSummary
 
 Amount = Annotated[
     int | Annotated[str, Meta(max_length=64)], Meta(extra_json_schema={"x-kubernetes-int-or-string": True})
 ]
-"""A quantity, or empty: clients written in Go send empty strings for what was left out."""
+"""A quantity, or the empty string that Go clients send for an unset field."""
 
 Count = Annotated[int, Meta(ge=0, le=1000)]
 
 
 class PullSecret(Struct):
-    """A Secret to pull images with."""
+    """Reference to an image pull Secret."""
 
     name: Annotated[str, doc("Name of the Secret.")] = ""
 
@@ -28,159 +37,143 @@ class PullSecret(Struct):
 class Authentication(Struct):
     """Credentials for snapshot requests."""
 
-    username: Annotated[str, doc("User.")] = ""
-    password: Annotated[str, doc("Password, in plain text: better kept in a Secret.")] = ""
+    username: Annotated[str, doc("User name.")] = ""
+    password: Annotated[str, doc("Password, stored in plain text.")] = ""
 
 
 class RepositoryAuthentication(Struct, rename="kebab"):
-    """Keys of the store."""
+    """S3 credentials. Anyone who can read the resource can read them."""
 
-    access_key: Annotated[str, doc("Access key, in plain text: better kept in a Secret.")] = ""
-    secret_key: Annotated[str, doc("Secret key, in plain text: better kept in a Secret.")] = ""
+    access_key: Annotated[str, doc("S3 access key, stored in plain text.")] = ""
+    secret_key: Annotated[str, doc("S3 secret key, stored in plain text.")] = ""
 
 
 class Snapshot(Struct, rename="kebab", kw_only=True):
     """Scheduled snapshots."""
 
-    scheduler_enabled: Annotated[bool, doc("Whether snapshots are taken.")] = False
-    type: Annotated[str, doc("s3, gcs or azure.")] = "s3"
-    bucket_name: Annotated[str, doc("Bucket, also the repository's name.")] = ""
-    cron_schedule: Annotated[str, doc("Such as @every 2m.")] = ""
-    authentication: Annotated[Authentication, doc("Credentials for snapshot requests.")] = field(
-        default_factory=Authentication
-    )
-    image: Annotated[str, doc("Image that takes the snapshots.")] = ""
+    scheduler_enabled: Annotated[bool, doc("Enable scheduled snapshots.")] = False
+    type: Annotated[str, doc("Repository type. Only s3, the default, is supported.")] = "s3"
+    bucket_name: Annotated[str, doc("Name of the bucket, also used as the repository name.")] = ""
+    cron_schedule: Annotated[str, doc("Cron expression or interval, such as @every 2m. Defaults to @daily.")] = ""
+    authentication: Authentication = field(default_factory=Authentication)
+    image: Annotated[str, doc("Ignored. Snapshot Jobs use the operator's image.")] = ""
     repo_region: Annotated[str, doc("Region of the bucket.")] = ""
     repo_endpoint: Annotated[
         str,
-        doc("URL of an S3 server that is not AWS's, such as http://minio:9000."),
-        matching(f"({ENDPOINT_PATTERN})?"),
+        doc("URL of an S3-compatible server, such as http://minio:9000. Defaults to AWS."),
+        matching(f"({ENDPOINT_PATTERN})?", "a URL such as http://minio:9000"),
     ] = ""
-    repo_authentication: Annotated[RepositoryAuthentication, doc("Keys of the store.")] = field(
-        default_factory=RepositoryAuthentication
-    )
+    repo_authentication: RepositoryAuthentication = field(default_factory=RepositoryAuthentication)
 
 
 class Storage(Struct, rename="kebab", kw_only=True):
-    """How volumes are provisioned; left out: by the default class."""
+    """Volume provisioning. If unset, the default StorageClass is used."""
 
-    type: Annotated[str, doc("Parameter `type` of the classes made for the zones, such as gp2.")] = ""
-    storage_class_provisioner: Annotated[str, doc("Provisioner; given: one StorageClass is made for each zone.")] = ""
-    storage_class: Annotated[str, doc("An existing StorageClass.")] = ""
-    volume_reclaim_policy: Annotated[str, doc("Reclaim policy of the classes made for the zones.")] = ""
-    encrypted: Annotated[str, doc("Parameter `encrypted` of the classes made for the zones.")] = "true"
+    type: Annotated[str, doc("The type parameter of the per-zone StorageClasses, such as gp2.")] = ""
+    storage_class_provisioner: Annotated[
+        str, doc("If set, a StorageClass with this provisioner is created per zone.")
+    ] = ""
+    storage_class: Annotated[str, doc("Name of an existing StorageClass.")] = ""
+    volume_reclaim_policy: Annotated[str, doc("Reclaim policy of the per-zone StorageClasses.")] = ""
+    encrypted: Annotated[str, doc("The encrypted parameter of the per-zone StorageClasses. Defaults to true.")] = "true"
 
 
 class MemoryAndCpu(Struct):
-    """An amount of both."""
+    """Amounts of memory and CPU."""
 
-    memory: Annotated[Amount, doc("Memory.")] = ""
-    cpu: Annotated[Amount, doc("CPU.")] = ""
+    memory: Annotated[Amount, doc("Amount of memory, such as 2Gi.")] = ""
+    cpu: Annotated[Amount, doc("Amount of CPU, such as 500m.")] = ""
 
 
 class Resources(Struct):
-    """CPU and memory of every node."""
+    """Compute resources of each node."""
 
-    requests: Annotated[MemoryAndCpu, doc("What the scheduler sets aside.")] = field(default_factory=MemoryAndCpu)
-    limits: Annotated[MemoryAndCpu, doc("What a node may use.")] = field(default_factory=MemoryAndCpu)
+    requests: Annotated[MemoryAndCpu, doc("Resource requests.")] = field(default_factory=MemoryAndCpu)
+    limits: Annotated[MemoryAndCpu, doc("Resource limits.")] = field(default_factory=MemoryAndCpu)
 
 
 class Scaling(Struct, rename="kebab"):
-    """Virtual scaling of data nodes, of one early release."""
+    """Overrides of the JVM options and resources for data nodes."""
 
-    java_options: Annotated[Text, doc("Options of the JVM.")] = ""
-    resources: Annotated[Resources, doc("CPU and memory.")] = field(default_factory=Resources)
+    java_options: Annotated[Text, doc("JVM options of the data nodes.")] = ""
+    resources: Resources = field(default_factory=Resources)
 
 
 class Instrumentation(Struct, rename="kebab"):
-    """Metrics to statsd."""
+    """Export of metrics to StatsD. Requires an image with a StatsD plugin."""
 
-    statsd_host: Annotated[str, doc("Host of the statsd server.")] = ""
+    statsd_host: Annotated[str, doc("Host of the StatsD server.")] = ""
 
 
 class Kibana(Struct, kw_only=True):
-    """A Kibana beside the cluster."""
+    """A Kibana instance for the cluster."""
 
-    image: Annotated[str, doc("Image.")] = ""
-    image_pull_policy: Annotated[str, doc("When the image is pulled.")] = field(default="", name="image-pull-policy")
-    service_account_name: Annotated[str, doc("Service account.")] = field(default="", name="serviceAccountName")
+    image: Annotated[str, doc("Kibana image. Kibana is only deployed if this is set.")] = ""
+    image_pull_policy: Annotated[str, doc("Image pull policy.")] = field(default="", name="image-pull-policy")
+    service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 
 
 class Cerebro(Struct, kw_only=True):
-    """A Cerebro beside the cluster."""
+    """A Cerebro instance for the cluster."""
 
-    image: Annotated[str, doc("Image.")] = ""
-    image_pull_policy: Annotated[str, doc("When the image is pulled.")] = field(default="", name="image-pull-policy")
-    configuration: Annotated[str, doc("Name of a ConfigMap.")] = ""
-    service_account_name: Annotated[str, doc("Service account.")] = field(default="", name="serviceAccountName")
+    image: Annotated[str, doc("Cerebro image. Cerebro is only deployed if this is set.")] = ""
+    image_pull_policy: Annotated[str, doc("Image pull policy.")] = field(default="", name="image-pull-policy")
+    configuration: Annotated[str, doc("Name of a ConfigMap with the Cerebro configuration.")] = ""
+    service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 
 
 class ClusterSpec(Struct, rename="kebab", kw_only=True):
-    """What a cluster shall be, by three roles."""
+    """Desired state of the Elasticsearch cluster."""
 
-    client_node_replicas: Annotated[Count, doc("Nodes that only pass requests on (a Deployment).")] = 0
-    master_node_replicas: Annotated[Count, doc("Nodes that may be elected master.")] = 0
-    data_node_replicas: Annotated[Count, doc("Nodes that hold shards.")] = 0
-    zones: Annotated[list[str], doc("Masters and data nodes are spread over them."), Meta(max_length=30)] = field(
-        default_factory=list
-    )
-    data_volume_size: Annotated[Amount, doc("Volume of each data node.")] = ""
-    master_volume_size: Annotated[Amount, doc("Volume of each master; default: as the data nodes'.")] = ""
-    elastic_search_image: Annotated[str, doc("Image; its tag says the version."), Meta(max_length=512)] = ""
-    image_pull_policy: Annotated[str, doc("When images are pulled.")] = ""
-    image_pull_secrets: Annotated[list[PullSecret], doc("Secrets to pull images with.")] = field(default_factory=list)
-    java_options: Annotated[Text, doc("Options of the JVM for every node.")] = ""
-    client_java_options: Annotated[Text, doc("The same for clients, instead.")] = ""
-    data_java_options: Annotated[Text, doc("The same for data nodes, instead.")] = ""
-    master_java_options: Annotated[Text, doc("The same for masters, instead.")] = ""
-    snapshot: Annotated[Snapshot, doc("Scheduled snapshots.")] = field(default_factory=Snapshot)
-    scaling: Annotated[Scaling | None, doc("Virtual scaling of data nodes.")] = None
-    storage: Annotated[Storage, doc("How volumes are provisioned.")] = field(default_factory=Storage)
-    resources: Annotated[Resources, doc("CPU and memory of every node.")] = field(default_factory=Resources)
-    instrumentation: Annotated[Instrumentation, doc("Metrics to statsd.")] = field(default_factory=Instrumentation)
-    network_host: Annotated[str, doc("Setting network.host.")] = ""
-    node_port: Annotated[int, doc("Port of the client Service on every machine."), Meta(ge=0, le=65535)] = field(
+    client_node_replicas: Annotated[Count, doc("Number of coordinating-only nodes, run as a Deployment.")] = 0
+    master_node_replicas: Annotated[Count, doc("Number of master-eligible nodes.")] = 0
+    data_node_replicas: Annotated[Count, doc("Number of data nodes.")] = 0
+    zones: Annotated[list[str], doc("Zones to spread master and data nodes across."), Meta(max_length=30)] = []
+    data_volume_size: Annotated[Amount, doc("Volume size of each data node. Defaults to 10Gi.")] = ""
+    master_volume_size: Annotated[Amount, doc("Volume size of each master node. Defaults to data-volume-size.")] = ""
+    elastic_search_image: Annotated[str, doc("Elasticsearch image. Its tag is the version."), Meta(max_length=512)] = ""
+    image_pull_policy: Annotated[str, doc("Image pull policy: Always, IfNotPresent or Never.")] = ""
+    image_pull_secrets: Annotated[list[PullSecret], doc("Image pull Secrets.")] = []
+    java_options: Annotated[Text, doc("JVM options for all nodes.")] = ""
+    client_java_options: Annotated[Text, doc("Replaces java-options on client nodes.")] = ""
+    data_java_options: Annotated[Text, doc("Replaces java-options on data nodes.")] = ""
+    master_java_options: Annotated[Text, doc("Replaces java-options on master nodes.")] = ""
+    snapshot: Snapshot = field(default_factory=Snapshot)
+    scaling: Scaling | None = None
+    storage: Storage = field(default_factory=Storage)
+    resources: Resources = field(default_factory=Resources)
+    instrumentation: Instrumentation = field(default_factory=Instrumentation)
+    network_host: Annotated[str, doc("Value of the network.host setting.")] = ""
+    node_port: Annotated[int, doc("Node port of the client Service."), Meta(ge=0, le=65535)] = field(
         default=0, name="nodePort"
     )
-    node_selector: Annotated[dict[str, str], doc("Machines for masters and data nodes.")] = field(
+    node_selector: Annotated[dict[str, str], doc("Node selector of master and data pods.")] = field(
         default_factory=dict, name="nodeSelector"
     )
-    tolerations: Annotated[EmbeddedList, doc("Taints that masters and data nodes put up with.")] = field(
-        default_factory=list
+    tolerations: Annotated[EmbeddedList, doc("Tolerations of master and data pods.")] = []
+    affinity: Annotated[Embedded, doc("Affinity of client pods.")] = {}
+    annotations: Annotated[dict[str, str], doc("Annotations of the pods.")] = {}
+    kibana: Kibana | None = None
+    cerebro: Cerebro | None = None
+    keep_secrets_on_delete: Annotated[bool, doc("Keep the certificate Secrets when the cluster is deleted.")] = False
+    use_ssl: Annotated[bool | None, doc("Enable TLS. If unset, a new cluster uses TLS if its version supports it.")] = (
+        None
     )
-    affinity: Annotated[Embedded, doc("Affinity of clients.")] = field(default_factory=dict)
-    annotations: Annotated[dict[str, str], doc("Annotations of the pods.")] = field(default_factory=dict)
-    kibana: Annotated[Kibana | None, doc("A Kibana beside the cluster.")] = None
-    cerebro: Annotated[Cerebro | None, doc("A Cerebro beside the cluster.")] = None
-    keep_secrets_on_delete: Annotated[bool, doc("Whether certificates outlive the cluster.")] = False
-    use_ssl: Annotated[bool | None, doc("Whether connections are encrypted.")] = None
-    service_account_name: Annotated[str, doc("Service account of the pods.")] = field(
-        default="", name="serviceAccountName"
-    )
+    service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 
 
 class ClusterStatus(Struct, kw_only=True):
-    """How a cluster is."""
+    """Observed state of the Elasticsearch cluster."""
 
-    state: Annotated[str, doc("One word.")] = ""
-    message: Annotated[str, doc("A sentence.")] = ""
-    health: Annotated[str, doc("green, yellow, red or unknown.")] = ""
+    state: Annotated[str, doc("One of Creating, WaitingForNodes, Running, Draining, Rolling, Paused or Refused.")] = ""
+    message: Annotated[str, doc("Human-readable details of the state.")] = ""
+    health: Annotated[str, doc("Cluster health: green, yellow, red or unknown.")] = ""
     nodes: Annotated[int, doc("Number of nodes that have joined.")] = 0
-    ready: Annotated[str, doc("Ready pods of wanted nodes.")] = ""
+    ready: Annotated[str, doc("Ready pods out of desired nodes, such as 2/3.")] = ""
     conditions: Conditions = field(default_factory=list)
-    observed_generation: Annotated[int, doc("The generation that this status speaks of.")] = field(
-        default=0, name="observedGeneration"
-    )
-    certificates_expire: Annotated[str, doc("When the first of the certificates expires.")] = field(
-        default="", name="certificatesExpire"
-    )
-    cluster_uuid: Annotated[str, doc("Elasticsearch's own identity of the cluster.")] = field(
-        default="", name="clusterUUID"
-    )
-    snapshots: Annotated[list[SnapshotSummary], doc("The newest good ones that are there.")] = field(
-        default_factory=list
-    )
-    last_snapshot_time: Annotated[str, doc("When the last good snapshot was taken.")] = field(
-        default="", name="lastSnapshotTime"
-    )
+    observed_generation: ObservedGeneration = field(default=0, name="observedGeneration")
+    certificates_expire: CertificatesExpire = field(default="", name="certificatesExpire")
+    cluster_uuid: Annotated[str, doc("UUID of the Elasticsearch cluster.")] = field(default="", name="clusterUUID")
+    snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
+    last_snapshot_time: LastSnapshotTime = field(default="", name="lastSnapshotTime")
     last_accepted_spec: LastAcceptedSpec = field(default="", name="lastAcceptedSpec")

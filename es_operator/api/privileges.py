@@ -1,7 +1,7 @@
-"""Privileges by name, so that a slip of the pen shows before it is applied.
+"""The built-in privilege names, for catching typos in roles.
 
-Elasticsearch takes a role with an unknown privilege, and then answers 400 to whatever its users ask.
-Source: `GET /_security/privilege/_builtin` of 8.19 and 9.2, which have those of 6.8 and 7.17 as well.
+Elasticsearch accepts a role with an unknown privilege, then answers every request of its users with 400. The names are
+from `GET /_security/privilege/_builtin` of 8.19 and 9.2, and include those of 6.8 and 7.17.
 """
 
 from __future__ import annotations
@@ -36,7 +36,7 @@ INDEX_PRIVILEGES = frozenset({
 
 
 def unknown_privileges(auth: Auth) -> tuple[str, ...]:
-    """Privileges of the resource's roles that are no such names, nor patterns of actions, which have a colon."""
+    """Return the privileges that are neither built in nor action patterns, which contain a colon."""
     return tuple(dict.fromkeys(_unknown(auth)))
 
 

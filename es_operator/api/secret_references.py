@@ -8,7 +8,7 @@ from es_operator.api.v1 import ElasticsearchClusterSpec
 
 
 def referenced_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
-    """All of them, each once."""
+    """Return the names of all referenced Secrets, without duplicates."""
     named = [*pod_secrets(hub), *s3_secret_names(hub), hub.tls.http_secret, hub.tls.transport_secret]
     if hub.auth is not None:
         sources = [user.password_secret for user in hub.auth.users]
@@ -17,7 +17,7 @@ def referenced_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
 
 
 def pod_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
-    """Those without which no pod starts."""
+    """Return the names of the Secrets that the pods need to start."""
     named = [*hub.image_pull_secrets, *hub.secure_settings]
     for node_set in hub.node_sets:
         named += _secret_references(node_set.pod_template)
@@ -25,7 +25,7 @@ def pod_secrets(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
 
 
 def _secret_references(node: Any) -> list[str]:
-    """Names of Secrets that a piece of a pod template needs."""
+    """Return the non-optional Secrets that part of a pod template references."""
     if isinstance(node, list):
         return [name for item in node for name in _secret_references(item)]
     if not isinstance(node, dict):
@@ -41,6 +41,6 @@ def _secret_references(node: Any) -> list[str]:
 
 
 def s3_secret_names(hub: ElasticsearchClusterSpec) -> tuple[str, ...]:
-    """Names of the Secrets with the keys of its schedules' destinations."""
+    """Return the names of the S3 credential Secrets of the snapshot schedules."""
     named = (s.destination.secret_name for s in hub.snapshots)
     return tuple(dict.fromkeys(name for name in named if name))

@@ -1,4 +1,4 @@
-"""v1: certificates, users and roles, and who may connect at all."""
+"""The TLS, authentication and network policy settings of a v1 ElasticsearchCluster."""
 
 from __future__ import annotations
 
@@ -8,89 +8,98 @@ from msgspec import Meta, Struct
 
 from common.resources.fields import EmbeddedList, GoDuration, ObjectName, PasswordSource, Text, doc, keyed, matching
 
-UserName = Annotated[str, matching("[A-Za-z0-9_](?:[-A-Za-z0-9_.@ ]*[-A-Za-z0-9_.@])?"), Meta(max_length=128)]
-"""What Elasticsearch's file of users can hold: no colon, comma or line end."""
+UserName = Annotated[
+    str,
+    matching("[A-Za-z0-9_](?:[-A-Za-z0-9_.@ ]*[-A-Za-z0-9_.@])?", "a name such as log_reader"),
+    Meta(max_length=128),
+]
+"""The files of the file realm cannot hold a name with a colon, comma or newline."""
 Names = Annotated[list[Text], Meta(max_length=128)]
 
 
 class TLS(Struct, rename="camel", frozen=True, kw_only=True):
-    """Encryption between nodes and with clients; users and passwords come with it."""
+    """TLS for transport and HTTP traffic, which also enables authentication. Fixed when the cluster is created."""
 
     mode: Annotated[
         Literal["Own", "Secrets", "Off"] | None,
         doc(
-            "Own: certificates from an authority that the operator makes for the cluster and renews. Secrets: the user "
-            "makes those that httpSecret and transportSecret name. Off: plain text, and no passwords. If not set, a "
-            "new cluster is made with Own where its version can, and one that is there stays as it is."
+            "Source of the certificates. Own: the operator creates a CA, and issues and renews them. Secrets: you "
+            "provide httpSecret and optionally transportSecret. Off: no TLS and no authentication. If unset, a new "
+            "cluster uses Own if its version supports it, and an existing cluster keeps its mode."
         ),
     ] = None
     http_secret: Annotated[
-        ObjectName | None, doc("For mode Secrets: tls.crt, tls.key and ca.crt that nodes show to clients.")
+        ObjectName | None, doc("Secret with the HTTP tls.crt, tls.key and ca.crt, for mode Secrets.")
     ] = None
     transport_secret: Annotated[
         ObjectName | None,
-        doc("For mode Secrets: tls.crt, tls.key and ca.crt between nodes. If not set, the operator makes them."),
+        doc("Secret with the transport tls.crt, tls.key and ca.crt, for mode Secrets. Generated if unset."),
     ] = None
-    validity: Annotated[GoDuration, doc("How long a certificate is good that the operator makes.")] = "2160h"
-    names: Annotated[list[Text], doc("Further names and addresses that clients connect by."), Meta(max_length=32)] = []
+    validity: Annotated[
+        GoDuration, doc("Lifetime of the certificates that the operator issues. Defaults to 2160h.")
+    ] = "2160h"
+    names: Annotated[list[Text], doc("Extra DNS names and IPs for the HTTP certificate."), Meta(max_length=32)] = []
 
 
 class IndexPrivileges(Struct, rename="camel", frozen=True, kw_only=True, omit_defaults=True):
-    """What a role may do with some indices."""
+    """Privileges on a set of indices."""
 
     names: Annotated[Names, doc("Names or patterns of indices, such as logs-*.")]
-    privileges: Annotated[Names, doc("Such as read, write, create_index, manage, all.")]
-    allow_restricted_indices: Annotated[bool, doc("Whether patterns also match Elasticsearch's own indices.")] = False
+    privileges: Annotated[Names, doc("Index privileges, such as read, write, create_index, manage or all.")]
+    allow_restricted_indices: Annotated[bool, doc("Whether patterns also match restricted system indices.")] = False
 
 
 class ApplicationPrivileges(Struct, frozen=True, kw_only=True):
-    """What a role may do in an application such as Kibana."""
+    """Privileges in an application such as Kibana."""
 
-    application: Annotated[Text, doc("Such as kibana-.kibana.")]
-    privileges: Names
-    resources: Names
+    application: Annotated[Text, doc("Name of the application, such as kibana-.kibana.")]
+    privileges: Annotated[Names, doc("Privileges that the application defines, such as read.")]
+    resources: Annotated[Names, doc("Resources that the privileges apply to, such as space:default or *.")]
 
 
 class ElasticsearchRole(Struct, rename="camel", frozen=True, kw_only=True):
-    """A role and what it may do, in Elasticsearch's own words."""
+    """An Elasticsearch role."""
 
-    name: UserName
-    cluster: Annotated[Names, doc("Privileges on the cluster, such as monitor.")] = []
-    indices: Annotated[list[IndexPrivileges], Meta(max_length=64)] = []
-    applications: Annotated[list[ApplicationPrivileges], Meta(max_length=64)] = []
-    run_as: Annotated[Names, doc("Users in whose name it may ask.")] = []
+    name: Annotated[UserName, doc("Name of the role.")]
+    cluster: Annotated[Names, doc("Cluster privileges, such as monitor.")] = []
+    indices: Annotated[list[IndexPrivileges], doc("Index privileges."), Meta(max_length=64)] = []
+    applications: Annotated[list[ApplicationPrivileges], doc("Application privileges."), Meta(max_length=64)] = []
+    run_as: Annotated[Names, doc("Users that holders of the role may impersonate.")] = []
 
 
 class ElasticsearchUser(Struct, rename="camel", frozen=True, kw_only=True):
-    """A user."""
+    """An Elasticsearch user."""
 
-    name: UserName
-    password_secret: Annotated[PasswordSource, doc("Where the password stands.")]
+    name: Annotated[UserName, doc("Name of the user.")]
+    password_secret: PasswordSource
     roles: Annotated[
-        list[UserName],
-        doc("Roles of this resource, built-in ones, or such as were made by the API."),
-        Meta(max_length=32),
+        list[UserName], doc("Roles from spec.auth.roles, built-in roles, or roles created by API."), Meta(max_length=32)
     ] = []
 
 
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
-    """Who may do what. They stand in files of the nodes, so they are there whatever becomes of the data."""
+    """Users and roles. They are stored in the file realm, so they do not depend on the cluster's data."""
 
     elastic_password_secret: Annotated[
-        PasswordSource | None,
-        doc("Password of the user elastic, who may do everything; made by the operator if not set."),
+        PasswordSource | None, doc("Secret key with the password of the elastic superuser. Generated if unset.")
     ] = None
-    users: Annotated[list[ElasticsearchUser], keyed("name"), Meta(max_length=128)] = []
-    roles: Annotated[list[ElasticsearchRole], keyed("name"), Meta(max_length=128)] = []
+    users: Annotated[
+        list[ElasticsearchUser], doc("Users that the operator manages."), keyed("name"), Meta(max_length=128)
+    ] = []
+    roles: Annotated[
+        list[ElasticsearchRole], doc("Roles that the operator manages."), keyed("name"), Meta(max_length=128)
+    ] = []
 
 
 class NetworkPolicy(Struct, rename="camel", frozen=True, kw_only=True):
-    """Who may open connections to the nodes, beside each other and the operator. Needs a network that enforces it."""
+    """Clients allowed in addition to the nodes and the operator. The network plugin must enforce NetworkPolicies."""
 
     http: Annotated[
         Annotated[EmbeddedList, Meta(max_length=64)] | None,
-        doc("Who may talk to port 9200, as peers of a NetworkPolicy. If not set, all pods of the namespace."),
+        doc("NetworkPolicy peers that may connect to port 9200. Defaults to all pods in the namespace."),
     ] = None
     transport: Annotated[
-        EmbeddedList, doc("Who may talk to port 9300, such as nodes of another cluster."), Meta(max_length=64)
+        EmbeddedList,
+        doc("NetworkPolicy peers that may connect to port 9300, such as a remote cluster."),
+        Meta(max_length=64),
     ] = []

@@ -1,4 +1,4 @@
-"""v1: snapshots, in the spec and in the status."""
+"""Snapshot types for the v1 spec and status."""
 
 from __future__ import annotations
 
@@ -6,55 +6,53 @@ from typing import Annotated
 
 from msgspec import Meta, Struct, field
 
-from common.resources.fields import Label, ObjectName, doc, matching
-from common.snapshot.api import CronSchedule, Destination, ScheduleWithDrill
+from common.resources.fields import Label, ObjectName, Timestamp, doc
+from common.snapshot.api import CronSchedule, Destination, ScheduleName, ScheduleWithDrill, SnapshotTime
 
-TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
 IndexPattern = Annotated[str, Meta(min_length=1, max_length=255)]
 Indices = Annotated[
     list[IndexPattern],
-    doc("Indices and data streams by name or pattern, such as logs-*; -logs-old leaves one out. All if none is named."),
+    doc("Index and data stream names or patterns, such as logs-*. A leading - excludes matches. Defaults to all."),
     Meta(max_length=256),
 ]
 
 
 class IndexSchedule(ScheduleWithDrill, rename="camel", frozen=True, kw_only=True):
-    """Snapshots of some or all indices at set times, and proofs that they restore."""
+    """A schedule of snapshots, with optional restore drills."""
 
     indices: Indices = field(default_factory=list)
     drill: Annotated[
         CronSchedule | None,
-        doc("When to prove that the last snapshot restores: a throw-away node puts all its indices back."),
+        doc("Schedule, such as @daily, for drills that restore the latest snapshot on a temporary node."),
     ] = None
 
 
 class SnapshotSummary(Struct, rename="camel", frozen=True, kw_only=True):
-    """One snapshot in its repository."""
+    """A snapshot in an Elasticsearch repository."""
 
-    key: Annotated[str, doc("The snapshot's name in its repository.")]
-    repository: Annotated[str, doc("Name of the repository, as Elasticsearch knows it.")] = ""
-    schedule: Annotated[str, doc("The schedule that it belongs to; empty for one by hand.")] = ""
-    time: Annotated[str, doc("When it was taken.")] = ""
-    indices: Annotated[int, doc("How many indices are in it.")] = 0
-    size: Annotated[int, doc("Bytes of its indices. Less was sent: what an earlier snapshot holds is shared.")] = 0
-    version: Annotated[str, doc("Version of Elasticsearch that it was taken from.")] = ""
+    key: Annotated[str, doc("Name of the snapshot.")]
+    repository: Annotated[str, doc("Name of the snapshot repository in Elasticsearch.")] = ""
+    schedule: ScheduleName = ""
+    time: SnapshotTime = ""
+    indices: Annotated[int, doc("Number of indices in the snapshot.")] = 0
+    size: Annotated[int, doc("Total size of the indices in bytes, including files shared with earlier snapshots.")] = 0
+    version: Annotated[str, doc("Elasticsearch version that the snapshot was taken from.")] = ""
 
 
 class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
-    """A snapshot: a named one, or the newest that fits."""
+    """Selects a snapshot by name, or the newest one that matches."""
 
-    snapshot_name: Annotated[ObjectName | None, doc("An ElasticsearchSnapshot of this namespace.")] = None
+    snapshot_name: Annotated[ObjectName | None, doc("Name of an ElasticsearchSnapshot in the same namespace.")] = None
     cluster_name: Annotated[
-        Label | None, doc("The cluster of this namespace whose first schedule took it; the one to restore if not set.")
+        Label | None, doc("Cluster in this namespace whose first schedule took the snapshot. Defaults to the target.")
     ] = None
     destination: Annotated[
-        Destination | None,
-        doc("Where to look, with the prefix of the cluster that was snapshotted: also one that is long gone."),
+        Destination | None, doc("S3 location to search, with the prefix of the source cluster, which need not exist.")
     ] = None
     key: Annotated[
         Annotated[str, Meta(min_length=1, max_length=255)] | None,
-        doc("This very snapshot of the repository; the newest good one if not set."),
+        doc("Name of the snapshot in the repository. Defaults to the newest successful one."),
     ] = None
     before: Annotated[
-        Annotated[str, matching(TIME_PATTERN)] | None, doc("The last one that was taken before this time (RFC 3339).")
+        Timestamp | None, doc("Use the last snapshot before this time, such as 2026-01-31T12:00:00Z.")
     ] = None

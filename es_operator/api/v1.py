@@ -1,4 +1,4 @@
-"""data.triad.dev/v1 ElasticsearchCluster: the hub type."""
+"""The `data.triad.dev/v1` ElasticsearchCluster, which is the hub type."""
 
 from __future__ import annotations
 
@@ -9,10 +9,12 @@ from msgspec import Meta, Struct, field
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
 from common.resources.fields import (
+    CertificatesExpire,
     Conditions,
     Embedded,
     Image,
     ObjectName,
+    ObservedGeneration,
     Quantity,
     Resources,
     Text,
@@ -21,7 +23,7 @@ from common.resources.fields import (
     matching,
 )
 from common.resources.kind import AGE, Column, CustomResource, Kind, ValidationRule
-from common.snapshot.api import DrillStatus
+from common.snapshot.api import DrillStatus, LastSnapshotTime
 from es_operator.api.distribution import DistributionName
 from es_operator.api.security import TLS, Auth, NetworkPolicy
 from es_operator.api.snapshots import IndexSchedule, RestoreFrom, SnapshotSummary
@@ -33,67 +35,71 @@ Role = Literal[
 ALL_ROLES: tuple[Role, ...] = ("master", "data", "ingest")
 
 PullPolicy = Literal["Always", "IfNotPresent", "Never"]
-SetName = Annotated[str, matching("[a-z0-9]([-a-z0-9]*[a-z0-9])?"), Meta(max_length=30)]
-Plugin = Annotated[str, matching("[A-Za-z0-9][-A-Za-z0-9._:/%+=?&~]*"), Meta(max_length=500)]
-Zone = Annotated[str, matching("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?"), Meta(max_length=63)]
+SetName = Annotated[str, matching("[a-z0-9]([-a-z0-9]*[a-z0-9])?", "a name such as data-hot"), Meta(max_length=30)]
+Plugin = Annotated[
+    str, matching("[A-Za-z0-9][-A-Za-z0-9._:/%+=?&~]*", "a name such as analysis-icu, or a URL"), Meta(max_length=500)
+]
+Zone = Annotated[
+    str, matching("[A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?", "a zone such as eu-west-1a"), Meta(max_length=63)
+]
+Heap = Annotated[str, matching("[1-9][0-9]*[kKmMgG]", "a heap size such as 512m or 2g"), Meta(max_length=20)]
 
 
 class Storage(Struct, rename="camel", kw_only=True):
-    """The volume of each node."""
+    """Persistent volume of each master or data node."""
 
-    size: Annotated[Quantity, doc("Size of the volume, such as 10Gi. It may grow, never shrink.")] = "10Gi"
+    size: Annotated[Quantity, doc("Volume size. It can only be increased. Defaults to 10Gi.")] = "10Gi"
     max_size: Annotated[
-        Quantity | None,
-        doc("A volume that is nearly full grows by half, up to this size. Unset: none grows by itself."),
+        Quantity | None, doc("Limit for automatic expansion, which grows a nearly full volume by 50%. Off if unset.")
     ] = None
-    storage_class_name: Annotated[ObjectName | None, doc("Class of the volume; unset: the default class.")] = None
+    storage_class_name: Annotated[
+        ObjectName | None, doc("StorageClass of the volumes. If unset, the default class.")
+    ] = None
     when_scaled_down: Annotated[
-        Literal["Delete", "Retain"],
-        doc("What becomes of the volume of a node that was drained and taken away."),
+        Literal["Delete", "Retain"], doc("Whether to delete a node's PVC after it is drained. Defaults to Delete.")
     ] = "Delete"
     when_deleted: Annotated[
-        Literal["Delete", "Retain"], doc("What becomes of the volumes when the cluster is deleted.")
+        Literal["Delete", "Retain"], doc("Whether to delete the PVCs with the cluster. Defaults to Retain.")
     ] = "Retain"
 
 
 class NodeSet(Struct, rename="camel", kw_only=True):
-    """Nodes that are alike."""
+    """A group of nodes with the same roles and configuration."""
 
-    name: Annotated[SetName, doc("Unique within the cluster; part of its StatefulSets' names.")]
-    count: Annotated[int, doc("Number of nodes, over all zones together."), Meta(ge=0, le=1000)] = 1
+    name: Annotated[SetName, doc("Unique name of the node set, used in the names of its StatefulSets.")]
+    count: Annotated[int, doc("Total number of nodes across all zones. Defaults to 1."), Meta(ge=0, le=1000)] = 1
     roles: Annotated[
         list[Role],
-        doc("Roles of the nodes. None at all: coordinating only, which hold no data and pass requests on."),
+        doc("Node roles. Defaults to master, data and ingest. An empty list gives coordinating-only nodes."),
         Meta(max_length=12),
     ] = field(default_factory=lambda: list(ALL_ROLES))
     zones: Annotated[
         list[Zone],
-        doc("One StatefulSet for each; nodes are spread round robin, and copies of a shard over the zones."),
+        doc("Zones to spread the nodes and shard copies across, with one StatefulSet per zone."),
         Meta(max_length=30),
-    ] = field(default_factory=list)
+    ] = []
     zone_placement: Annotated[
         Literal["Required", "Preferred"],
-        doc("Whether a node may run where no machine carries its zone in the label topology.kubernetes.io/zone."),
+        doc(
+            "Whether a pod must (Required, the default) or should run on a Kubernetes node whose "
+            "topology.kubernetes.io/zone label matches its zone."
+        ),
     ] = "Required"
-    config: Annotated[Embedded, doc("Lines of elasticsearch.yml for these nodes; they win over spec.config.")] = field(
-        default_factory=dict
-    )
+    config: Annotated[Embedded, doc("elasticsearch.yml settings for this node set. They override spec.config.")] = {}
     heap: Annotated[
-        Annotated[str, matching("[1-9][0-9]*[kKmMgG]"), Meta(max_length=20)] | None,
-        doc("Heap, such as 2g. Unset: Elasticsearch sizes it from the memory limit (before 7.11: half of the limit)."),
+        Heap | None,
+        doc("JVM heap size, such as 2g. If unset, it is derived from the memory limit (half of it before 7.11)."),
     ] = None
-    java_options: Annotated[Text, doc("Further options of the JVM (ES_JAVA_OPTS).")] = ""
-    resources: Annotated[Resources, doc("CPU and memory of each node.")] = field(default_factory=Resources)
-    storage: Annotated[Storage, doc("The volume of each node that keeps data or cluster state.")] = field(
-        default_factory=Storage
-    )
+    java_options: Annotated[Text, doc("Additional JVM options, passed in ES_JAVA_OPTS.")] = ""
+    resources: Annotated[Resources, doc("Compute resources of each node.")] = field(default_factory=Resources)
+    storage: Storage = field(default_factory=Storage)
     pod_template: Annotated[
-        Embedded, doc("Merged over the pod template by strategic merge; the container is named elasticsearch.")
-    ] = field(default_factory=dict)
+        Embedded, doc("Strategic merge patch for the pod template. The container is named elasticsearch.")
+    ] = {}
 
     @property
     def master(self) -> bool:
-        """Whether its nodes may be elected master or vote on it."""
+        """Whether the nodes are master-eligible."""
         return "master" in self.roles
 
     @property
@@ -103,106 +109,103 @@ class NodeSet(Struct, rename="camel", kw_only=True):
 
 
 class HttpService(Struct, rename="camel", kw_only=True):
-    """The Service for clients."""
+    """The Service that clients connect to."""
 
-    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("How the Service is reached.")] = "ClusterIP"
-    node_port: Annotated[int, doc("Fixed port on every machine; 0 lets Kubernetes choose."), Meta(ge=0, le=65535)] = 0
-    annotations: Annotated[dict[str, str], doc("Annotations of the Service.")] = field(default_factory=dict)
+    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("Service type. Defaults to ClusterIP.")] = (
+        "ClusterIP"
+    )
+    node_port: Annotated[int, doc("Node port. With 0, the default, Kubernetes assigns one."), Meta(ge=0, le=65535)] = 0
+    annotations: Annotated[dict[str, str], doc("Annotations of the Service.")] = {}
 
 
 class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
-    """What a cluster shall be."""
+    """Desired state of the Elasticsearch cluster."""
 
-    distribution: Annotated[DistributionName, doc("Whose nodes they are. A cluster keeps what it was made with.")] = (
+    distribution: Annotated[DistributionName, doc("Distribution to run. Defaults to elasticsearch. Immutable.")] = (
         "elasticsearch"
     )
     version: Annotated[str, doc("Version of the distribution, such as 8.19.0."), Meta(max_length=64)]
-    image: Annotated[
-        Image | None, doc("Default: upstream's, docker.elastic.co/elasticsearch/elasticsearch:<version> or its like.")
-    ] = None
-    image_pull_policy: Annotated[PullPolicy | None, doc("When the image is pulled.")] = None
-    image_pull_secrets: Annotated[
-        list[ObjectName], doc("Names of Secrets to pull the image with."), Meta(max_length=20)
-    ] = field(default_factory=list)
+    image: Annotated[Image | None, doc("Container image. Defaults to the distribution's official image.")] = None
+    image_pull_policy: Annotated[PullPolicy | None, doc("Pull policy of the image.")] = None
+    image_pull_secrets: Annotated[list[ObjectName], doc("Names of image pull Secrets."), Meta(max_length=20)] = []
     node_sets: Annotated[
-        list[NodeSet], doc("The nodes, by what they do."), keyed("name"), Meta(min_length=1, max_length=50)
+        list[NodeSet],
+        doc("Groups of nodes. At least one node must have the master role."),
+        keyed("name"),
+        Meta(min_length=1, max_length=50),
     ]
-    config: Annotated[Embedded, doc("Lines of elasticsearch.yml for all nodes.")] = field(default_factory=dict)
+    config: Annotated[Embedded, doc("elasticsearch.yml settings for all nodes.")] = {}
     secure_settings: Annotated[
         list[ObjectName],
-        doc("Secrets whose keys are entries of the nodes' keystore. When one changes, nodes restart in turn."),
+        doc("Secrets whose keys are added to the keystore. Changing one triggers a rolling restart."),
         Meta(max_length=20),
-    ] = field(default_factory=list)
+    ] = []
     plugins: Annotated[
-        list[Plugin], doc("Names of official plugins, or URLs; installed each time a pod starts."), Meta(max_length=30)
-    ] = field(default_factory=list)
+        list[Plugin], doc("Names or URLs of plugins to install at every pod start."), Meta(max_length=30)
+    ] = []
     max_unavailable: Annotated[
         int,
-        doc("How many nodes may restart together for an edit. Masters go alone, and so do nodes that share a shard."),
+        doc(
+            "Maximum number of nodes to restart at once. Defaults to 1. Master nodes, and nodes that hold copies of "
+            "the same shard, restart one at a time."
+        ),
         Meta(ge=1, le=100),
     ] = 1
     allow_mmap: Annotated[
-        bool,
-        doc("Map indices into memory. Needs vm.max_map_count 262144 (1048576 from 8.16 on) on every machine."),
+        bool, doc("Memory-map index files. Requires vm.max_map_count of 262144 (1048576 from 8.16) on every host.")
     ] = False
-    service: Annotated[HttpService, doc("The Service for clients.")] = field(default_factory=HttpService)
-    service_account_name: Annotated[ObjectName | None, doc("Service account of the pods.")] = None
-    tls: Annotated[TLS, doc("Encryption. A cluster keeps what it was made with.")] = field(default_factory=TLS)
-    auth: Annotated[Auth | None, doc("Users and roles beside elastic, who always exists. Needs TLS.")] = None
-    network_policy: Annotated[NetworkPolicy | None, doc("Who may connect; if not set, everybody.")] = None
+    service: HttpService = field(default_factory=HttpService)
+    service_account_name: Annotated[ObjectName | None, doc("ServiceAccount of the pods.")] = None
+    tls: TLS = field(default_factory=TLS)
+    auth: Annotated[Auth | None, doc("Users and roles in addition to the elastic user. Requires TLS.")] = None
+    network_policy: Annotated[NetworkPolicy | None, doc("Allowed clients. If unset, access is unrestricted.")] = None
     snapshots: Annotated[
-        list[IndexSchedule], doc("Snapshots to S3 at set times."), keyed("name"), Meta(max_length=16)
-    ] = field(default_factory=list)
-    restore_from: Annotated[
-        RestoreFrom | None, doc("A snapshot that a new cluster begins with. It counts at the first start only.")
-    ] = None
-    paused: Annotated[bool, doc("Leave everything as it is; nothing is applied, healed or resized.")] = False
+        list[IndexSchedule], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
+    ] = []
+    restore_from: Annotated[RestoreFrom | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = None
+    paused: Annotated[bool, doc("Pause reconciliation: the operator creates, changes and repairs nothing.")] = False
 
 
 class NodeSetStatus(Struct, rename="camel", kw_only=True):
-    """How the nodes of one StatefulSet are."""
+    """Node counts of one StatefulSet."""
 
-    name: str
-    nodes: int = 0
-    ready: int = 0
+    name: Annotated[str, doc("Name of the StatefulSet.")]
+    nodes: Annotated[int, doc("Desired number of nodes.")] = 0
+    ready: Annotated[int, doc("Number of ready pods.")] = 0
 
 
 class PendingNode(Struct, rename="camel", kw_only=True):
-    """A node that is to restart or to go."""
+    """A node that is waiting to be restarted or removed."""
 
-    name: str
-    change: Annotated[str, doc("Restart, Upgrade or Removal.")] = ""
-    held_by: Annotated[str, doc("The rule that it waits for, by name; none when it is its turn.")] = ""
+    name: Annotated[str, doc("Name of the node.")]
+    change: Annotated[str, doc("Pending change: Restart, Upgrade or Removal.")] = ""
+    held_by: Annotated[str, doc("Reason that blocks the change, such as OneAtATime. Empty if the node is next.")] = ""
 
 
 class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
-    """How a cluster is."""
+    """Observed state of the Elasticsearch cluster."""
 
-    observed_generation: Annotated[int, doc("The generation that this status speaks of.")] = 0
-    phase: Annotated[str, doc("One word: Creating, Running, Growing, Draining, Rolling, Paused, Refused.")] = ""
-    health: Annotated[str, doc("green, yellow or red, as Elasticsearch says; unknown when it does not answer.")] = ""
-    version: Annotated[str, doc("The lowest version that a node runs.")] = ""
-    cluster_uuid: Annotated[str, doc("Elasticsearch's own identity of the cluster; it never changes.")] = field(
-        default="", name="clusterUUID"
-    )
-    certificates_expire: Annotated[str, doc("When the first of the certificates expires.")] = ""
+    observed_generation: ObservedGeneration = 0
+    phase: Annotated[
+        str, doc("Phase of the cluster: Creating, WaitingForNodes, Running, Draining, Rolling, Paused or Refused.")
+    ] = ""
+    health: Annotated[str, doc("Cluster health: green, yellow or red, or unknown if the cluster is unreachable.")] = ""
+    version: Annotated[str, doc("Lowest version among the running nodes.")] = ""
+    cluster_uuid: Annotated[str, doc("UUID of the Elasticsearch cluster.")] = field(default="", name="clusterUUID")
+    certificates_expire: CertificatesExpire = ""
     nodes: Annotated[int, doc("Number of nodes that have joined.")] = 0
-    ready: Annotated[str, doc("Ready nodes of wanted nodes.")] = ""
-    node_sets: Annotated[list[NodeSetStatus], doc("The same, by StatefulSet.")] = field(default_factory=list)
-    snapshots: Annotated[list[SnapshotSummary], doc("The newest good ones that are there.")] = field(
-        default_factory=list
-    )
-    last_snapshot_time: Annotated[str, doc("When the last good snapshot was taken.")] = ""
-    drill: Annotated[DrillStatus | None, doc("The last restore drill.")] = None
-    pending_nodes: Annotated[
-        list[PendingNode], doc("Nodes that are to restart or to go, in that order; the first 50.")
-    ] = field(default_factory=list)
+    ready: Annotated[str, doc("Ready pods out of desired nodes, such as 2/3.")] = ""
+    node_sets: Annotated[list[NodeSetStatus], doc("Node counts per StatefulSet.")] = []
+    snapshots: Annotated[list[SnapshotSummary], doc("Most recent successful snapshots.")] = []
+    last_snapshot_time: LastSnapshotTime = ""
+    drill: DrillStatus | None = None
+    pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
     last_accepted_spec: LastAcceptedSpec = ""
-    conditions: Conditions = field(default_factory=list)
+    conditions: Conditions = []
 
 
 def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
-    """The hub is the spec of this type."""
+    """Return the spec, which is already the hub type."""
     spec: ElasticsearchClusterSpec = resource.spec
     return spec
 
@@ -218,12 +221,10 @@ KIND = Kind(
     columns=(
         Column("Health", ".status.health"),
         Column("Nodes", ".status.nodes", "integer", "Nodes that have joined."),
-        Column("Ready", ".status.ready", "string", "Ready pods of wanted nodes."),
+        Column("Ready", ".status.ready", "string", "Ready pods out of desired nodes."),
         Column("Version", ".status.version"),
         Column("Phase", ".status.phase"),
-        Column(
-            "Last Snapshot", ".status.lastSnapshotTime", "date", "When the last good snapshot was taken.", priority=1
-        ),
+        Column("Last Snapshot", ".status.lastSnapshotTime", "date", "Last successful snapshot.", priority=1),
         AGE,
     ),
     to_hub=hub_of,
@@ -234,12 +235,12 @@ KIND = Kind(
     spec_rules=(
         ValidationRule(
             "self.nodeSets.exists(s, (!has(s.roles) || 'master' in s.roles) && (!has(s.count) || s.count > 0))",
-            "at least one node must have the role master",
+            "at least one node must have the master role",
         ),
         ValidationRule(
             "(has(self.distribution) ? self.distribution : 'elasticsearch')"
             " == (has(oldSelf.distribution) ? oldSelf.distribution : 'elasticsearch')",
-            "a cluster keeps its distribution: restore a snapshot into a new one",
+            "distribution is immutable; restore a snapshot into a new cluster instead",
         ),
     ),
 )

@@ -1,4 +1,4 @@
-"""`data.triad.dev/v1` ElasticsearchRestore: indices put back from a snapshot, once, when the resource is made."""
+"""The `data.triad.dev/v1` ElasticsearchRestore."""
 
 from __future__ import annotations
 
@@ -7,62 +7,67 @@ from typing import Annotated
 from msgspec import Meta, Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Label, doc, matching
+from common.resources.fields import (
+    CompletionTime,
+    Conditions,
+    Label,
+    ObservedGeneration,
+    StartTime,
+    StatusMessage,
+    doc,
+    matching,
+)
 from common.resources.kind import AGE, Column, Kind, OneShot
 from es_operator.api.snapshots import Indices, RestoreFrom
 from es_operator.api.v1 import ElasticsearchClusterSpec
 
-FeatureName = Annotated[str, matching("[A-Za-z][-A-Za-z0-9_.]*"), Meta(max_length=63)]
+FeatureName = Annotated[str, matching("[A-Za-z][-A-Za-z0-9_.]*", "a feature such as security"), Meta(max_length=63)]
 
 
 class Rename(Struct, rename="camel", frozen=True, kw_only=True):
-    """New names for what is restored, so that it stands beside what is there."""
+    """Renames the restored indices, so that they do not conflict with existing ones."""
 
-    pattern: Annotated[str, doc("A regular expression, such as (.+)."), Meta(min_length=1, max_length=255)]
-    replacement: Annotated[str, doc("Such as restored-$1."), Meta(min_length=1, max_length=255)]
+    pattern: Annotated[str, doc("Regular expression, such as (.+)."), Meta(min_length=1, max_length=255)]
+    replacement: Annotated[str, doc("New name, such as restored-$1."), Meta(min_length=1, max_length=255)]
 
 
 class ElasticsearchRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot, and what of it is put back where. It is done once; a later change of the spec does nothing."""
+    """The snapshot to restore and the target cluster. The restore runs once; later edits have no effect."""
 
-    cluster_name: Annotated[Label, doc("Name of the Elasticsearch cluster, in the same namespace.")]
+    cluster_name: Annotated[Label, doc("Name of the target cluster in the same namespace.")]
     source: Annotated[
-        RestoreFrom, doc("Which snapshot: the newest of the cluster's first schedule if nothing is said.")
+        RestoreFrom, doc("Snapshot to restore. Defaults to the newest one of the cluster's first schedule.")
     ] = RestoreFrom()
     indices: Indices = []
-    rename: Annotated[Rename | None, doc("Give the indices other names.")] = None
+    rename: Rename | None = None
     include_global_state: Annotated[
-        bool,
-        doc("Also templates, pipelines and persistent settings; what they say of allocation is taken out again."),
+        bool, doc("Also restore templates, pipelines and persistent settings, except shard allocation settings.")
     ] = False
     feature_states: Annotated[
         list[FeatureName],
-        doc("Features whose system indices are replaced with those of the snapshot, such as security or kibana."),
+        doc("Features whose system indices are replaced from the snapshot, such as security or kibana."),
         Meta(max_length=50),
     ] = []
     skip_safety_snapshot: Annotated[
-        bool, doc("Overwrite closed indices, global state and feature states without saving them first.")
+        bool, doc("Overwrite closed indices, global state and feature states without taking a snapshot first.")
     ] = False
-    template: Annotated[
-        ElasticsearchClusterSpec | None,
-        doc("The cluster to make where there is none of that name; else it is ignored."),
-    ] = None
+    template: Annotated[ElasticsearchClusterSpec | None, doc("Cluster to create if it does not exist.")] = None
 
 
 class ElasticsearchRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """How far it is."""
+    """Observed state of the restore."""
 
-    phase: Annotated[str, doc("In one word: Pending, Restoring, Succeeded, Failed.")] = ""
-    message: Annotated[str, doc("What it waits for, or why it failed.")] = ""
-    key: Annotated[str, doc("The snapshot that was chosen.")] = ""
-    indices: Annotated[int, doc("How many indices were put back.")] = 0
-    progress: Annotated[str, doc("Part of the data that is back, in percent.")] = ""
-    safety_snapshot: Annotated[str, doc("The snapshot of the data that this restore overwrote.")] = ""
+    phase: Annotated[str, doc("Current phase: Pending, Restoring, Succeeded or Failed.")] = ""
+    message: StatusMessage = ""
+    key: Annotated[str, doc("Name of the selected snapshot.")] = ""
+    indices: Annotated[int, doc("Number of restored indices.")] = 0
+    progress: Annotated[str, doc("Share of the data that is restored, such as 40%.")] = ""
+    safety_snapshot: Annotated[str, doc("Snapshot of the data that this restore overwrote.")] = ""
     undo: Annotated[str, doc("How to undo this restore, if it overwrote data.")] = ""
-    start_time: str = ""
-    completion_time: str = ""
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -84,5 +89,5 @@ KIND = Kind(
     family="restore",
     revision=2,
     one_shot=OneShot(overwrites=lambda resource: resource.spec.cluster_name),
-    doc="A snapshot of an Elasticsearch cluster that is put back.",
+    doc="A one-time restore of Elasticsearch indices from a snapshot.",
 )

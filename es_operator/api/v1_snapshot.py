@@ -1,4 +1,4 @@
-"""`data.triad.dev/v1` ElasticsearchSnapshot: one snapshot, taken when the resource is made."""
+"""The `data.triad.dev/v1` ElasticsearchSnapshot."""
 
 from __future__ import annotations
 
@@ -7,39 +7,37 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Label, doc
+from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, StatusMessage, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.api import Destination
+from common.snapshot.api import Destination, SnapshotPhase, StatusBucket
 from es_operator.api.snapshots import Indices
 
 
 class ElasticsearchSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot that is wanted. It is taken once; a later change of the spec takes no other."""
+    """The snapshot to take. It is taken once; later edits have no effect."""
 
-    cluster_name: Annotated[Label, doc("Name of the Elasticsearch cluster, in the same namespace.")]
+    cluster_name: Annotated[Label, doc("Name of the Elasticsearch cluster in the same namespace.")]
     destination: Annotated[
-        Destination | None, doc("Where it goes; to where the cluster's first schedule puts its own if not set.")
+        Destination | None, doc("S3 location. Defaults to that of the cluster's first schedule.")
     ] = None
     indices: Indices = []
 
 
 class ElasticsearchSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """What became of it."""
+    """Observed state of the snapshot."""
 
-    phase: Annotated[str, doc("In one word: Pending, Running, Succeeded, Failed.")] = ""
-    message: Annotated[str, doc("Why it is pending or has failed.")] = ""
-    bucket: str = ""
-    repository: Annotated[str, doc("Name of the repository, as Elasticsearch knows it.")] = ""
-    key: Annotated[
-        str, doc("The snapshot's name in its repository. The snapshot stays when this resource is deleted.")
-    ] = ""
-    indices: Annotated[int, doc("How many indices are in it.")] = 0
-    size: Annotated[int, doc("Bytes of its indices.")] = 0
-    version: Annotated[str, doc("Version of Elasticsearch that it was taken from.")] = ""
-    start_time: str = ""
-    completion_time: str = ""
+    phase: SnapshotPhase = ""
+    message: StatusMessage = ""
+    bucket: StatusBucket = ""
+    repository: Annotated[str, doc("Name of the snapshot repository in Elasticsearch.")] = ""
+    key: Annotated[str, doc("Name of the snapshot. Deleting this resource does not delete the snapshot.")] = ""
+    indices: Annotated[int, doc("Number of indices in the snapshot.")] = 0
+    size: Annotated[int, doc("Total size of the indices in bytes.")] = 0
+    version: Annotated[str, doc("Elasticsearch version that the snapshot was taken from.")] = ""
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -53,11 +51,11 @@ KIND = Kind(
         Column("Cluster", ".spec.clusterName"),
         Column("Phase", ".status.phase"),
         Column("Indices", ".status.indices", "integer"),
-        Column("Size", ".status.size", "integer", "Bytes"),
+        Column("Size", ".status.size", "integer", "Size in bytes."),
         Column("Key", ".status.key", priority=1),
         AGE,
     ),
     family="snapshot",
     one_shot=OneShot(),
-    doc="A snapshot of an Elasticsearch cluster, taken by hand.",
+    doc="An on-demand snapshot of an Elasticsearch cluster.",
 )

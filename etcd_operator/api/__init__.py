@@ -1,1 +1,1 @@
-"""The resource types: v1 is the hub, the two older groups are converted to it."""
+"""The etcd resource kinds. data.triad.dev/v1 is the hub, and the two legacy groups convert to it."""

@@ -1,4 +1,4 @@
-"""What the two older types have in common: the pod policy, and a status with names of ready and unready members."""
+"""Pod policy and status conversion shared by the two legacy cluster kinds."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from etcd_operator.api.v1_security import TLS
 
 
 class LegacyPodPolicy(Struct, frozen=True, kw_only=True):
-    """The pod policy of the two older types, in their common words."""
+    """The pod policy of either legacy kind."""
 
     labels: Mapping[str, str]
     annotations: Mapping[str, str] = {}
@@ -25,21 +25,21 @@ class LegacyPodPolicy(Struct, frozen=True, kw_only=True):
 
 
 NO_TLS = TLS(mode="Off")
-"""The two older types speak plain text unless they are asked not to."""
+"""The legacy kinds default to plaintext."""
 
 
 def static_tls(peer: str | None, server: str | None, operator: str | None) -> TLS:
-    """Certificates that the user makes. Members ask clients for theirs, as they always have."""
+    """Return the TLS settings for user-provided certificates. As in coreos/etcd-operator, clients need one too."""
     if not (peer or server):
         return NO_TLS
     return TLS(mode="Secrets", peer_secret=peer, server_secret=server, client_secret=operator)
 
 
 def pod_template(pod: LegacyPodPolicy, cluster: str) -> dict[str, Any]:
-    """The same wishes as a pod template. Raises Refused for labels that are the operator's own."""
+    """Convert a pod policy to a pod template. Raises Refused if it sets a reserved label."""
     reserved = [label for label in pod.labels if label == "app" or label.startswith("etcd_")]
     if reserved:
-        raise Refused("ReservedLabel", f"spec.pod.labels: {reserved[0]} is set by the operator; take it out")
+        raise Refused("ReservedLabel", f"spec.pod.labels: {reserved[0]} is reserved for the operator. Remove it")
     spec: dict[str, Any] = {}
     if pod.node_selector:
         spec["nodeSelector"] = dict(pod.node_selector)
@@ -59,16 +59,13 @@ def pod_template(pod: LegacyPodPolicy, cluster: str) -> dict[str, Any]:
 
 
 def _anti_affinity(cluster: str) -> dict[str, Any]:
-    """No two members on one node: what `antiAffinity: true` has always meant."""
+    """Return the rule for `antiAffinity: true`: at most one member per node."""
     term = {"labelSelector": {"matchLabels": {"etcd_cluster": cluster}}, "topologyKey": "kubernetes.io/hostname"}
     return {"requiredDuringSchedulingIgnoredDuringExecution": [term]}
 
 
 def shared_status(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The standard status in the words that both types use.
-
-    A status that is in these words already (kept from before a resource was refused) comes through unchanged.
-    """
+    """Convert a v1 status to the fields that both legacy kinds have. An already converted status is unchanged."""
     members = status.get("members")
     phase = status.get("phase", "")
     shaped = {k: v for k, v in status.items() if k in _SHARED_STATUS_FIELDS}
@@ -101,7 +98,7 @@ _SHARED_STATUS_FIELDS = frozenset(
 
 
 def _failure_reason(status: Mapping[str, Any]) -> str:
-    """Why only a person can go on; empty where all is well."""
+    """Return the message of a failure that requires manual action, or an empty string."""
     for condition in status.get("conditions", ()):
         wrong = "False" if condition["type"] == "Accepted" else "True"
         if condition["type"] in {"Accepted", "QuorumLost", "DataLost"} and condition["status"] == wrong:

@@ -1,4 +1,4 @@
-"""`etcd.coreos.com/v1beta1` Cluster: the first type of coreos/etcd-operator, of 2017."""
+"""The `etcd.coreos.com/v1beta1` Cluster, the original kind of coreos/etcd-operator."""
 
 from __future__ import annotations
 
@@ -23,74 +23,70 @@ StorageType = Literal["PersistentVolume", "S3", "ABS"]
 
 
 class PodPolicy(Struct, rename="camel", frozen=True, kw_only=True):
-    """How the members' pods are made."""
+    """Settings of the member pods."""
 
-    labels: Annotated[dict[str, Text], doc('Further labels; "app" and "etcd_*" are reserved.')] = {}
-    node_selector: Annotated[dict[str, Text], doc("Labels that a node must have.")] = {}
-    anti_affinity: Annotated[bool, doc("No two members on one node.")] = False
-    resources: Annotated[Resources, doc("Resources of etcd's container.")] = Resources()
+    labels: Annotated[dict[str, Text], doc("Additional pod labels. app and etcd_* are reserved.")] = {}
+    node_selector: Annotated[dict[str, Text], doc("Node selector of the pods.")] = {}
+    anti_affinity: Annotated[bool, doc("Schedule at most one member per node.")] = False
+    resources: Annotated[Resources, doc("Compute resources of the etcd container.")] = Resources()
     tolerations: Annotated[EmbeddedList, doc("Tolerations of the pods.")] = []
-    etcd_env: Annotated[EmbeddedList, doc("Environment variables of etcd.")] = []
+    etcd_env: Annotated[EmbeddedList, doc("Environment variables of the etcd container.")] = []
 
 
 class VolumeSource(Struct, frozen=True):
-    """Where backups on a volume are kept."""
+    """Backups on a volume. Not supported."""
 
     volume_size: Annotated[int | None, doc("Size of the volume in MB.")] = field(default=None, name="volumeSizeInMB")
 
 
 class S3Source(Struct, rename="camel", frozen=True):
-    """Where backups in S3 are kept."""
+    """S3 location of the backups."""
 
     s3_bucket: Annotated[Text | None, doc("Name of the bucket.")] = field(default=None, name="s3Bucket")
-    aws_secret: Annotated[ObjectName | None, doc("Secret with the files `credentials` and `config`.")] = None
-    prefix: Annotated[Text | None, doc("Prefix of the keys.")] = None
+    aws_secret: Annotated[ObjectName | None, doc("Name of a Secret with the AWS files credentials and config.")] = None
+    prefix: Annotated[Text | None, doc("Key prefix. /v1/<namespace>/<name> is appended to it.")] = None
 
 
 class BackupPolicy(Struct, rename="camel", frozen=True, kw_only=True):
     """Periodic backups."""
 
-    pod: Annotated[Embedded | None, doc("How the backup pod is made.")] = None
-    storage_type: Annotated[StorageType | None, doc("Where backups are kept.")] = None
-    pv: Annotated[VolumeSource | None, doc("Backups on a volume.")] = None
-    s3: Annotated[S3Source | None, doc("Backups in S3.")] = None
-    backup_interval: Annotated[int | None, doc("Seconds between backups.")] = field(
+    pod: Annotated[Embedded | None, doc("Ignored.")] = None
+    storage_type: Annotated[StorageType | None, doc("Type of backup storage. Only S3 is supported.")] = None
+    pv: VolumeSource | None = None
+    s3: S3Source | None = None
+    backup_interval: Annotated[int | None, doc("Seconds between backups. Defaults to 1800.")] = field(
         default=None, name="backupIntervalInSecond"
     )
-    max_backups: Annotated[int | None, doc("Number of backups that are kept; 0 keeps all.")] = None
-    cleanup_backups_on_cluster_delete: Annotated[bool | None, doc("Delete the backups with the cluster.")] = None
+    max_backups: Annotated[int | None, doc("Number of backups to keep. 0 keeps all.")] = None
+    cleanup_backups_on_cluster_delete: Annotated[bool | None, doc("Ignored: backups outlive the cluster.")] = None
 
 
 class RestorePolicy(Struct, rename="camel", frozen=True):
-    """A cluster whose backup the new one starts from."""
+    """Creates the cluster from the newest backup of another cluster, found under spec.backup.s3."""
 
     backup_cluster_name: Annotated[ObjectName | None, doc("Name of the cluster that was backed up.")] = None
-    storage_type: Annotated[StorageType | None, doc("Where its backups are kept.")] = None
+    storage_type: Annotated[StorageType | None, doc("Type of backup storage. Only S3 is supported.")] = None
 
 
 class ClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The cluster that is wanted."""
+    """Desired state of the etcd cluster."""
 
     size: Annotated[Size, doc("Number of members, 1 to 7.")]
-    version: Annotated[Version, doc("Version of etcd, with or without a leading v.")] = DEFAULT_VERSION
-    paused: Annotated[bool, doc("Leave the cluster alone.")] = False
-    pod: Annotated[PodPolicy | None, doc("How the members' pods are made.")] = None
-    backup: Annotated[BackupPolicy | None, doc("Periodic backups.")] = None
-    restore: Annotated[RestorePolicy | None, doc("A cluster whose backup the new one starts from.")] = None
-    self_hosted: Annotated[Embedded | None, doc("Not served: etcd as the store of its own Kubernetes.")] = None
-    tls: Annotated[Embedded | None, doc("Encryption between members and with clients.")] = field(
-        default=None, name="TLS"
-    )
+    version: Annotated[Version, doc(f"etcd version. Defaults to {DEFAULT_VERSION}.")] = DEFAULT_VERSION
+    paused: Annotated[bool, doc("Pause reconciliation of the cluster.")] = False
+    pod: PodPolicy | None = None
+    backup: BackupPolicy | None = None
+    restore: RestorePolicy | None = None
+    self_hosted: Annotated[Embedded | None, doc("Not supported. A resource that sets it is rejected.")] = None
+    tls: Annotated[Embedded | None, doc("TLS for peer and client traffic.")] = field(default=None, name="TLS")
 
 
 def to_hub(resource: CustomResource) -> Hub:
-    """The same wish in v1's words. Raises Refused for what cannot be served."""
+    """Convert to the hub. Raises Refused if the spec uses an unsupported feature."""
     spec: ClusterSpec = resource.spec
     if spec.self_hosted is not None:
-        raise Refused(
-            "SelfHostedNotSupported",
-            "spec.selfHosted: the store of the Kubernetes that this operator runs on cannot depend on it; take it out",
-        )
+        message = "spec.selfHosted is not supported: Kubernetes must not depend on an operator that it runs. Remove it"
+        raise Refused("SelfHostedNotSupported", message)
     pod = spec.pod or PodPolicy()
     template = pod_template(
         LegacyPodPolicy(
@@ -102,9 +98,9 @@ def to_hub(resource: CustomResource) -> Hub:
         ),
         resource.metadata.name,
     )
-    snapshots, unserved = _snapshots(resource, spec.backup)
-    restore_from, without = _restore(resource, spec)
-    ignored = {unserved: unserved or None, without: without or None}
+    snapshots, ignored_backup = _snapshots(resource, spec.backup)
+    restore_from, ignored_restore = _restore(resource, spec)
+    ignored = {ignored_backup: ignored_backup or None, ignored_restore: ignored_restore or None}
     tls = _tls(spec.tls or {})
     return Hub(
         EtcdClusterSpec(
@@ -118,22 +114,22 @@ def to_hub(resource: CustomResource) -> Hub:
             snapshots=snapshots,
             restore_from=restore_from,
             tls=tls,
-            # The certificates of 2017 are good for names with the domain only.
+            # Certificates issued for this API version only cover fully qualified names.
             cluster_domain=None if tls == NO_TLS else "cluster.local",
         ),
         tuple(path for path, value in ignored.items() if value is not None),
     )
 
 
-DEFAULT_BACKUP_INTERVAL_SECONDS = 1800  # seconds; what the first operator took where nothing was said
+DEFAULT_BACKUP_INTERVAL_SECONDS = 1800  # the default of coreos/etcd-operator
 
 
 def _snapshots(resource: CustomResource, backup: BackupPolicy | None) -> tuple[list[ScheduleWithDrill], str]:
-    """Its backups as a schedule, and what of them cannot be served."""
+    """Return the backup policy as snapshot schedules, and the field that is ignored, if any."""
     if backup is None:
         return [], ""
     if backup.storage_type != "S3" or backup.s3 is None or not backup.s3.s3_bucket:
-        return [], f"spec.backup ({backup.storage_type or 'PersistentVolume'} is not served; name a bucket, with S3)"
+        return [], f"spec.backup ({backup.storage_type or 'PersistentVolume'} is not supported; use S3 with a bucket)"
     meta = resource.metadata
     prefix = _prefix(backup.s3, resource, meta.name)
     destination = Destination(bucket=backup.s3.s3_bucket, prefix=prefix, secret_name=backup.s3.aws_secret)
@@ -143,21 +139,19 @@ def _snapshots(resource: CustomResource, backup: BackupPolicy | None) -> tuple[l
         destination=destination,
         retention=Retention(count=max(0, backup.max_backups or 0) or None),
     )
-    unserved = "spec.backup.cleanupBackupsOnClusterDelete (backups are kept)"
-    return [schedule], unserved if backup.cleanup_backups_on_cluster_delete else ""
+    ignored_backup = "spec.backup.cleanupBackupsOnClusterDelete (backups are kept)"
+    return [schedule], ignored_backup if backup.cleanup_backups_on_cluster_delete else ""
 
 
 def _restore(resource: CustomResource, spec: ClusterSpec) -> tuple[RestoreFrom | None, str]:
-    """The newest backup of another cluster, where this one keeps its own; or what cannot be served."""
+    """Return the snapshot source for the restore policy, or the field that is ignored."""
     policy, backup = spec.restore, spec.backup
     if policy is None or policy.backup_cluster_name is None:
-        return None, "" if policy is None else "spec.restore (name the cluster)"
+        return None, "" if policy is None else "spec.restore (backupClusterName is not set)"
     s3 = backup.s3 if backup is not None else None
     if policy.storage_type != "S3" or s3 is None or not s3.s3_bucket:
-        return (
-            None,
-            f"spec.restore ({policy.storage_type or 'PersistentVolume'} is not served; S3 with spec.backup.s3 is)",
-        )
+        storage_type = policy.storage_type or "PersistentVolume"
+        return None, f"spec.restore ({storage_type} is not supported; use S3 and set spec.backup.s3)"
     prefix = _prefix(s3, resource, policy.backup_cluster_name)
     return RestoreFrom(destination=Destination(bucket=s3.s3_bucket, prefix=prefix, secret_name=s3.aws_secret)), ""
 
@@ -167,7 +161,7 @@ def _prefix(s3: S3Source, resource: CustomResource, cluster: str) -> str:
 
 
 def _tls(policy: Mapping[str, Any]) -> TLS:
-    """`static` as its users wrote it; until release 0.4 `serverSecret` was called `clientSecret`."""
+    """Convert `TLS.static`. Before coreos/etcd-operator 0.4, `serverSecret` was named `clientSecret`."""
     static = _mapping(policy.get("static"))
     member = _mapping(static.get("member"))
     secrets = (member.get("peerSecret"), member.get("serverSecret") or member.get("clientSecret"))
@@ -184,11 +178,11 @@ def _name(value: Any) -> str | None:
     try:
         return msgspec.convert(value, ObjectName)
     except msgspec.ValidationError:
-        raise Refused("InvalidSpec", f"spec.TLS.static: {str(value)[:80]!r} is not the name of a Secret") from None
+        raise Refused("InvalidSpec", f"spec.TLS.static: {str(value)[:80]!r} is not a valid Secret name") from None
 
 
 def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The status as this version's users read it; `status` and `message` of conditions are new to them."""
+    """Convert a v1 status to the v1beta1 format. Conditions keep their additional `status` and `message`."""
     shaped = shared_status(status)
     if snapshots := status.get("snapshots"):
         newest = snapshots[0]
@@ -201,7 +195,7 @@ def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
             "backups": len(snapshots),
             "backupSize": _megabytes(sum(s["size"] for s in snapshots)),
         }
-    # Those of the first operator, which a refusal leaves as they are, have no other time.
+    # Conditions written by coreos/etcd-operator survive a rejected spec, and only have transitionTime.
     shaped["conditions"] = [{**c, "transitionTime": c.get("lastTransitionTime") or c.get("transitionTime", "")}
                             for c in status.get("conditions", ())]  # fmt: skip
     return shaped
@@ -227,5 +221,5 @@ KIND = Kind(
     preserve_unknown=True,
     accepted_spec="status",
     live_status=("size", "members"),
-    doc="An etcd cluster, as the first coreos/etcd-operator knew it.",
+    doc="An etcd cluster in the original API of coreos/etcd-operator.",
 )

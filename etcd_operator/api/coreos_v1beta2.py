@@ -1,4 +1,4 @@
-"""`etcd.database.coreos.com/v1beta2` EtcdCluster, as coreos/etcd-operator has served it since 2018."""
+"""The `etcd.database.coreos.com/v1beta2` EtcdCluster of coreos/etcd-operator."""
 
 from __future__ import annotations
 
@@ -22,45 +22,36 @@ from common.resources.fields import (
 from common.resources.kind import AGE, Column, CustomResource, Kind
 from etcd_operator.api.coreos import NO_TLS, LegacyPodPolicy, pod_template, shared_status, static_tls
 from etcd_operator.api.hub import Hub
-from etcd_operator.api.v1 import (
-    DEFAULT_REPOSITORY,
-    EtcdClusterSpec,
-    EtcdOptions,
-    Size,
-    Storage,
-    Version,
-)  # fmt: skip
+from etcd_operator.api.v1 import DEFAULT_REPOSITORY, EtcdClusterSpec, EtcdOptions, Size, Storage, Version
 from etcd_operator.api.v1_security import TLS
 
 DEFAULT_VERSION = "3.2.13"
-"""What coreos/etcd-operator runs where no version is given."""
+"""The default of coreos/etcd-operator."""
 
 
 _NAME = "[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
-Domain = Annotated[str, matching(rf"(?:\.?{_NAME}(?:\.{_NAME})*\.?)?"), Meta(max_length=120)]
-"""coreos/etcd-operator wanted it with a dot before it, and stored an empty one where it was not given."""
+Domain = Annotated[
+    str, matching(rf"(?:\.?{_NAME}(?:\.{_NAME})*\.?)?", "a domain such as cluster.local"), Meta(max_length=120)
+]
+"""coreos/etcd-operator required a leading dot, and stored an empty string if the field was unset."""
 
 
 class PodPolicy(Struct, rename="camel", frozen=True, kw_only=True):
-    """How the members' pods are made."""
+    """Settings of the member pods."""
 
-    labels: Annotated[dict[str, Text], doc('Further labels; "app" and "etcd_*" are reserved.')] = {}
-    node_selector: Annotated[dict[str, Text], doc("Labels that a node must have.")] = {}
+    labels: Annotated[dict[str, Text], doc("Additional pod labels. app and etcd_* are reserved.")] = {}
+    node_selector: Annotated[dict[str, Text], doc("Node selector of the pods.")] = {}
     affinity: Annotated[Embedded | None, doc("Affinity of the pods.")] = None
-    anti_affinity: Annotated[bool, doc("Deprecated, use affinity: no two members on one node.")] = False
-    resources: Annotated[Resources, doc("Resources of etcd's container.")] = Resources()
+    anti_affinity: Annotated[bool, doc("Schedule at most one member per node. Deprecated: use affinity.")] = False
+    resources: Annotated[Resources, doc("Compute resources of the etcd container.")] = Resources()
     tolerations: Annotated[EmbeddedList, doc("Tolerations of the pods.")] = []
-    etcd_env: Annotated[EmbeddedList, doc("Environment variables of etcd.")] = []
-    persistent_volume_claim_spec: Annotated[
-        Embedded | None, doc("Keep the data in a claim made from this; in an emptyDir if not set.")
-    ] = None
+    etcd_env: Annotated[EmbeddedList, doc("Environment variables of the etcd container.")] = []
+    persistent_volume_claim_spec: Annotated[Embedded | None, doc("PVC spec. If unset, an emptyDir is used.")] = None
     annotations: Annotated[dict[str, Text], doc("Annotations of the pods.")] = {}
-    busybox_image: Annotated[Image | None, doc("Image of an init container that is no longer needed.")] = None
+    busybox_image: Annotated[Image | None, doc("Ignored.")] = None
     security_context: Annotated[Embedded | None, doc("Security context of the pods.")] = None
-    dns_timeout: Annotated[int | None, doc("Time that an init container waited for DNS; it is no longer needed.")] = (
-        field(default=None, name="DNSTimeoutInSecond")
-    )
-    cluster_domain: Annotated[Domain | None, doc("Suffix of DNS names, such as cluster.local.")] = field(
+    dns_timeout: Annotated[int | None, doc("Ignored.")] = field(default=None, name="DNSTimeoutInSecond")
+    cluster_domain: Annotated[Domain | None, doc("Cluster DNS domain, such as cluster.local.")] = field(
         default=None, name="ClusterDomain"
     )
 
@@ -71,40 +62,38 @@ class PodPolicy(Struct, rename="camel", frozen=True, kw_only=True):
 class MemberSecrets(Struct, rename="camel", frozen=True):
     """Secrets with the members' certificates."""
 
-    peer_secret: Annotated[ObjectName | None, doc("Holds peer.crt, peer.key and peer-ca.crt.")] = None
-    server_secret: Annotated[ObjectName | None, doc("Holds server.crt, server.key and server-ca.crt.")] = None
+    peer_secret: Annotated[ObjectName | None, doc("Secret with peer.crt, peer.key and peer-ca.crt.")] = None
+    server_secret: Annotated[ObjectName | None, doc("Secret with server.crt, server.key and server-ca.crt.")] = None
 
 
 class StaticTLS(Struct, rename="camel", frozen=True):
-    """Certificates that the user makes."""
+    """User-provided certificates."""
 
-    member: Annotated[MemberSecrets | None, doc("The members' certificates.")] = None
+    member: MemberSecrets | None = None
     operator_secret: Annotated[
-        ObjectName | None, doc("Holds etcd-client.crt, etcd-client.key and etcd-client-ca.crt.")
+        ObjectName | None, doc("Secret with etcd-client.crt, etcd-client.key and etcd-client-ca.crt for the operator.")
     ] = None
 
 
 class TLSPolicy(Struct, frozen=True):
-    """Encryption between members and with clients."""
+    """TLS for peer and client traffic."""
 
-    static: Annotated[StaticTLS | None, doc("Certificates that the user makes.")] = None
+    static: StaticTLS | None = None
 
 
 class EtcdClusterSpecV1Beta2(Struct, rename="camel", frozen=True, kw_only=True):
-    """The cluster that is wanted."""
+    """Desired state of the etcd cluster."""
 
     size: Annotated[Size, doc("Number of members, 1 to 7.")]
-    repository: Annotated[Image, doc("Where the image is pulled from; its tag is v<version>.")] = DEFAULT_REPOSITORY
-    version: Annotated[Version, doc("Version of etcd, with or without a leading v.")] = DEFAULT_VERSION
-    paused: Annotated[bool, doc("Leave the cluster alone.")] = False
-    pod: Annotated[PodPolicy | None, doc("How the members' pods are made.")] = None
-    tls: Annotated[TLSPolicy | None, doc("Encryption between members and with clients.")] = field(
-        default=None, name="TLS"
-    )
+    repository: Annotated[Image, doc("Image repository. The tag is v<version>.")] = DEFAULT_REPOSITORY
+    version: Annotated[Version, doc(f"etcd version. Defaults to {DEFAULT_VERSION}.")] = DEFAULT_VERSION
+    paused: Annotated[bool, doc("Pause reconciliation of the cluster.")] = False
+    pod: PodPolicy | None = None
+    tls: TLSPolicy | None = field(default=None, name="TLS")
 
 
 def to_hub(resource: CustomResource) -> Hub:
-    """The same wish in v1's words. Raises Refused for what cannot be served."""
+    """Convert to the hub. Raises Refused if the spec uses an unsupported feature."""
     spec: EtcdClusterSpecV1Beta2 = resource.spec
     pod = spec.pod or PodPolicy()
     template = pod_template(
@@ -149,11 +138,11 @@ _PROGRESS_CONDITION_TYPES = {
     "Resizing": "Scaling", "Replacing": "Recovering", "Joining": "Recovering", "Rolling": "Upgrading",
     "Upgrading": "Upgrading", "Downgrading": "Upgrading",
 }  # fmt: skip
-"""The condition types by which this version's users know what is under way."""
+"""The v1beta2 condition type for each reason of the Progressing condition."""
 
 
 def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The status as this version's users read it."""
+    """Convert a v1 status to the v1beta2 format."""
     shaped = shared_status(status)
     conditions = [*status.get("conditions", ())]
     progressing = next((c for c in conditions if c["type"] == "Progressing" and c["status"] == "True"), None)
@@ -182,5 +171,5 @@ KIND = Kind(
     preserve_unknown=True,
     accepted_spec="status",
     live_status=("size", "members"),
-    doc="An etcd cluster, as coreos/etcd-operator knew it.",
+    doc="An etcd cluster in the v1beta2 API of coreos/etcd-operator.",
 )

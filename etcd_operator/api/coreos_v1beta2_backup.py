@@ -1,4 +1,4 @@
-"""`etcd.database.coreos.com/v1beta2` EtcdBackup, as coreos/etcd-operator's backup operator served it."""
+"""The `etcd.database.coreos.com/v1beta2` EtcdBackup of coreos/etcd-operator."""
 
 from __future__ import annotations
 
@@ -13,46 +13,42 @@ from common.resources.kind import AGE, Column, Kind, OneShot
 
 
 class S3Source(Struct, rename="camel", frozen=True, kw_only=True):
-    """Where backups in S3 are kept."""
+    """S3 location of the backup."""
 
-    path: Annotated[Text, doc("<bucket>/<key>.")] = ""
-    aws_secret: Annotated[ObjectName | None, doc("Secret with the files `credentials` and `config`.")] = None
-    endpoint: Annotated[Text, doc("URL of the S3 server; that of AWS if not set.")] = ""
-    force_path_style: Annotated[bool, doc("Name the bucket in the path instead of the host.")] = False
+    path: Annotated[Text, doc("Path of the backup, as <bucket>/<key>.")] = ""
+    aws_secret: Annotated[ObjectName | None, doc("Name of a Secret with the AWS files credentials and config.")] = None
+    endpoint: Annotated[Text, doc("S3 URL, such as https://s3.example.com. Defaults to AWS.")] = ""
+    force_path_style: Annotated[bool, doc("Use path-style URLs instead of virtual-hosted ones.")] = False
 
 
 class BackupPolicy(Struct, frozen=True, kw_only=True):
-    """How long one may take, and whether more follow."""
+    """Timeout, interval and retention of the backup."""
 
-    timeout: Annotated[Annotated[int, Meta(ge=0)], doc("Seconds that a backup may take.")] = field(
-        default=0, name="timeoutInSecond"
-    )
-    interval: Annotated[Annotated[int, Meta(ge=0)], doc("Seconds between backups; 0 for a single one.")] = field(
+    timeout: Annotated[int, Meta(ge=0), doc("Timeout in seconds.")] = field(default=0, name="timeoutInSecond")
+    interval: Annotated[int, Meta(ge=0), doc("Seconds between backups. 0 takes a single backup.")] = field(
         default=0, name="backupIntervalInSecond"
     )
-    max_backups: Annotated[Annotated[int, Meta(ge=0)], doc("Number of backups that are kept; 0 keeps all.")] = field(
-        default=0, name="maxBackups"
-    )
+    max_backups: Annotated[int, Meta(ge=0), doc("Backups to keep. 0 keeps all.")] = field(default=0, name="maxBackups")
 
 
 class BackupSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The backup that is wanted."""
+    """The backup to take."""
 
-    etcd_endpoints: Annotated[list[Text], doc("URLs of the cluster's members, or of its Service.")] = []
-    cluster_name: Annotated[ObjectName | None, doc("The cluster's name, in place of etcdEndpoints.")] = None
-    storage_type: Annotated[str, doc("S3; ABS, GCS and OSS are not served.")]
-    s3: Annotated[S3Source | None, doc("Where backups in S3 are kept.")] = field(default=None, name="s3")
-    abs: Annotated[Embedded | None, doc("Not served.")] = None
-    gcs: Annotated[Embedded | None, doc("Not served.")] = None
-    oss: Annotated[Embedded | None, doc("Not served.")] = None
-    backup_policy: Annotated[BackupPolicy | None, doc("How long one may take, and whether more follow.")] = None
+    etcd_endpoints: Annotated[list[Text], doc("Client URLs of the members or of the cluster's Service.")] = []
+    cluster_name: Annotated[ObjectName | None, doc("Name of the cluster, as an alternative to etcdEndpoints.")] = None
+    storage_type: Annotated[str, doc("Type of backup storage. Only S3 is supported.")]
+    s3: S3Source | None = field(default=None, name="s3")
+    abs: Annotated[Embedded | None, doc("Not supported.")] = None
+    gcs: Annotated[Embedded | None, doc("Not supported.")] = None
+    oss: Annotated[Embedded | None, doc("Not supported.")] = None
+    backup_policy: BackupPolicy | None = None
     client_tls_secret: Annotated[
         ObjectName | None, doc("Secret with etcd-client.crt, etcd-client.key and etcd-client-ca.crt.")
     ] = field(default=None, name="clientTLSSecret")
 
 
 def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The status as this version's users read it: `Reason` with a capital letter is theirs."""
+    """Convert a status to the v1beta2 format, which capitalizes `Reason`."""
     shaped = {k: v for k, v in status.items() if k not in _LEGACY_FIELD_NAMES}
     for ours, theirs in _LEGACY_FIELD_NAMES.items():
         if status.get(ours) not in (None, "", 0):
@@ -65,13 +61,13 @@ def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def rejection_condition(status: Mapping[str, Any]) -> Mapping[str, Any] | None:
-    """The condition that says why nothing was begun; None for one that was accepted."""
+    """Return the Accepted condition if it is False."""
     conditions = status.get("conditions") or ()
     return next((c for c in conditions if c["type"] == "Accepted" and c["status"] == "False"), None)
 
 
 def _phase(status: Mapping[str, Any]) -> str:
-    """A periodic backup never ends, and a refused one has not begun."""
+    """Return the final phase. Periodic and rejected backups have none."""
     if status.get(PERIODIC) or rejection_condition(status) is not None:
         return ""
     return "Succeeded" if status.get("succeeded") else "Failed" if status.get("Reason") else ""
@@ -100,5 +96,5 @@ KIND = Kind(
     preserve_unknown=True,
     family="backup",
     one_shot=OneShot(phase=_phase),
-    doc="A backup of an etcd cluster, or a series of them, as coreos/etcd-operator knew it.",
+    doc="A single or periodic etcd backup in the v1beta2 API of coreos/etcd-operator.",
 )

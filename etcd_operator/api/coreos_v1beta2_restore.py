@@ -1,7 +1,4 @@
-"""`etcd.database.coreos.com/v1beta2` EtcdRestore, as coreos/etcd-operator's restore operator served it.
-
-It puts a backup back into the EtcdCluster of its own name: `spec.etcdCluster.name` has to be the same.
-"""
+"""The `etcd.database.coreos.com/v1beta2` EtcdRestore of coreos/etcd-operator."""
 
 from __future__ import annotations
 
@@ -16,20 +13,20 @@ from etcd_operator.api.coreos_v1beta2_backup import S3Source
 
 
 class ClusterReference(Struct, frozen=True, kw_only=True):
-    """The cluster that is put back."""
+    """The cluster to restore. Its data is replaced."""
 
-    name: Annotated[ObjectName | None, doc("Its name; the same as the EtcdRestore's.")] = None
+    name: Annotated[ObjectName | None, doc("Name of the EtcdCluster. Must equal the name of the EtcdRestore.")] = None
 
 
 class RestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The backup, and the cluster."""
+    """The backup to restore and the target cluster."""
 
-    backup_storage_type: Annotated[str, doc("S3; ABS, GCS and OSS are not served.")] = "S3"
-    s3: Annotated[S3Source | None, doc("Where the backup is.")] = field(default=None, name="s3")
-    abs: Annotated[Embedded | None, doc("Not served.")] = None
-    gcs: Annotated[Embedded | None, doc("Not served.")] = None
-    oss: Annotated[Embedded | None, doc("Not served.")] = None
-    etcd_cluster: Annotated[ClusterReference | None, doc("The cluster that is put back.")] = None
+    backup_storage_type: Annotated[str, doc("Type of backup storage. Only S3, the default, is supported.")] = "S3"
+    s3: S3Source | None = field(default=None, name="s3")
+    abs: Annotated[Embedded | None, doc("Not supported.")] = None
+    gcs: Annotated[Embedded | None, doc("Not supported.")] = None
+    oss: Annotated[Embedded | None, doc("Not supported.")] = None
+    etcd_cluster: ClusterReference | None = None
 
 
 KIND = Kind(
@@ -46,5 +43,5 @@ KIND = Kind(
     preserve_unknown=True,
     family="restore",
     one_shot=OneShot(overwrites=lambda resource: resource.metadata.name, reuses_name=True),
-    doc="A backup of an etcd cluster that is put back, as coreos/etcd-operator knew it.",
+    doc="A restore of an etcd backup in the v1beta2 API of coreos/etcd-operator.",
 )

@@ -1,4 +1,4 @@
-"""What every version is converted to: the wish in v1's words, and what those words leave out."""
+"""The hub that every cluster kind converts to."""
 
 from __future__ import annotations
 
@@ -10,21 +10,21 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 
 
 class Hub(Struct, frozen=True):
-    """A resource of any version."""
+    """A cluster of any API version, expressed as a v1 spec."""
 
     spec: EtcdClusterSpec
     not_acted_on: tuple[str, ...] = ()
-    """Fields that were set and that nothing is done about, as paths."""
+    """Paths of the fields that are set but ignored."""
 
 
 def hub_of(resource: CustomResource) -> Hub:
-    """The wish of a resource. Raises Refused for what cannot be served."""
+    """Convert a resource to the hub. Raises Refused if it uses an unsupported feature."""
     desired = resource.hub
     return desired if isinstance(desired, Hub) else Hub(resource.spec)
 
 
 def spec_of(resource: CustomResource) -> EtcdClusterSpec | None:
-    """The same for those who only look on; None where a person has to mend the resource first."""
+    """Return the v1 spec of a resource, or None if the resource is invalid."""
     try:
         return None if resource.spec is None else hub_of(resource).spec
     except Refused:

@@ -3,7 +3,5 @@
 from __future__ import annotations
 
 CLIENT_PORT = 2379
-
 PEER_PORT = 2380
-
 METRICS_PORT = 2381

@@ -1,4 +1,4 @@
-"""`data.triad.dev/v1` EtcdRestore: a snapshot put back, once, when the resource is made."""
+"""The `data.triad.dev/v1` EtcdRestore."""
 
 from __future__ import annotations
 
@@ -7,41 +7,39 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Label, doc
+from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
 from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
 class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot, and where it goes. It is put back once; a later change of the spec does nothing."""
+    """The snapshot to restore and the target cluster. The restore runs once; later edits have no effect."""
 
-    cluster_name: Annotated[
-        Label, doc("Name of the etcd cluster, in the same namespace. One that is there loses what it holds now.")
-    ]
+    cluster_name: Annotated[Label, doc("Name of the target cluster in the same namespace. Its data is replaced.")]
     source: Annotated[
-        RestoreFrom, doc("Which snapshot: the newest of the cluster's first schedule if nothing is said.")
+        RestoreFrom, doc("Snapshot to restore. Defaults to the newest one of the cluster's first schedule.")
     ] = RestoreFrom()
-    template: Annotated[
-        EtcdClusterSpec | None, doc("The cluster to make where there is none of that name; else it is ignored.")
-    ] = None
+    template: Annotated[EtcdClusterSpec | None, doc("Spec of the cluster to create if it does not exist.")] = None
 
 
 class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """How far it is."""
+    """Observed state of the restore."""
 
-    phase: Annotated[str, doc("In one word: Pending, Verifying, Stopping, Restoring, Succeeded, Failed.")] = ""
-    message: Annotated[str, doc("What it waits for, why it failed, or what was lost.")] = ""
-    key: Annotated[str, doc("The snapshot that was chosen.")] = ""
-    revision: Annotated[int, doc("Its revision.")] = 0
-    revision_before: Annotated[int, doc("Revision of the cluster when it was stopped; 0 if it did not answer.")] = 0
-    revision_after: Annotated[int, doc("Revision that the cluster went on from.")] = 0
+    phase: Annotated[str, doc("Current phase: Pending, Verifying, Stopping, Restoring, Succeeded or Failed.")] = ""
+    message: Annotated[str, doc("What the restore is waiting for, why it failed, or how many revisions were lost.")] = (
+        ""
+    )
+    key: Annotated[str, doc("Object key of the selected snapshot.")] = ""
+    revision: Annotated[int, doc("etcd revision of the selected snapshot.")] = 0
+    revision_before: Annotated[int, doc("Revision of the cluster when it was stopped, or 0 if it was unreachable.")] = 0
+    revision_after: Annotated[int, doc("Revision at which the cluster resumed.")] = 0
     safety_snapshot_key: Annotated[
-        str, doc("Key of the snapshot taken right before the restore. Restore it to undo this restore.")
+        str, doc("Key of the snapshot taken beforehand. Restore it to undo this restore.")
     ] = ""
-    start_time: str = ""
-    completion_time: str = ""
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -61,5 +59,5 @@ KIND = Kind(
     family="restore",
     revision=2,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
-    doc="A snapshot of an etcd cluster that is put back.",
+    doc="A one-time restore of an etcd cluster from a snapshot.",
 )

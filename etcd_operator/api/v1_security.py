@@ -1,4 +1,4 @@
-"""v1: certificates, users and roles."""
+"""The TLS and authentication settings of a v1 EtcdCluster."""
 
 from __future__ import annotations
 
@@ -10,75 +10,75 @@ from common.resources.fields import GoDuration, Label, ObjectName, PasswordSourc
 
 
 class IssuerReference(Struct, rename="camel", frozen=True, kw_only=True):
-    """An issuer of cert-manager."""
+    """Reference to a cert-manager issuer."""
 
-    name: ObjectName
-    kind: Literal["Issuer", "ClusterIssuer"] = "Issuer"
-    group: Annotated[ObjectName, doc("Group of the issuer.")] = "cert-manager.io"
+    name: Annotated[ObjectName, doc("Name of the issuer.")]
+    kind: Annotated[Literal["Issuer", "ClusterIssuer"], doc("Kind of the issuer. Defaults to Issuer.")] = "Issuer"
+    group: Annotated[ObjectName, doc("API group of the issuer. Defaults to cert-manager.io.")] = "cert-manager.io"
 
 
 class TLS(Struct, rename="camel", frozen=True, kw_only=True):
-    """Encryption between members and with clients. A cluster keeps what it was made with."""
+    """TLS for peer and client traffic. It cannot be turned on or off after the cluster is created."""
 
     mode: Annotated[
         Literal["Own", "Secrets", "CertManager", "Off"] | None,
         doc(
-            "Own: certificates from an authority that the operator makes for the cluster and renews. Secrets: the user "
-            "makes them. CertManager: the issuer named by issuerRef makes them. Off: none. If not set, a new cluster "
-            "is made with Own, and one that is there stays as it is."
+            "Source of the certificates. Own: the operator creates a CA, and issues and renews them. Secrets: you "
+            "provide them. CertManager: issuerRef issues them. Off: no TLS. If unset, a new cluster uses Own and an "
+            "existing cluster keeps its mode."
         ),
     ] = None
-    client_authentication: Annotated[bool, doc("Clients must show a certificate of the cluster's authority.")] = True
+    client_authentication: Annotated[bool, doc("Require client certificates. Defaults to true.")] = True
     peer_secret: Annotated[
         ObjectName | None,
-        doc("For mode Secrets: tls.crt, tls.key and ca.crt, or peer.crt, peer.key and peer-ca.crt, of the members."),
+        doc("Peer Secret (mode Secrets): tls.crt, tls.key and ca.crt, or peer.crt, peer.key and peer-ca.crt."),
     ] = None
     server_secret: Annotated[
         ObjectName | None,
-        doc("For mode Secrets: tls.crt, tls.key and ca.crt, or server.crt, server.key and server-ca.crt, for clients."),
+        doc("Server Secret (mode Secrets): tls.crt, tls.key and ca.crt, or server.crt, server.key and server-ca.crt."),
     ] = None
     client_secret: Annotated[
         ObjectName | None,
         doc(
-            "For mode Secrets: tls.crt, tls.key and ca.crt, or etcd-client.crt, etcd-client.key and "
-            "etcd-client-ca.crt, with which the operator connects."
+            "Secret with the operator's client certificate for mode Secrets: tls.crt, tls.key and ca.crt, or "
+            "etcd-client.crt, etcd-client.key and etcd-client-ca.crt."
         ),
     ] = None
-    issuer_ref: Annotated[IssuerReference | None, doc("For mode CertManager: who makes the certificates.")] = None
-    validity: Annotated[GoDuration, doc("How long a certificate is good, for the modes Own and CertManager.")] = "2160h"
-    names: Annotated[list[Text], doc("Further names and addresses that clients connect by."), Meta(max_length=32)] = []
+    issuer_ref: Annotated[IssuerReference | None, doc("The cert-manager issuer for mode CertManager.")] = None
+    validity: Annotated[GoDuration, doc("Lifetime of issued certificates. Defaults to 2160h.")] = "2160h"
+    names: Annotated[list[Text], doc("Extra DNS names and IPs for the server certificate."), Meta(max_length=32)] = []
 
 
 class Permission(Struct, rename="camel", frozen=True, kw_only=True):
-    """What a role may do with a range of keys."""
+    """Access to a key or a range of keys."""
 
-    access: Annotated[Literal["Read", "Write", "ReadWrite"], doc("What is allowed.")] = "ReadWrite"
-    key: Annotated[Text, doc("The key, or the first of the range.")]
-    range_end: Annotated[Text | None, doc("End of the range, itself left out.")] = None
-    prefix: Annotated[bool, doc("All keys that begin with the key.")] = False
+    access: Annotated[Literal["Read", "Write", "ReadWrite"], doc("Access type. Defaults to ReadWrite.")] = "ReadWrite"
+    key: Annotated[Text, doc("The key, the prefix, or the start of the range.")]
+    range_end: Annotated[Text | None, doc("Exclusive end of the range. Cannot be combined with prefix.")] = None
+    prefix: Annotated[bool, doc("Match all keys that start with key.")] = False
 
 
 class EtcdRole(Struct, rename="camel", frozen=True, kw_only=True):
-    """A role and what it may do."""
+    """An etcd role."""
 
-    name: Annotated[str, Meta(min_length=1, max_length=63)]
-    permissions: Annotated[list[Permission], Meta(max_length=64)] = []
+    name: Annotated[str, doc("Name of the role."), Meta(min_length=1, max_length=63)]
+    permissions: Annotated[list[Permission], doc("Permissions that the role grants."), Meta(max_length=64)] = []
 
 
 class EtcdUser(Struct, rename="camel", frozen=True, kw_only=True):
-    """A user. Without a password it can come by certificate only, with the name as its common name."""
+    """An etcd user. Without a password, it can only log in with a certificate that has its name as common name."""
 
-    name: Annotated[str, Meta(min_length=1, max_length=63)]
-    password_secret: Annotated[PasswordSource | None, doc("Where the password stands.")] = None
-    roles: Annotated[list[Label], Meta(max_length=32)] = []
+    name: Annotated[str, doc("Name of the user."), Meta(min_length=1, max_length=63)]
+    password_secret: PasswordSource | None = None
+    roles: Annotated[list[Label], doc("Names of the roles granted to the user."), Meta(max_length=32)] = []
 
 
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
-    """Who may do what. The operator itself connects as root, by its certificate."""
+    """etcd authentication. The operator connects as root with its client certificate."""
 
-    enabled: Annotated[bool, doc("Check who is asking. The user root always exists then.")] = True
+    enabled: Annotated[bool, doc("Enable authentication, which also creates the root user. Defaults to true.")] = True
     root_password_secret: Annotated[
-        PasswordSource | None, doc("Password of root; made by the operator in the Secret <name>-root if not set.")
+        PasswordSource | None, doc("Secret key with root's password. If unset, one is generated in Secret <name>-root.")
     ] = None
-    users: Annotated[list[EtcdUser], keyed("name"), Meta(max_length=128)] = []
-    roles: Annotated[list[EtcdRole], keyed("name"), Meta(max_length=128)] = []
+    users: Annotated[list[EtcdUser], doc("Users that the operator manages."), keyed("name"), Meta(max_length=128)] = []
+    roles: Annotated[list[EtcdRole], doc("Roles that the operator manages."), keyed("name"), Meta(max_length=128)] = []

@@ -1,4 +1,4 @@
-"""`data.triad.dev/v1` EtcdSnapshot: one snapshot, taken when the resource is made."""
+"""The `data.triad.dev/v1` EtcdSnapshot."""
 
 from __future__ import annotations
 
@@ -7,35 +7,35 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Label, doc
+from common.resources.fields import CompletionTime, Conditions, Label, ObservedGeneration, StartTime, StatusMessage, doc
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.api import Destination
+from common.snapshot.api import Destination, SnapshotPhase, StatusBucket
 
 
 class EtcdSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot that is wanted. It is taken once; a later change of the spec takes no other."""
+    """The snapshot to take. It is taken once; later edits have no effect."""
 
-    cluster_name: Annotated[Label, doc("Name of the etcd cluster, in the same namespace.")]
+    cluster_name: Annotated[Label, doc("Name of the etcd cluster in the same namespace.")]
     destination: Annotated[
-        Destination | None, doc("Where it goes; to where the cluster's first schedule puts its own if not set.")
+        Destination | None, doc("S3 location. Defaults to that of the cluster's first schedule.")
     ] = None
 
 
 class EtcdSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """What became of it."""
+    """Observed state of the snapshot."""
 
-    phase: Annotated[str, doc("In one word: Pending, Running, Succeeded, Failed.")] = ""
-    message: Annotated[str, doc("Why it is pending or has failed.")] = ""
-    bucket: str = ""
-    key: Annotated[str, doc("The object's key in its bucket. The object stays when this resource is deleted.")] = ""
-    revision: int = 0
-    size: Annotated[int, doc("Bytes.")] = 0
-    version: Annotated[str, doc("Version of etcd that it was taken from.")] = ""
-    hash: Annotated[str, doc("SHA-256 of the object.")] = ""
-    start_time: str = ""
-    completion_time: str = ""
+    phase: SnapshotPhase = ""
+    message: StatusMessage = ""
+    bucket: StatusBucket = ""
+    key: Annotated[str, doc("Object key of the snapshot. Deleting this resource does not delete the object.")] = ""
+    revision: Annotated[int, doc("etcd revision of the snapshot.")] = 0
+    size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
+    version: Annotated[str, doc("etcd version that the snapshot was taken from.")] = ""
+    hash: Annotated[str, doc("SHA-256 checksum of the object.")] = ""
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -48,11 +48,11 @@ KIND = Kind(
         Column("Cluster", ".spec.clusterName"),
         Column("Phase", ".status.phase"),
         Column("Revision", ".status.revision", "integer"),
-        Column("Size", ".status.size", "integer", "Bytes"),
+        Column("Size", ".status.size", "integer", "Size in bytes."),
         Column("Key", ".status.key", priority=1),
         AGE,
     ),
     family="snapshot",
     one_shot=OneShot(),
-    doc="A snapshot of an etcd cluster, taken by hand.",
+    doc="An on-demand snapshot of an etcd cluster.",
 )

@@ -1,1 +1,1 @@
-"""The resource types of monitoring.coreos.com."""
+"""The resource kinds of monitoring.coreos.com, and the snapshot and restore kinds of data.triad.dev."""

@@ -1,4 +1,4 @@
-"""PrometheusAgent: servers that scrape and send on, and keep nothing to be asked for."""
+"""The PrometheusAgent kind: Prometheus in agent mode, which scrapes and remote-writes but cannot be queried."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ PROMETHEUS_AGENT = Resource("monitoring.coreos.com", "v1alpha1", "PrometheusAgen
 
 
 class PrometheusAgentSpec(CommonSpec, frozen=True):
-    """What is wanted of an agent."""
+    """Desired state of the Prometheus agents."""
 
-    mode: Annotated[str | None, doc("StatefulSet, as unless said; DaemonSet is not supported.")] = None
+    mode: Annotated[str | None, doc("Workload type. Only StatefulSet, the default, is supported.")] = None
 
 
 def as_server(spec: PrometheusAgentSpec) -> PrometheusSpec:
-    """The same wish as of a server that has no rules and no alerts, and keeps nothing."""
+    """Convert an agent spec to a Prometheus spec, leaving the server-only fields at their defaults."""
     return PrometheusSpec(**{field.name: getattr(spec, field.name) for field in fields(CommonSpec)})
 
 

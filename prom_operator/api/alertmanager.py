@@ -1,4 +1,4 @@
-"""Alertmanager: a cluster of equal servers that tell people about alerts."""
+"""The `monitoring.coreos.com/v1` Alertmanager."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Duration, Embedded, doc
+from common.resources.fields import Conditions, Duration, Embedded, ObservedGeneration, doc
 from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.notifiers import HttpConfig, SecretUrl
 from prom_operator.api.pods import PodSettings
@@ -30,43 +30,46 @@ Count = Annotated[int, Meta(ge=0, le=2**31 - 1)]
 
 
 class AlertmanagerWeb(SpecStruct, frozen=True):
-    """The web server."""
+    """Settings of the web server."""
 
     tls_config: ServerTls | None = None
     http_config: HttpServer | None = None
-    get_concurrency: Annotated[Count | None, doc("Requests that are answered at once.")] = None
-    timeout: Annotated[Count | None, doc("Seconds for one request.")] = None
+    get_concurrency: Annotated[Count | None, doc("Maximum number of concurrent GET requests.")] = None
+    timeout: Annotated[Count | None, doc("Request timeout in seconds.")] = None
 
 
 class Silences(SpecStruct, frozen=True):
-    """Limits (Alertmanager 0.28)."""
+    """Limits on silences (Alertmanager 0.28+)."""
 
     max_silences: Count | None = None
-    max_per_silence_bytes: Annotated[str | None, doc("Such as 1MB.")] = None
+    max_per_silence_bytes: Annotated[str | None, doc("Maximum size of a silence, such as 1MB.")] = None
 
 
 class ClusterTls(SpecStruct, frozen=True):
-    """TLS between the members (Alertmanager 0.24)."""
+    """Mutual TLS for gossip between the replicas (Alertmanager 0.24+)."""
 
     server: ServerTls
     client: SafeTlsConfig
 
 
 class MatcherStrategy(SpecStruct, frozen=True):
-    """Whether routes and inhibition rules of AlertmanagerConfigs see other namespaces' alerts."""
+    """Whether the routes and inhibition rules of an AlertmanagerConfig only match alerts from its namespace."""
 
     type: Literal["", "OnNamespace", "OnNamespaceExceptForAlertmanagerNamespace", "None"] = "OnNamespace"
 
 
 class HostPort(SpecStruct, frozen=True):
-    """An address."""
+    """A host and port."""
 
     host: str
     port: str
 
 
 class GlobalSmtp(SpecStruct, frozen=True):
-    """Mail, where a receiver says nothing else. Attributes are Alertmanager's settings without `smtp_`."""
+    """Default SMTP settings for receivers.
+
+    The attribute names are Alertmanager's setting names without `smtp_`.
+    """
 
     from_: str = field(default="", name="from")
     smarthost: HostPort | None = field(default=None, name="smartHost")
@@ -80,33 +83,36 @@ class GlobalSmtp(SpecStruct, frozen=True):
 
 
 class GlobalApi(SpecStruct, frozen=True):
-    """The address of a service."""
+    """Default API URL for receivers of this type."""
 
     api_url: str = field(default="", name="apiURL")
 
 
 class GlobalVictorOps(GlobalApi, frozen=True):
-    """VictorOps, where a receiver says nothing else."""
+    """Default VictorOps settings for receivers."""
 
     api_key: SecretKey | None = None
 
 
 class GlobalRocketChat(GlobalApi, frozen=True):
-    """Rocket.Chat, where a receiver says nothing else."""
+    """Default Rocket.Chat settings for receivers."""
 
     token: SecretKey | None = None
     token_id: SecretKey | None = field(default=None, name="tokenID")
 
 
 class GlobalWeChat(GlobalApi, frozen=True):
-    """WeChat, where a receiver says nothing else."""
+    """Default WeChat settings for receivers."""
 
     api_secret: SecretKey | None = None
     api_corp_id: str = field(default="", name="apiCorpID")
 
 
 class Global(SpecStruct, frozen=True):
-    """Settings for receivers that say nothing else. Attributes are Alertmanager's names, or what those begin with."""
+    """Defaults for all receivers.
+
+    The attribute names are Alertmanager's setting names, or their prefixes.
+    """
 
     resolve_timeout: Duration = ""
     http_config: HttpConfig | None = None
@@ -124,32 +130,32 @@ class Global(SpecStruct, frozen=True):
 
 
 class GlobalConfiguration(SpecStruct, frozen=True):
-    """An AlertmanagerConfig that takes the place of the configuration Secret."""
+    """An AlertmanagerConfig to use as the base configuration instead of configSecret."""
 
-    name: Annotated[str, doc("The AlertmanagerConfig, in the Alertmanager's namespace.")] = ""
+    name: Annotated[str, doc("Name of an AlertmanagerConfig in the same namespace.")] = ""
     global_: Global | None = field(default=None, name="global")
-    templates: Annotated[tuple[SecretOrConfigMap, ...], doc("Files with templates for notifications.")] = ()
+    templates: Annotated[tuple[SecretOrConfigMap, ...], doc("Notification template files.")] = ()
 
 
 class AlertmanagerSpec(PodSettings, frozen=True):
-    """What is wanted of an Alertmanager."""
+    """Desired state of the Alertmanager cluster."""
 
-    paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
+    paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
     version: Annotated[str, doc("Alertmanager version, such as v0.28.1.")] = ""
-    image: Annotated[str | None, doc("Image; version still says what it is able to do.")] = None
-    replicas: Annotated[int, doc("Members; they share silences and who was told.", defaulted=True), Meta(ge=0)] = 1
+    image: Annotated[str | None, doc("Container image. Set version to match it.")] = None
+    replicas: Annotated[int, doc("Number of replicas.", defaulted=True), Meta(ge=0)] = 1
     config_secret: Annotated[
-        str, doc("Secret with alertmanager.yaml, and templates beside it; alertmanager-<name> unless said.")
+        str, doc("Secret with alertmanager.yaml and templates. Defaults to alertmanager-<name>.")
     ] = ""
     alertmanager_config_selector: Annotated[
-        LabelSelector | None, doc("AlertmanagerConfigs that are merged in; absent takes none, empty all.")
+        LabelSelector | None, doc("AlertmanagerConfigs to merge. Unset matches none, and empty matches all.")
     ] = None
     alertmanager_config_namespace_selector: Annotated[
-        LabelSelector | None, doc("Namespaces by label; absent means the Alertmanager's own.")
+        LabelSelector | None, doc("Namespaces to search for AlertmanagerConfigs. Defaults to this namespace.")
     ] = None
     alertmanager_config_matcher_strategy: MatcherStrategy = MatcherStrategy()
     alertmanager_configuration: GlobalConfiguration | None = None
-    retention: Annotated[str, doc("How long silences and who was told are kept; 120h unless said.")] = ""
+    retention: Annotated[str, doc("How long to keep silences and the notification log. Defaults to 120h.")] = ""
     storage: Storage | None = None
     persistent_volume_claim_retention_policy: Embedded | None = None
     external_url: str = ""
@@ -162,14 +168,14 @@ class AlertmanagerSpec(PodSettings, frozen=True):
     log_format: Literal["", "logfmt", "json"] = ""
     enable_features: tuple[str, ...] = ()
     additional_args: tuple[Argument, ...] = ()
-    additional_peers: Annotated[tuple[str, ...], doc("Members elsewhere, as host:port.")] = ()
+    additional_peers: Annotated[tuple[str, ...], doc("External cluster peers, as host:port.")] = ()
     cluster_advertise_address: str = ""
     cluster_gossip_interval: str = ""
     cluster_pushpull_interval: str = ""
     cluster_peer_timeout: str = ""
-    cluster_label: Annotated[str | None, doc("Keeps others out of the cluster; <namespace>/<name> unless said.")] = None
+    cluster_label: Annotated[str | None, doc("Label that peers must share. Defaults to <namespace>/<name>.")] = None
     cluster_tls: ClusterTls | None = field(default=None, name="clusterTLS")
-    force_enable_cluster_mode: Annotated[bool, doc("Gossip with one replica too.")] = False
+    force_enable_cluster_mode: Annotated[bool, doc("Enable clustering even with a single replica.")] = False
     automount_service_account_token: bool | None = None
     secrets: Annotated[tuple[str, ...], doc("Secrets mounted under /etc/alertmanager/secrets/.")] = ()
     config_maps: Annotated[tuple[str, ...], doc("ConfigMaps mounted under /etc/alertmanager/configmaps/.")] = ()
@@ -182,15 +188,15 @@ class AlertmanagerSpec(PodSettings, frozen=True):
 
 
 class AlertmanagerStatus(SpecStruct, frozen=True):
-    """How the members are."""
+    """Observed state of the replicas."""
 
     paused: bool = False
-    replicas: Annotated[int, doc("Pods that are there.")] = 0
-    updated_replicas: Annotated[int, doc("Pods of the newest template.")] = 0
-    available_replicas: Annotated[int, doc("Pods that are ready.")] = 0
-    unavailable_replicas: Annotated[int, doc("Pods that are wanted and not available.")] = 0
-    selector: Annotated[str, doc("Selects the pods, for kubectl scale and autoscalers.")] = ""
-    observed_generation: int = 0
+    replicas: Annotated[int, doc("Number of existing pods.")] = 0
+    updated_replicas: Annotated[int, doc("Number of pods at the latest revision.")] = 0
+    available_replicas: Annotated[int, doc("Number of ready pods.")] = 0
+    unavailable_replicas: Annotated[int, doc("Number of desired pods that are not available.")] = 0
+    selector: Annotated[str, doc("Label selector of the pods, for the scale subresource.")] = ""
+    observed_generation: ObservedGeneration = 0
     conditions: Conditions = field(default_factory=list)
 
 

@@ -1,7 +1,7 @@
-"""AlertmanagerConfig: a team's own receivers and routes, merged into the configuration of an Alertmanager.
+"""The AlertmanagerConfig kind: receivers and routes that are merged into an Alertmanager's configuration.
 
-Two versions are served, and the API server converts nothing between them. So one type reads both: the later one says
-`timeIntervals` where the first says `muteTimeIntervals`, and has no `regex` beside `matchType`.
+The API server does not convert between the two versions, so one type decodes both. v1beta1 renames `muteTimeIntervals`
+to `timeIntervals` and drops `regex`.
 """
 
 from __future__ import annotations
@@ -18,33 +18,35 @@ from prom_operator.api.shared import SpecStruct
 
 
 class Matcher(SpecStruct, frozen=True):
-    """A condition on one label."""
+    """Matches alerts by one label."""
 
     name: str
     value: str = ""
-    match_type: Annotated[str, doc("=, !=, =~ or !~; = unless said.")] = ""
+    match_type: Annotated[str, doc("Match operator: =, !=, =~ or !~. Defaults to =.")] = ""
     regex: Annotated[bool, doc("Deprecated: use matchType.")] = False
 
 
 class Route(SpecStruct, frozen=True):
-    """Which alerts go to which receiver."""
+    """Routes matching alerts to a receiver."""
 
     receiver: Annotated[str, doc("Name of a receiver of this resource.")] = ""
     group_by: tuple[str, ...] = ()
     group_wait: str = ""
     group_interval: str = ""
     repeat_interval: str = ""
-    matchers: Annotated[tuple[Matcher, ...], doc("All must hold; the resource's namespace is added.")] = ()
-    continue_: Annotated[bool, doc("Go on to the next route; always so for the first level.")] = field(
+    matchers: Annotated[
+        tuple[Matcher, ...], doc("Alerts must match all of these. By default, also the namespace.")
+    ] = ()
+    continue_: Annotated[bool, doc("Also try the following routes. Always true for the top-level route.")] = field(
         default=False, name="continue"
     )
-    routes: Annotated[EmbeddedList, doc("Routes below this one, of the same shape.")] = field(default_factory=list)
+    routes: Annotated[EmbeddedList, doc("Child routes, with the same fields.")] = field(default_factory=list)
     mute_time_intervals: tuple[str, ...] = ()
     active_time_intervals: tuple[str, ...] = ()
 
 
 class Receiver(SpecStruct, frozen=True):
-    """A name for those who are told together."""
+    """A named set of notification integrations."""
 
     name: str
     opsgenie_configs: tuple[notifiers.OpsGenie, ...] = ()
@@ -65,52 +67,52 @@ class Receiver(SpecStruct, frozen=True):
 
 
 class InhibitRule(SpecStruct, frozen=True):
-    """While an alert of the source is there, those of the target are silent."""
+    """Mutes the target alerts while a source alert is firing."""
 
     target_match: tuple[Matcher, ...] = ()
     source_match: tuple[Matcher, ...] = ()
-    equal: Annotated[tuple[str, ...], doc("Labels that source and target must have alike.")] = ()
+    equal: Annotated[tuple[str, ...], doc("Labels whose values must be equal in source and target.")] = ()
 
 
 class TimeRange(SpecStruct, frozen=True):
-    """A part of a day."""
+    """A range of time within a day."""
 
     start_time: str = ""
     end_time: str = ""
 
 
 class DayOfMonthRange(SpecStruct, frozen=True):
-    """Days of a month; negative ones count from its end."""
+    """A range of days in a month. Negative values count from the end."""
 
     start: int = 0
     end: int = 0
 
 
 class TimePeriod(SpecStruct, frozen=True):
-    """Times that are in all of these."""
+    """The times that satisfy all of the given fields."""
 
     times: tuple[TimeRange, ...] = ()
-    weekdays: Annotated[tuple[str, ...], doc("Such as monday:friday.")] = ()
+    weekdays: Annotated[tuple[str, ...], doc("Days or ranges of days, such as monday:friday.")] = ()
     days_of_month: tuple[DayOfMonthRange, ...] = ()
-    months: Annotated[tuple[str, ...], doc("Such as january:march, or 1:3.")] = ()
-    years: Annotated[tuple[str, ...], doc("Such as 2026:2028.")] = ()
+    months: Annotated[tuple[str, ...], doc("Months or ranges of months, such as january:march or 1:3.")] = ()
+    years: Annotated[tuple[str, ...], doc("Years or ranges of years, such as 2026:2028.")] = ()
 
 
 class TimeInterval(SpecStruct, frozen=True):
-    """A name for some periods."""
+    """A named set of time periods."""
 
     name: str = ""
     time_intervals: tuple[TimePeriod, ...] = ()
 
 
 class AlertmanagerConfigSpec(SpecStruct, frozen=True):
-    """Receivers, and the routes to them."""
+    """Routes, receivers and inhibition rules to merge into an Alertmanager's configuration."""
 
-    route: Annotated[Route | None, doc("Without one, only the inhibition rules count.")] = None
+    route: Annotated[Route | None, doc("Top-level route. If unset, only the inhibition rules apply.")] = None
     receivers: tuple[Receiver, ...] = ()
     inhibit_rules: tuple[InhibitRule, ...] = ()
-    mute_time_intervals: Annotated[tuple[TimeInterval, ...], doc("In v1alpha1.")] = ()
-    time_intervals: Annotated[tuple[TimeInterval, ...], doc("In v1beta1.")] = ()
+    mute_time_intervals: Annotated[tuple[TimeInterval, ...], doc("Named time intervals (v1alpha1).")] = ()
+    time_intervals: Annotated[tuple[TimeInterval, ...], doc("Named time intervals (v1beta1).")] = ()
 
 
 def _kind(version: str, *, storage: bool) -> Kind:

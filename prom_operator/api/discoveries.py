@@ -1,7 +1,6 @@
-"""Where a ScrapeConfig finds its targets.
+"""The service discovery types of a ScrapeConfig.
 
-A field's name in Python is its name in Prometheus' own configuration; the name in the resource is told where the
-camelCase of it is another. Source: Prometheus, "Configuration", and prometheus-operator's API reference.
+The attribute names are those of the Prometheus configuration file. The JSON names follow the prometheus-operator API.
 """
 
 from __future__ import annotations
@@ -25,21 +24,21 @@ from prom_operator.api.shared import (
 
 
 class StaticConfig(SpecStruct, frozen=True):
-    """Targets by name."""
+    """A static list of targets."""
 
     targets: tuple[str, ...] = ()
     labels: dict[str, str] = field(default_factory=dict)
 
 
 class FileSdConfig(SpecStruct, frozen=True):
-    """Files of the Prometheus container."""
+    """Discovers targets from files in the Prometheus container."""
 
     files: tuple[str, ...] = ()
     refresh_interval: Duration | None = None
 
 
 class SdClient(HttpClientConfig, frozen=True):
-    """Discovery by HTTP."""
+    """Base class of the discoveries that use an HTTP client."""
 
     tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS] = None
     basic_auth: Annotated[BasicAuth | None, SCHEMALESS] = None
@@ -51,32 +50,32 @@ class SdClient(HttpClientConfig, frozen=True):
 
 
 class PolledSdConfig(SdClient, frozen=True):
-    """Discovery that asks from time to time."""
+    """Base class of the discoveries that poll."""
 
     refresh_interval: Duration | None = None
 
 
 class InstanceSdConfig(PolledSdConfig, frozen=True):
-    """Discovery of machines, which says nothing of ports."""
+    """Base class of the discoveries that find hosts without ports."""
 
-    port: Annotated[int | None, doc("Port that the metrics are at.")] = None
+    port: Annotated[int | None, doc("Port to scrape.")] = None
 
 
 class HttpSdConfig(PolledSdConfig, kw_only=True, frozen=True):
-    """Targets that an HTTP server lists."""
+    """Discovers targets from an HTTP endpoint."""
 
     url: str
 
 
 class SdNamespaces(SpecStruct, frozen=True):
-    """Namespaces to look into."""
+    """Namespaces to discover targets in."""
 
-    own_namespace: Annotated[bool | None, doc("The Prometheus's own.")] = None
+    own_namespace: Annotated[bool | None, doc("Include the namespace of the Prometheus.")] = None
     names: tuple[str, ...] = ()
 
 
 class SdSelector(SpecStruct, kw_only=True, frozen=True):
-    """What the API server is asked for."""
+    """Label and field selectors for one role."""
 
     role: str
     label: str | None = None
@@ -84,7 +83,7 @@ class SdSelector(SpecStruct, kw_only=True, frozen=True):
 
 
 class KubernetesSdConfig(SdClient, kw_only=True, frozen=True):
-    """Objects of Kubernetes."""
+    """Discovers targets from the Kubernetes API."""
 
     role: str
     api_server: str | None = None
@@ -94,7 +93,7 @@ class KubernetesSdConfig(SdClient, kw_only=True, frozen=True):
 
 
 class ConsulSdConfig(PolledSdConfig, kw_only=True, frozen=True):
-    """Consul's catalogue."""
+    """Discovers services in the Consul catalog."""
 
     server: str
     path_prefix: str | None = None
@@ -112,23 +111,23 @@ class ConsulSdConfig(PolledSdConfig, kw_only=True, frozen=True):
 
 
 class DnsSdConfig(SpecStruct, frozen=True):
-    """DNS names."""
+    """Discovers targets from DNS records."""
 
     names: tuple[str, ...] = ()
     refresh_interval: Duration | None = None
-    type: Annotated[str | None, doc("SRV unless said; all others need a port.")] = None
+    type: Annotated[str | None, doc("Record type. Defaults to SRV. Other types require port.")] = None
     port: int | None = None
 
 
 class Filter(SpecStruct, frozen=True):
-    """What to ask for."""
+    """A filter for the discovery API."""
 
     name: str = ""
     values: tuple[str, ...] = ()
 
 
 class Ec2SdConfig(Proxy, frozen=True):
-    """Machines of Amazon EC2."""
+    """Discovers Amazon EC2 instances."""
 
     region: str | None = None
     access_key: SecretKey | None = None
@@ -143,7 +142,7 @@ class Ec2SdConfig(Proxy, frozen=True):
 
 
 class AzureSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Machines of Azure."""
+    """Discovers Azure instances."""
 
     subscription_id: str = field(name="subscriptionID")
     environment: str | None = None
@@ -155,7 +154,7 @@ class AzureSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
 
 
 class GceSdConfig(SpecStruct, kw_only=True, frozen=True):
-    """Machines of Google Cloud."""
+    """Discovers Google Cloud instances."""
 
     project: str
     zone: str
@@ -166,7 +165,7 @@ class GceSdConfig(SpecStruct, kw_only=True, frozen=True):
 
 
 class OpenStackSdConfig(SpecStruct, kw_only=True, frozen=True):
-    """Machines of OpenStack."""
+    """Discovers OpenStack instances."""
 
     role: str
     region: str
@@ -189,11 +188,11 @@ class OpenStackSdConfig(SpecStruct, kw_only=True, frozen=True):
 
 
 class DigitalOceanSdConfig(InstanceSdConfig, frozen=True):
-    """Droplets of DigitalOcean."""
+    """Discovers DigitalOcean Droplets."""
 
 
 class KumaSdConfig(PolledSdConfig, kw_only=True, frozen=True):
-    """A Kuma control plane."""
+    """Discovers targets from a Kuma control plane."""
 
     server: str
     fetch_timeout: Duration | None = None
@@ -201,13 +200,13 @@ class KumaSdConfig(PolledSdConfig, kw_only=True, frozen=True):
 
 
 class EurekaSdConfig(PolledSdConfig, kw_only=True, frozen=True):
-    """A Eureka registry."""
+    """Discovers targets from a Eureka registry."""
 
     server: str
 
 
 class DockerSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Containers of a Docker daemon."""
+    """Discovers the containers of a Docker daemon."""
 
     host: str
     host_networking_host: str | None = None
@@ -216,7 +215,7 @@ class DockerSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
 
 
 class DockerSwarmSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Docker Swarm."""
+    """Discovers Docker Swarm services, tasks or nodes."""
 
     host: str
     role: str
@@ -224,21 +223,21 @@ class DockerSwarmSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
 
 
 class LinodeSdConfig(InstanceSdConfig, frozen=True):
-    """Machines of Linode."""
+    """Discovers Linode instances."""
 
     region: str | None = None
     tag_separator: str | None = None
 
 
 class HetznerSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Machines of Hetzner."""
+    """Discovers Hetzner instances."""
 
     role: str
     label_selector: str | None = None
 
 
 class NomadSdConfig(PolledSdConfig, kw_only=True, frozen=True):
-    """Services of Nomad."""
+    """Discovers Nomad services."""
 
     server: str
     allow_stale: bool | None = None
@@ -248,7 +247,7 @@ class NomadSdConfig(PolledSdConfig, kw_only=True, frozen=True):
 
 
 class PuppetDbSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Resources of PuppetDB."""
+    """Discovers targets from PuppetDB resources."""
 
     url: str
     query: str
@@ -256,7 +255,7 @@ class PuppetDbSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
 
 
 class LightSailSdConfig(InstanceSdConfig, frozen=True):
-    """Machines of Amazon Lightsail."""
+    """Discovers Amazon Lightsail instances."""
 
     region: str | None = None
     access_key: SecretKey | None = None
@@ -266,7 +265,7 @@ class LightSailSdConfig(InstanceSdConfig, frozen=True):
 
 
 class OvhCloudSdConfig(SpecStruct, kw_only=True, frozen=True):
-    """Machines of OVHcloud."""
+    """Discovers OVHcloud instances."""
 
     application_key: str
     application_secret: SecretKey
@@ -277,7 +276,7 @@ class OvhCloudSdConfig(SpecStruct, kw_only=True, frozen=True):
 
 
 class ScalewaySdConfig(Proxy, kw_only=True, frozen=True):
-    """Machines of Scaleway."""
+    """Discovers Scaleway instances."""
 
     access_key: str
     secret_key: SecretKey
@@ -295,6 +294,6 @@ class ScalewaySdConfig(Proxy, kw_only=True, frozen=True):
 
 
 class IonosSdConfig(InstanceSdConfig, kw_only=True, frozen=True):
-    """Machines of IONOS Cloud."""
+    """Discovers IONOS Cloud instances."""
 
     datacenter_id: str = field(name="datacenterID")

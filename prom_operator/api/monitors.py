@@ -1,4 +1,4 @@
-"""ServiceMonitor, PodMonitor and Probe: what to scrape."""
+"""The ServiceMonitor, PodMonitor and Probe kinds."""
 
 from __future__ import annotations
 
@@ -29,16 +29,16 @@ PROBE = Resource("monitoring.coreos.com", "v1", "Probe", "probes")
 
 
 class Histograms(SpecStruct, frozen=True):
-    """What becomes of histograms."""
+    """Histogram settings of a scrape job."""
 
-    scrape_classic_histograms: Annotated[bool | None, doc("Also keep them in their old form.")] = None
+    scrape_classic_histograms: Annotated[bool | None, doc("Also ingest native histograms in classic form.")] = None
     native_histogram_bucket_limit: int | None = None
     native_histogram_min_bucket_factor: Quantity | None = None
     convert_classic_histograms_to_nhcb: bool | None = field(default=None, name="convertClassicHistogramsToNHCB")
 
 
 class ScrapeSpec(Histograms, frozen=True):
-    """What every kind that makes scrape jobs says; the lower of these limits and the enforced ones holds."""
+    """Settings of all kinds that generate scrape jobs. A lower enforced limit of the Prometheus takes precedence."""
 
     sample_limit: int | None = None
     target_limit: int | None = None
@@ -52,49 +52,49 @@ class ScrapeSpec(Histograms, frozen=True):
 
 
 class Endpoint(HttpClientConfig, frozen=True):
-    """What ServiceMonitor endpoints and PodMonitor endpoints have in common."""
+    """Fields shared by ServiceMonitor and PodMonitor endpoints."""
 
     port: Annotated[str | None, doc("Name of the port.")] = None
     target_port: Annotated[IntOrString | None, doc("Port of the pod, by name or number.")] = None
-    path: Annotated[str, doc("HTTP path; /metrics unless said.")] = ""
-    scheme: Annotated[str | None, doc("http or https.")] = None
+    path: Annotated[str, doc("HTTP path of the metrics. Defaults to /metrics.")] = ""
+    scheme: Annotated[str | None, doc("URL scheme: http or https.")] = None
     params: Annotated[dict[str, tuple[str, ...]], doc("URL parameters.")] = field(default_factory=dict)
     interval: Duration = ""
     scrape_timeout: Duration = ""
-    honor_labels: Annotated[bool, doc("Keep the target's labels on conflict.")] = False
+    honor_labels: Annotated[bool, doc("Keep scraped labels that conflict with target labels.")] = False
     honor_timestamps: bool | None = None
     track_timestamps_staleness: bool | None = None
-    follow_redirects: Annotated[bool | None, doc("Follow HTTP 3xx (Prometheus 2.26).")] = None
-    enable_http2: Annotated[bool | None, doc("HTTP/2 (Prometheus 2.35).")] = None
+    follow_redirects: Annotated[bool | None, doc("Follow HTTP redirects (Prometheus 2.26+).")] = None
+    enable_http2: Annotated[bool | None, doc("Enable HTTP/2 (Prometheus 2.35+).")] = None
     relabelings: tuple[RelabelConfig, ...] = ()
     metric_relabelings: tuple[RelabelConfig, ...] = ()
-    filter_running: Annotated[bool | None, doc("Drop pods that have ended; yes unless said.")] = None
+    filter_running: Annotated[bool | None, doc("Skip pods that have succeeded or failed. Defaults to true.")] = None
     bearer_token_secret: Annotated[SecretKey | None, doc("Deprecated: use authorization.")] = None
 
 
 class ServiceEndpoint(Endpoint, frozen=True):
-    """A port of a Service. It may name files of the Prometheus container, where that is allowed."""
+    """A Service port to scrape. It may reference files in the Prometheus container unless the Prometheus denies it."""
 
     tls_config: TlsConfig | None = None
     bearer_token_file: Annotated[str | None, doc("Deprecated: use authorization.")] = None
 
 
 class PodEndpoint(Endpoint, frozen=True):
-    """A port of a pod."""
+    """A pod port to scrape."""
 
     port_number: Annotated[int | None, doc("Port of the pod, by number.")] = None
 
 
 class MonitorSpec(ScrapeSpec, kw_only=True, frozen=True):
-    """What ServiceMonitor and PodMonitor have in common."""
+    """Fields shared by ServiceMonitor and PodMonitor."""
 
     selector: Annotated[LabelSelector, doc("Labels of the Services or pods to scrape.")]
     selector_mechanism: Annotated[
-        str | None, doc("RoleSelector: the API server selects, and Prometheus hears of nothing else.")
+        str | None, doc("Set to RoleSelector to filter in the API server instead of by relabeling.")
     ] = None
     namespace_selector: NamespaceSelector = NamespaceSelector()
-    job_label: Annotated[str, doc("Label whose value becomes the job.")] = ""
-    pod_target_labels: Annotated[tuple[str, ...], doc("Labels of the pod that go on its series.")] = ()
+    job_label: Annotated[str, doc("Label whose value is used as the job label.")] = ""
+    pod_target_labels: Annotated[tuple[str, ...], doc("Pod labels to copy to the scraped series.")] = ()
     attach_metadata: AttachMetadata | None = None
     body_size_limit: str | None = None
 
@@ -103,10 +103,8 @@ class ServiceMonitorSpec(MonitorSpec, kw_only=True, frozen=True):
     """Scrapes the endpoints behind Services."""
 
     endpoints: tuple[ServiceEndpoint, ...] = ()
-    target_labels: Annotated[tuple[str, ...], doc("Labels of the Service that go on its series.")] = ()
-    service_discovery_role: Annotated[str | None, doc("Endpoints or EndpointSlice; the Prometheus's unless said.")] = (
-        None
-    )
+    target_labels: Annotated[tuple[str, ...], doc("Service labels to copy to the scraped series.")] = ()
+    service_discovery_role: Annotated[str | None, doc("Endpoints or EndpointSlice. Overrides the Prometheus.")] = None
 
 
 class PodMonitorSpec(MonitorSpec, kw_only=True, frozen=True):
@@ -116,23 +114,23 @@ class PodMonitorSpec(MonitorSpec, kw_only=True, frozen=True):
 
 
 class Prober(Proxy, kw_only=True, frozen=True):
-    """Who is asked about the targets, such as a blackbox exporter."""
+    """The prober to query, such as a blackbox exporter."""
 
-    url: Annotated[str, doc("Host, or host:port.")]
-    scheme: Annotated[str | None, doc("http or https.")] = None
+    url: Annotated[str, doc("Address of the prober, as host or host:port.")]
+    scheme: Annotated[str | None, doc("URL scheme: http or https.")] = None
     path: str = "/probe"
 
 
 class StaticTargets(SpecStruct, frozen=True):
-    """Targets by name."""
+    """A static list of targets."""
 
     static: Annotated[tuple[str, ...], doc("Hosts or URLs.")] = ()
-    labels: Annotated[dict[str, str], doc("Put on their series.")] = field(default_factory=dict)
+    labels: Annotated[dict[str, str], doc("Labels to add to the scraped series.")] = field(default_factory=dict)
     relabeling_configs: tuple[RelabelConfig, ...] = ()
 
 
 class IngressTargets(SpecStruct, frozen=True):
-    """The hosts and paths of Ingresses."""
+    """Probes the hosts and paths of the selected Ingresses."""
 
     selector: LabelSelector = LabelSelector()
     namespace_selector: NamespaceSelector = NamespaceSelector()
@@ -140,7 +138,7 @@ class IngressTargets(SpecStruct, frozen=True):
 
 
 class ProbeTargets(SpecStruct, frozen=True):
-    """What is probed; static targets win."""
+    """The targets to probe. staticConfig takes precedence over ingress."""
 
     static_config: StaticTargets | None = None
     ingress: IngressTargets | None = None
@@ -154,7 +152,7 @@ class ProbeParameter(SpecStruct, kw_only=True, frozen=True):
 
 
 class ProbeSpec(ScrapeSpec, kw_only=True, frozen=True):
-    """Has a prober look at targets."""
+    """Probes targets through a prober, such as a blackbox exporter."""
 
     tls_config: SafeTlsConfig | None = None
     basic_auth: BasicAuth | None = None

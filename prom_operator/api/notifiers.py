@@ -1,8 +1,7 @@
-"""Whom Alertmanager tells, and how: the integrations of a receiver.
+"""The notification integrations of an Alertmanager receiver.
 
-Each attribute has the name of Alertmanager's own setting, and as its JSON name the one of the resource type. So the
-configuration is written by walking over these types (prom_operator/alertmanager/configuration/written.py), and a new
-setting is one line here.
+The attribute names are Alertmanager's setting names. prom_operator/config/alertmanager/writer.py generates the
+configuration from these types, so a new setting only needs a field here.
 """
 
 from __future__ import annotations
@@ -16,18 +15,18 @@ from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeT
 
 
 class SecretUrl(SecretKey, frozen=True):
-    """One key of a Secret that holds a URL."""
+    """Reference to a Secret key that contains a URL."""
 
 
 class KeyValue(SpecStruct, frozen=True):
-    """An entry of a mapping."""
+    """A key-value pair."""
 
     key: str
     value: str
 
 
 class HttpConfig(SpecStruct, frozen=True):
-    """How a request to the receiver is made."""
+    """HTTP client settings."""
 
     authorization: SafeAuthorization | None = None
     basic_auth: BasicAuth | None = None
@@ -36,36 +35,36 @@ class HttpConfig(SpecStruct, frozen=True):
         default=None, name="bearerTokenSecret"
     )
     tls_config: SafeTlsConfig | None = None
-    proxy_url_before: Annotated[str, doc("An older spelling of proxyUrl; it wins.")] = field(
+    proxy_url_before: Annotated[str, doc("Older spelling of proxyUrl. Takes precedence.")] = field(
         default="", name="proxyURL"
     )
     proxy_url: str = ""
-    no_proxy: Annotated[str, doc("Hosts that bypass the proxy (Alertmanager 0.26).")] = ""
-    proxy_from_environment: Annotated[bool, doc("Proxy of the container's environment (Alertmanager 0.26).")] = False
+    no_proxy: Annotated[str, doc("Hosts that bypass the proxy (Alertmanager 0.26+).")] = ""
+    proxy_from_environment: Annotated[bool, doc("Use the proxy environment variables (Alertmanager 0.26+).")] = False
     proxy_connect_header: Annotated[
-        dict[str, tuple[SecretKey, ...]], doc("Headers for the proxy (Alertmanager 0.26).")
+        dict[str, tuple[SecretKey, ...]], doc("Headers for the proxy (Alertmanager 0.26+).")
     ] = field(default_factory=dict)
     follow_redirects: bool | None = None
 
 
 class Notifier(SpecStruct, kw_only=True, frozen=True):
-    """What all integrations have in common."""
+    """Fields shared by all integrations."""
 
-    send_resolved: Annotated[bool | None, doc("Tell when the alert is over, too.")] = None
+    send_resolved: Annotated[bool | None, doc("Also notify when an alert is resolved.")] = None
 
 
 class HttpNotifier(Notifier, kw_only=True, frozen=True):
-    """An integration that is reached by HTTP."""
+    """Base class of the integrations that use HTTP."""
 
     http_config: Annotated[
         HttpConfig | None,
+        doc("HTTP client settings, such as authorization, basicAuth, oauth2, tlsConfig and proxyUrl."),
         SCHEMALESS,
-        doc("authorization, basicAuth or oauth2; tlsConfig, proxyUrl, noProxy, followRedirects and the like."),
     ] = None
 
 
 class PagerDutyImage(SpecStruct, frozen=True):
-    """An image of an incident."""
+    """An image to attach to the incident."""
 
     src: str = ""
     href: str = ""
@@ -73,17 +72,17 @@ class PagerDutyImage(SpecStruct, frozen=True):
 
 
 class PagerDutyLink(SpecStruct, frozen=True):
-    """A link of an incident."""
+    """A link to attach to the incident."""
 
     href: str = ""
     text: str = field(default="", name="alt")
 
 
 class PagerDuty(HttpNotifier, kw_only=True, frozen=True):
-    """PagerDuty."""
+    """Sends notifications to PagerDuty."""
 
-    routing_key: Annotated[SecretKey | None, doc("Key of the Events API v2.")] = None
-    service_key: Annotated[SecretKey | None, doc("Key of the integration type Prometheus.")] = None
+    routing_key: Annotated[SecretKey | None, doc("Integration key for the Events API v2.")] = None
+    service_key: Annotated[SecretKey | None, doc("Integration key for the Prometheus integration type.")] = None
     url: str = ""
     client: str = ""
     client_url: str = field(default="", name="clientURL")
@@ -99,7 +98,7 @@ class PagerDuty(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Discord(HttpNotifier, kw_only=True, frozen=True):
-    """Discord (Alertmanager 0.25)."""
+    """Sends notifications to Discord (Alertmanager 0.25+)."""
 
     webhook_url: SecretUrl | None = field(default=None, name="apiURL")
     title: str = ""
@@ -110,7 +109,7 @@ class Discord(HttpNotifier, kw_only=True, frozen=True):
 
 
 class SlackConfirmation(SpecStruct, frozen=True):
-    """A question before an action."""
+    """A confirmation dialog for an action."""
 
     text: str
     title: str = ""
@@ -119,7 +118,7 @@ class SlackConfirmation(SpecStruct, frozen=True):
 
 
 class SlackAction(SpecStruct, frozen=True):
-    """A button."""
+    """A button in the message."""
 
     type: str
     text: str
@@ -139,7 +138,7 @@ class SlackField(SpecStruct, frozen=True):
 
 
 class Slack(HttpNotifier, kw_only=True, frozen=True):
-    """Slack."""
+    """Sends notifications to Slack."""
 
     api_url: SecretUrl | None = field(default=None, name="apiURL")
     channel: str = ""
@@ -164,25 +163,25 @@ class Slack(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Webhook(HttpNotifier, kw_only=True, frozen=True):
-    """A URL that alerts are posted to."""
+    """Posts notifications to a URL."""
 
     url: str = ""
-    url_secret: Annotated[SecretUrl | None, doc("The URL, from a Secret; it wins.")] = None
+    url_secret: Annotated[SecretUrl | None, doc("Secret key with the URL. Takes precedence over url.")] = None
     max_alerts: int = 0
-    timeout: Annotated[Duration, doc("For one request (Alertmanager 0.28).")] = ""
+    timeout: Annotated[Duration, doc("Request timeout (Alertmanager 0.28+).")] = ""
 
 
 class OpsGenieResponder(SpecStruct, frozen=True):
-    """Who is to respond."""
+    """A responder to assign to the alert."""
 
-    type: Annotated[str, doc("team, teams, user, escalation or schedule, or a template that makes one of them.")]
+    type: Annotated[str, doc("One of team, teams, user, escalation or schedule, or a template that yields one.")]
     id: str = ""
     name: str = ""
     username: str = ""
 
 
 class OpsGenie(HttpNotifier, kw_only=True, frozen=True):
-    """OpsGenie."""
+    """Sends notifications to OpsGenie."""
 
     api_key: SecretKey | None = None
     api_url: str = field(default="", name="apiURL")
@@ -200,7 +199,7 @@ class OpsGenie(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Webex(HttpNotifier, kw_only=True, frozen=True):
-    """Webex (Alertmanager 0.25)."""
+    """Sends notifications to Webex (Alertmanager 0.25+)."""
 
     room_id: str = field(name="roomID")
     api_url: str = field(default="", name="apiURL")
@@ -208,7 +207,7 @@ class Webex(HttpNotifier, kw_only=True, frozen=True):
 
 
 class WeChat(HttpNotifier, kw_only=True, frozen=True):
-    """WeChat."""
+    """Sends notifications to WeChat."""
 
     api_secret: SecretKey | None = None
     api_url: str = field(default="", name="apiURL")
@@ -222,12 +221,12 @@ class WeChat(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Email(Notifier, kw_only=True, frozen=True):
-    """Mail."""
+    """Sends notifications by email."""
 
     to: str = ""
     from_: str = field(default="", name="from")
     hello: str = ""
-    smarthost: Annotated[str, doc("host:port")] = ""
+    smarthost: Annotated[str, doc("SMTP server, as host:port.")] = ""
     auth_username: str = ""
     auth_password: SecretKey | None = None
     auth_secret: SecretKey | None = None
@@ -236,11 +235,11 @@ class Email(Notifier, kw_only=True, frozen=True):
     html: str | None = None
     text: str | None = None
     require_tls: bool | None = field(default=None, name="requireTLS")
-    tls_config: Annotated[SafeTlsConfig | None, SCHEMALESS, doc("ca, cert, keySecret, serverName and the like.")] = None
+    tls_config: Annotated[SafeTlsConfig | None, doc("TLS settings, such as ca, cert and keySecret."), SCHEMALESS] = None
 
 
 class VictorOps(HttpNotifier, kw_only=True, frozen=True):
-    """VictorOps."""
+    """Sends notifications to VictorOps."""
 
     routing_key: str = ""
     api_key: SecretKey | None = None
@@ -253,12 +252,12 @@ class VictorOps(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Pushover(HttpNotifier, kw_only=True, frozen=True):
-    """Pushover."""
+    """Sends notifications to Pushover."""
 
     user_key: SecretKey | None = None
-    user_key_file: Annotated[str, doc("Path in the Alertmanager container (Alertmanager 0.26).")] = ""
+    user_key_file: Annotated[str, doc("Path of the file in the container (Alertmanager 0.26+).")] = ""
     token: SecretKey | None = None
-    token_file: Annotated[str, doc("Path in the Alertmanager container (Alertmanager 0.26).")] = ""
+    token_file: Annotated[str, doc("Path of the file in the container (Alertmanager 0.26+).")] = ""
     title: str = ""
     message: str = ""
     url: str = ""
@@ -273,7 +272,7 @@ class Pushover(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Sigv4(SpecStruct, frozen=True):
-    """How requests to AWS are signed."""
+    """AWS Signature Version 4 settings."""
 
     region: str = ""
     access_key: SecretKey | None = None
@@ -283,7 +282,7 @@ class Sigv4(SpecStruct, frozen=True):
 
 
 class Sns(HttpNotifier, kw_only=True, frozen=True):
-    """AWS SNS."""
+    """Sends notifications to AWS SNS."""
 
     api_url: str = field(default="", name="apiURL")
     sigv4: Sigv4 | None = None
@@ -296,11 +295,11 @@ class Sns(HttpNotifier, kw_only=True, frozen=True):
 
 
 class Telegram(HttpNotifier, kw_only=True, frozen=True):
-    """Telegram (Alertmanager 0.24)."""
+    """Sends notifications to Telegram (Alertmanager 0.24+)."""
 
     api_url: str = field(default="", name="apiURL")
     bot_token: SecretKey | None = None
-    bot_token_file: Annotated[str, doc("Path in the Alertmanager container (Alertmanager 0.26).")] = ""
+    bot_token_file: Annotated[str, doc("Path of the file in the container (Alertmanager 0.26+).")] = ""
     chat_id: int = field(default=0, name="chatID")
     message_thread_id: int = field(default=0, name="messageThreadID")
     message: str = ""
@@ -309,7 +308,7 @@ class Telegram(HttpNotifier, kw_only=True, frozen=True):
 
 
 class MsTeams(HttpNotifier, kw_only=True, frozen=True):
-    """Microsoft Teams by its old connectors (Alertmanager 0.26)."""
+    """Sends notifications to Microsoft Teams through legacy connectors (Alertmanager 0.26+)."""
 
     webhook_url: SecretUrl | None = None
     title: str = ""
@@ -318,7 +317,7 @@ class MsTeams(HttpNotifier, kw_only=True, frozen=True):
 
 
 class MsTeamsV2(HttpNotifier, kw_only=True, frozen=True):
-    """Microsoft Teams by its workflows (Alertmanager 0.28)."""
+    """Sends notifications to Microsoft Teams through workflows (Alertmanager 0.28+)."""
 
     webhook_url: SecretUrl | None = field(default=None, name="webhookURL")
     title: str = ""
@@ -334,7 +333,7 @@ class RocketChatField(SpecStruct, frozen=True):
 
 
 class RocketChatAction(SpecStruct, frozen=True):
-    """A button."""
+    """A button in the message."""
 
     text: str = ""
     url: str = ""
@@ -342,7 +341,7 @@ class RocketChatAction(SpecStruct, frozen=True):
 
 
 class RocketChat(HttpNotifier, kw_only=True, frozen=True):
-    """Rocket.Chat (Alertmanager 0.28)."""
+    """Sends notifications to Rocket.Chat (Alertmanager 0.28+)."""
 
     api_url: str = field(default="", name="apiURL")
     channel: str = ""

@@ -1,4 +1,4 @@
-"""What the resources of all servers but Prometheus itself may say of their pods, in the same words."""
+"""Pod settings shared by Alertmanager and ThanosRuler."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ from prom_operator.api.v1 import PodMeta
 
 
 class PodSettings(SpecStruct, frozen=True):
-    """Fields that prom_operator/servers/pod.py puts into the pod template."""
+    """Fields that prom_operator/server/objects/pod.py copies to the pod template."""
 
     image_pull_policy: str | None = None
     image_pull_secrets: EmbeddedList = field(default_factory=list)
@@ -35,7 +35,5 @@ class PodSettings(SpecStruct, frozen=True):
     resources: Embedded | None = None
     volumes: EmbeddedList = field(default_factory=list)
     volume_mounts: EmbeddedList = field(default_factory=list)
-    containers: Annotated[EmbeddedList, doc("Merged over the generated containers by name, or added.")] = field(
-        default_factory=list
-    )
+    containers: Annotated[EmbeddedList, doc("Containers to add, or patch by name.")] = field(default_factory=list)
     init_containers: EmbeddedList = field(default_factory=list)

@@ -18,32 +18,32 @@ class Rule(SpecStruct, kw_only=True, frozen=True):
     """A recording rule (record) or an alerting rule (alert)."""
 
     expr: Annotated[IntOrText, doc("PromQL expression.")]
-    record: Annotated[str, doc("Name of the series that it writes.")] = ""
-    alert: Annotated[str, doc("Name of the alert that it raises.")] = ""
+    record: Annotated[str, doc("Name of the series to record.")] = ""
+    alert: Annotated[str, doc("Name of the alert.")] = ""
     for_: Duration | None = field(default=None, name="for")
-    keep_firing_for: Annotated[Duration | None, doc("How long an alert goes on after its condition ended.")] = field(
-        default=None, name="keep_firing_for"
+    keep_firing_for: Annotated[Duration | None, doc("How long the alert keeps firing after its condition clears.")] = (
+        field(default=None, name="keep_firing_for")
     )
     labels: dict[str, str] = field(default_factory=dict)
     annotations: dict[str, str] = field(default_factory=dict)
 
 
 class RuleGroup(SpecStruct, frozen=True):
-    """Rules that are evaluated one after the other."""
+    """A group of rules that are evaluated in order."""
 
-    name: Annotated[str, doc("Unique within the PrometheusRule.")]
+    name: Annotated[str, doc("Name of the group, unique within the PrometheusRule.")]
     interval: Duration | None = None
     query_offset: Duration | None = field(default=None, name="query_offset")
-    labels: Annotated[dict[str, str], doc("Added to every rule (Prometheus 3.0).")] = field(default_factory=dict)
+    labels: Annotated[dict[str, str], doc("Labels for every rule (Prometheus 3.0+).")] = field(default_factory=dict)
     limit: int | None = None
     rules: tuple[Rule, ...] = ()
-    partial_response_strategy: Annotated[str | None, doc("For Thanos only.")] = field(
+    partial_response_strategy: Annotated[str | None, doc("Thanos Ruler only: warn or abort.")] = field(
         default=None, name="partial_response_strategy"
     )
 
 
 class PrometheusRuleSpec(SpecStruct, frozen=True):
-    """Groups of rules."""
+    """Groups of recording and alerting rules."""
 
     groups: tuple[RuleGroup, ...] = ()
 

@@ -1,4 +1,4 @@
-"""ScrapeConfig: a scrape job of any discovery."""
+"""The ScrapeConfig kind: a scrape job with any kind of service discovery."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ SCRAPE_CONFIG = Resource("monitoring.coreos.com", "v1alpha1", "ScrapeConfig", "s
 
 
 class Discoveries(ScrapeSpec, frozen=True):
-    """Where targets come from. A field's name here is its name in Prometheus' own configuration."""
+    """The service discovery lists. The attribute names are those of the Prometheus configuration file."""
 
     static_configs: tuple[sd.StaticConfig, ...] = ()
     file_sd_configs: tuple[sd.FileSdConfig, ...] = field(default=(), name="fileSDConfigs")
@@ -47,11 +47,11 @@ class Discoveries(ScrapeSpec, frozen=True):
 class ScrapeConfigSpec(Discoveries, frozen=True):
     """A scrape job."""
 
-    job_name: Annotated[str | None, doc("Value of the label job.")] = None
+    job_name: Annotated[str | None, doc("Value of the job label.")] = None
     metrics_path: str | None = None
     scrape_interval: Duration | None = None
     scrape_timeout: Duration | None = None
-    scheme: Annotated[str | None, doc("HTTP or HTTPS.")] = None
+    scheme: Annotated[str | None, doc("URL scheme: HTTP or HTTPS.")] = None
     params: Annotated[dict[str, tuple[str, ...]], doc("URL parameters.")] = field(default_factory=dict)
     honor_labels: bool | None = None
     honor_timestamps: bool | None = None

@@ -1,4 +1,4 @@
-"""Parts of a Prometheus that reach its configuration file: scrape classes, alertmanagers, remote ends, tracing."""
+"""Prometheus configuration types: scrape classes, alerting, remote read and write, OTLP and tracing."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ from prom_operator.api.shared import (
 
 
 class ScrapeClass(SpecStruct, frozen=True):
-    """Settings that monitors take by naming the class, or by saying nothing where it is the default."""
+    """Shared scrape settings. Monitors select a class by name, or get the default class."""
 
     name: str
     default: bool | None = None
@@ -35,18 +35,18 @@ class ScrapeClass(SpecStruct, frozen=True):
 
 
 class ApiServer(Proxy, kw_only=True, frozen=True):
-    """Another API server than the pod's own to discover targets from."""
+    """The Kubernetes API server to discover targets from. Defaults to that of the pod's cluster."""
 
     host: str
     basic_auth: BasicAuth | None = None
     authorization: Authorization | None = None
     tls_config: TlsConfig | None = None
-    bearer_token: Annotated[str | None, doc("Deprecated: a secret in plain sight; use authorization.")] = None
+    bearer_token: Annotated[str | None, doc("Deprecated: stored in plain text. Use authorization.")] = None
     bearer_token_file: Annotated[str | None, doc("Deprecated: use authorization.")] = None
 
 
 class Sigv4(SpecStruct, frozen=True):
-    """Amazon's signatures; without keys, those of the environment."""
+    """AWS Signature Version 4 settings. Without keys, credentials come from the environment."""
 
     region: str | None = None
     access_key: SecretKey | None = None
@@ -58,9 +58,9 @@ class Sigv4(SpecStruct, frozen=True):
 class Alertmanager(Proxy, kw_only=True, frozen=True):
     """Alertmanagers behind a Service."""
 
-    name: Annotated[str, doc("The Service.")]
+    name: Annotated[str, doc("Name of the Service.")]
     port: IntOrString
-    namespace: Annotated[str | None, doc("The Service's; the Prometheus's own unless said.")] = None
+    namespace: Annotated[str | None, doc("Namespace of the Service. Defaults to that of the Prometheus.")] = None
     scheme: str = "http"
     path_prefix: str = "/"
     api_version: str | None = None
@@ -76,20 +76,20 @@ class Alertmanager(Proxy, kw_only=True, frozen=True):
 
 
 class AlertingSpec(SpecStruct, frozen=True):
-    """Where alerts go."""
+    """The Alertmanagers to send alerts to."""
 
     alertmanagers: tuple[Alertmanager, ...] = ()
 
 
 class QueueConfig(SpecStruct, frozen=True):
-    """The queue in front of a remote end."""
+    """Settings of the remote write queue."""
 
     capacity: int | None = None
     min_shards: int | None = None
     max_shards: int | None = None
     max_samples_per_send: int | None = None
     batch_send_deadline: Duration | None = None
-    max_retries: Annotated[int | None, doc("For Prometheus before 2.11.")] = None
+    max_retries: Annotated[int | None, doc("Maximum retries per batch. Only used before Prometheus 2.11.")] = None
     min_backoff: Duration | None = None
     max_backoff: Duration | None = None
     retry_on_rate_limit: bool = False
@@ -97,7 +97,7 @@ class QueueConfig(SpecStruct, frozen=True):
 
 
 class MetadataConfig(SpecStruct, frozen=True):
-    """Metadata sent along."""
+    """Settings for sending metric metadata."""
 
     send: bool = False
     send_interval: Duration = ""
@@ -105,13 +105,13 @@ class MetadataConfig(SpecStruct, frozen=True):
 
 
 class ManagedIdentity(SpecStruct, frozen=True):
-    """An identity that Azure gave the pod."""
+    """An Azure managed identity."""
 
     client_id: str | None = None
 
 
 class AzureOAuth(SpecStruct, kw_only=True, frozen=True):
-    """An application of Azure."""
+    """OAuth credentials of an Azure application."""
 
     client_id: str
     client_secret: SecretKey
@@ -119,13 +119,13 @@ class AzureOAuth(SpecStruct, kw_only=True, frozen=True):
 
 
 class AzureSdk(SpecStruct, frozen=True):
-    """What Azure's own library finds."""
+    """Authentication with the default credentials of the Azure SDK."""
 
     tenant_id: str | None = None
 
 
 class AzureAd(SpecStruct, frozen=True):
-    """Azure's identities."""
+    """Azure AD authentication."""
 
     cloud: str | None = None
     managed_identity: ManagedIdentity | None = None
@@ -134,7 +134,7 @@ class AzureAd(SpecStruct, frozen=True):
 
 
 class RemoteEndpoint(Proxy, kw_only=True, frozen=True):
-    """What remote write and remote read have in common."""
+    """Fields shared by remote write and remote read."""
 
     url: str
     name: str | None = None
@@ -144,13 +144,13 @@ class RemoteEndpoint(Proxy, kw_only=True, frozen=True):
     basic_auth: BasicAuth | None = None
     authorization: Authorization | None = None
     oauth2: OAuth2 | None = None
-    bearer_token: Annotated[str | None, doc("Deprecated: a secret in plain sight; use authorization.")] = None
+    bearer_token: Annotated[str | None, doc("Deprecated: stored in plain text. Use authorization.")] = None
     bearer_token_file: Annotated[str | None, doc("Deprecated: use authorization.")] = None
     follow_redirects: bool | None = None
 
 
 class RemoteWrite(RemoteEndpoint, kw_only=True, frozen=True):
-    """A place that samples are sent to."""
+    """A remote write endpoint."""
 
     message_version: str | None = None
     send_exemplars: bool | None = None
@@ -165,7 +165,7 @@ class RemoteWrite(RemoteEndpoint, kw_only=True, frozen=True):
 
 
 class RemoteRead(RemoteEndpoint, kw_only=True, frozen=True):
-    """A place that samples are read from."""
+    """A remote read endpoint."""
 
     required_matchers: dict[str, str] = field(default_factory=dict)
     read_recent: bool = False
@@ -173,7 +173,7 @@ class RemoteRead(RemoteEndpoint, kw_only=True, frozen=True):
 
 
 class Otlp(SpecStruct, frozen=True):
-    """What becomes of OpenTelemetry's metrics (Prometheus 2.55)."""
+    """Settings for ingesting OTLP metrics (Prometheus 2.55+)."""
 
     promote_resource_attributes: tuple[str, ...] = ()
     promote_all_resource_attributes: bool | None = None
@@ -184,9 +184,9 @@ class Otlp(SpecStruct, frozen=True):
 
 
 class Tracing(SpecStruct, frozen=True):
-    """Where traces of the Prometheus itself go."""
+    """Export of Prometheus's own traces."""
 
-    endpoint: Annotated[str, doc("host:port of the collector; it must be there.")] = ""
+    endpoint: Annotated[str, doc("Address of the collector, as host:port. Required.")] = ""
     client_type: str | None = None
     sampling_fraction: Quantity | None = None
     insecure: bool | None = None
@@ -197,6 +197,6 @@ class Tracing(SpecStruct, frozen=True):
 
 
 class Runtime(SpecStruct, frozen=True):
-    """Go's runtime (Prometheus 2.53)."""
+    """Go runtime settings (Prometheus 2.53+)."""
 
     go_gc: int | None = field(default=None, name="goGC")

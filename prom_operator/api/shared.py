@@ -1,7 +1,6 @@
-"""Pieces that several types of monitoring.coreos.com/v1 are made of.
+"""Types shared by the monitoring.coreos.com kinds.
 
-Names and meaning are the ecosystem's (prometheus-operator's API reference); what is not typed here is kept by the
-schema all the same, so a manifest written for prometheus-operator loses nothing.
+Field names follow the prometheus-operator API. The schemas preserve fields that are not declared here.
 """
 
 from __future__ import annotations
@@ -14,24 +13,23 @@ from common.resources.fields import SCHEMALESS, doc
 
 
 class SpecStruct(Struct, rename="camel", frozen=True, kw_only=True):
-    """What every typed piece shares: camelCase names, immutable, unknown fields kept by the schema."""
+    """Base class of the immutable, camelCase spec types."""
 
 
 MAX_REPLICAS = 10_000
 
 
 def check_number(replicas: int, shards: int = 1) -> None:
-    """Raises ValueError where a resource asks for more pods than a cluster can have.
+    """Raise ValueError if a resource requests more than MAX_REPLICAS pods.
 
-    There was never a limit in the schema. Each pod is looked at, so a number mistyped in one resource would take the
-    operator's memory, and with it everybody's.
+    The schema has no limit, and the operator tracks every pod, so one mistyped number could exhaust its memory.
     """
     if replicas * max(1, shards) > MAX_REPLICAS or shards > MAX_REPLICAS:
-        raise ValueError(f"{replicas} replicas in {shards} shards are more than {MAX_REPLICAS} pods")
+        raise ValueError(f"{replicas} replicas in {shards} shards exceed the limit of {MAX_REPLICAS} pods")
 
 
 class Argument(SpecStruct, frozen=True):
-    """A command line argument that is added as it is."""
+    """An additional command-line argument."""
 
     name: str
     value: str | None = None
@@ -40,31 +38,31 @@ class Argument(SpecStruct, frozen=True):
 class SelectorRequirement(SpecStruct, frozen=True):
     """One expression of a label selector."""
 
-    key: Annotated[str, doc("The label.")]
-    operator: Annotated[Literal["In", "NotIn", "Exists", "DoesNotExist"], doc("How it relates to the values.")]
-    values: Annotated[tuple[str, ...], doc("For In and NotIn only.")] = ()
+    key: Annotated[str, doc("Label key.")]
+    operator: Annotated[Literal["In", "NotIn", "Exists", "DoesNotExist"], doc("How to compare the label.")]
+    values: Annotated[tuple[str, ...], doc("Values for the operators In and NotIn.")] = ()
 
 
 class LabelSelector(SpecStruct, frozen=True):
-    """Selects objects by their labels; empty selects everything."""
+    """Selects objects by label. An empty selector matches everything."""
 
-    match_labels: Annotated[dict[str, str], doc("Labels that must be so.")] = field(default_factory=dict)
-    match_expressions: Annotated[tuple[SelectorRequirement, ...], doc("Expressions that must all hold.")] = ()
+    match_labels: Annotated[dict[str, str], doc("Labels that must all match.")] = {}
+    match_expressions: Annotated[tuple[SelectorRequirement, ...], doc("Expressions that must all match.")] = ()
 
 
 class NamespaceSelector(SpecStruct, frozen=True):
-    """Namespaces in which the targets live; empty means the monitor's own."""
+    """Namespaces to discover targets in. Defaults to the monitor's namespace."""
 
-    any: Annotated[bool, doc("All namespaces.")] = False
-    match_names: Annotated[tuple[str, ...], doc("These namespaces.")] = ()
+    any: Annotated[bool, doc("Select all namespaces.")] = False
+    match_names: Annotated[tuple[str, ...], doc("Names of the namespaces to select.")] = ()
 
 
 class SecretKey(SpecStruct, frozen=True):
-    """One key of a Secret or ConfigMap in the same namespace."""
+    """Reference to a key of a Secret or ConfigMap in the same namespace."""
 
-    key: Annotated[str, doc("The key inside its data.")]
+    key: Annotated[str, doc("Key to read.")]
     name: Annotated[str, doc("Name of the Secret or ConfigMap.")] = ""
-    optional: Annotated[bool | None, doc("Go on without it where it is missing.")] = None
+    optional: Annotated[bool | None, doc("Whether the object or key may be missing.")] = None
 
 
 class SecretOrConfigMap(SpecStruct, frozen=True):
@@ -78,23 +76,23 @@ TlsVersion = Literal["TLS10", "TLS11", "TLS12", "TLS13"]
 
 
 class SafeTlsConfig(SpecStruct, frozen=True):
-    """TLS towards a target or a remote end."""
+    """TLS client settings."""
 
-    ca: Annotated[SecretOrConfigMap | None, doc("Certificate authority that vouches for the server.")] = None
+    ca: Annotated[SecretOrConfigMap | None, doc("CA certificate for verifying the server.")] = None
     cert: Annotated[SecretOrConfigMap | None, doc("Client certificate.")] = None
-    key_secret: Annotated[SecretKey | None, doc("The client certificate's key.")] = None
-    server_name: Annotated[str | None, doc("Name that the server's certificate must carry.")] = None
-    insecure_skip_verify: Annotated[bool | None, doc("Accept any certificate.")] = None
-    min_version: Annotated[TlsVersion | None, doc("Lowest TLS version (Prometheus 2.35).")] = None
-    max_version: Annotated[TlsVersion | None, doc("Highest TLS version (Prometheus 2.41).")] = None
+    key_secret: Annotated[SecretKey | None, doc("Private key of the client certificate.")] = None
+    server_name: Annotated[str | None, doc("Host name to verify in the server certificate.")] = None
+    insecure_skip_verify: Annotated[bool | None, doc("Do not verify the server certificate.")] = None
+    min_version: Annotated[TlsVersion | None, doc("Lowest TLS version (Prometheus 2.35+).")] = None
+    max_version: Annotated[TlsVersion | None, doc("Highest TLS version (Prometheus 2.41+).")] = None
 
 
 class TlsConfig(SafeTlsConfig, frozen=True):
-    """TLS towards a target or a remote end; may name files."""
+    """TLS client settings, which may reference files in the container."""
 
-    ca_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
-    cert_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
-    key_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
+    ca_file: Annotated[str | None, doc("Path of the CA certificate in the container.")] = None
+    cert_file: Annotated[str | None, doc("Path of the client certificate in the container.")] = None
+    key_file: Annotated[str | None, doc("Path of the client key in the container.")] = None
 
 
 class BasicAuth(SpecStruct, frozen=True):
@@ -107,25 +105,25 @@ class BasicAuth(SpecStruct, frozen=True):
 class SafeAuthorization(SpecStruct, frozen=True):
     """The Authorization header."""
 
-    type: Annotated[str, doc("Anything but Basic; Bearer unless said.")] = ""
-    credentials: Annotated[SecretKey | None, doc("The token, from a Secret.")] = None
+    type: Annotated[str, doc("Authorization scheme. Defaults to Bearer. Basic is not allowed.")] = ""
+    credentials: Annotated[SecretKey | None, doc("Secret key that contains the credentials.")] = None
 
 
 class Authorization(SafeAuthorization, frozen=True):
-    """The Authorization header; may name a file."""
+    """The Authorization header, with credentials from a Secret or a file."""
 
-    credentials_file: Annotated[str | None, doc("Path in the Prometheus container.")] = None
+    credentials_file: Annotated[str | None, doc("Path of the credentials file in the container.")] = None
 
 
 class Proxy(SpecStruct, frozen=True):
-    """The way to a server."""
+    """HTTP proxy settings."""
 
-    proxy_url: Annotated[str | None, doc("HTTP proxy.")] = None
-    no_proxy: Annotated[str | None, doc("Hosts that bypass the proxy (Prometheus 2.43).")] = None
-    proxy_from_environment: Annotated[bool | None, doc("Proxy of the container's environment.")] = None
+    proxy_url: Annotated[str | None, doc("URL of the HTTP proxy.")] = None
+    no_proxy: Annotated[str | None, doc("Hosts that bypass the proxy (Prometheus 2.43+).")] = None
+    proxy_from_environment: Annotated[bool | None, doc("Use the proxy environment variables.")] = None
     proxy_connect_header: Annotated[
-        dict[str, tuple[SecretKey, ...]], doc("Headers for the proxy, from Secrets (Prometheus 2.43).")
-    ] = field(default_factory=dict)
+        dict[str, tuple[SecretKey, ...]], doc("Headers for proxy CONNECT requests, from Secrets (Prometheus 2.43+).")
+    ] = {}
 
 
 class OAuth2(Proxy, kw_only=True, frozen=True):
@@ -140,7 +138,7 @@ class OAuth2(Proxy, kw_only=True, frozen=True):
 
 
 class HttpClientConfig(Proxy, frozen=True):
-    """How an HTTP request is made, without files of the container."""
+    """HTTP client settings that cannot reference files in the container."""
 
     tls_config: SafeTlsConfig | None = None
     basic_auth: BasicAuth | None = None
@@ -149,18 +147,18 @@ class HttpClientConfig(Proxy, frozen=True):
 
 
 class RelabelConfig(SpecStruct, frozen=True):
-    """One relabeling step, as in Prometheus' own configuration."""
+    """A Prometheus relabeling rule."""
 
     source_labels: tuple[str, ...] = ()
     separator: str | None = None
     target_label: str = ""
-    regex: Annotated[str, doc("RE2, fully anchored.")] = ""
-    modulus: Annotated[int, doc("For hashmod.")] = 0
+    regex: Annotated[str, doc("RE2 regular expression that must match the whole value.")] = ""
+    modulus: Annotated[int, doc("Modulus for the hashmod action.")] = 0
     replacement: str | None = None
-    action: Annotated[str, doc("replace unless said; upper and lower case are the same.")] = "replace"
+    action: Annotated[str, doc("Relabeling action, in any letter case. Defaults to replace.")] = "replace"
 
 
 class AttachMetadata(SpecStruct, frozen=True):
-    """Metadata of other objects that discovery adds to a target."""
+    """Additional metadata to attach to discovered targets."""
 
-    node: Annotated[bool | None, doc("Labels of the node (Prometheus 2.35 for pods, 2.37 for endpoints).")] = None
+    node: Annotated[bool | None, doc("Attach node labels (Prometheus 2.35+ for pods, 2.37+ for endpoints).")] = None

@@ -1,4 +1,4 @@
-"""Thanos beside a Prometheus: its sidecar answers Thanos Query, and uploads finished blocks."""
+"""The Thanos sidecar, which serves Thanos Query and uploads completed blocks."""
 
 from __future__ import annotations
 
@@ -13,31 +13,30 @@ DEFAULT_VERSION = "v0.39.2"
 
 
 class ThanosSidecar(SpecStruct, frozen=True):
-    """The container thanos-sidecar."""
+    """Settings of the thanos-sidecar container."""
 
     image: str | None = None
-    version: Annotated[str | None, doc(f"{DEFAULT_VERSION} unless said.")] = None
+    version: Annotated[str | None, doc(f"Thanos version. Defaults to {DEFAULT_VERSION}.")] = None
     tag: Annotated[str, doc("Deprecated: use image.")] = ""
     sha: Annotated[str, doc("Deprecated: use image.")] = ""
     base_image: Annotated[str, doc("Deprecated: use image.")] = ""
     resources: Embedded | None = None
     object_storage_config: Annotated[
-        Embedded | None,
-        doc(
-            "Key of a Secret that says where blocks are uploaded to; Prometheus then leaves compacting them to Thanos."
-        ),
+        Embedded | None, doc("Secret key with the object storage configuration. Disables local compaction.")
     ] = None
-    object_storage_config_file: Annotated[str | None, doc("Path in the container, in place of the Secret.")] = None
+    object_storage_config_file: Annotated[str | None, doc("Path of an object storage configuration file.")] = None
     listen_local: bool = False
     grpc_listen_local: bool = False
     http_listen_local: bool = False
     tracing_config: Embedded | None = None
     tracing_config_file: str = ""
-    grpc_server_tls_config: Annotated[TlsConfig | None, doc("Its files; references to Secrets are not used.")] = None
+    grpc_server_tls_config: Annotated[TlsConfig | None, doc("TLS for the gRPC server. Only file paths are used.")] = (
+        None
+    )
     log_level: str = ""
     log_format: str = ""
     min_time: str = ""
-    block_duration: Annotated[Duration, doc("How long the blocks are that are uploaded.")] = field(
+    block_duration: Annotated[Duration, doc("Duration of uploaded blocks. Defaults to 2h.")] = field(
         default="2h", name="blockSize"
     )
     ready_timeout: Duration = ""

@@ -1,4 +1,4 @@
-"""ThanosRuler: evaluates rules by asking Thanos Query, or Prometheuses, from outside of any one of them."""
+"""The ThanosRuler kind, which evaluates rules against Thanos Query or Prometheus endpoints."""
 
 from __future__ import annotations
 
@@ -21,22 +21,22 @@ THANOS_RULER = Resource("monitoring.coreos.com", "v1", "ThanosRuler", "thanosrul
 
 
 class RulerWeb(SpecStruct, frozen=True):
-    """The web server."""
+    """Settings of the web server."""
 
     tls_config: ServerTls | None = None
     http_config: HttpServer | None = None
 
 
 class ThanosRulerSpec(PodSettings, frozen=True):
-    """What is wanted of a ruler."""
+    """Desired state of the Thanos Ruler."""
 
-    paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
-    version: Annotated[str, doc(f"Thanos version; {DEFAULT_VERSION} unless said.")] = ""
-    image: Annotated[str, doc("Image; version still says what it is able to do.")] = ""
-    replicas: Annotated[int, doc("Rulers that each evaluate all rules.", defaulted=True), Meta(ge=0)] = 1
-    rule_selector: Annotated[LabelSelector | None, doc("PrometheusRules; absent takes none, empty all.")] = None
+    paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
+    version: Annotated[str, doc(f"Thanos version. Defaults to {DEFAULT_VERSION}.")] = ""
+    image: Annotated[str, doc("Container image. Set version to match it.")] = ""
+    replicas: Annotated[int, doc("Number of replicas. Each evaluates all rules.", defaulted=True), Meta(ge=0)] = 1
+    rule_selector: Annotated[LabelSelector | None, doc("Rules to load. Unset matches none, empty matches all.")] = None
     rule_namespace_selector: Annotated[
-        LabelSelector | None, doc("Namespaces by label; absent means the ruler's own.")
+        LabelSelector | None, doc("Namespaces to search for PrometheusRules. Defaults to this namespace.")
     ] = None
     enforced_namespace_label: str = ""
     excluded_from_enforcement: tuple[ObjectReference, ...] = ()
@@ -50,18 +50,18 @@ class ThanosRulerSpec(PodSettings, frozen=True):
     rule_query_offset: Duration = ""
     rule_grace_period: Duration = ""
     rule_concurrent_eval: Annotated[int, Meta(ge=1)] | None = None
-    query_config: Annotated[SecretKey | None, doc("Whom to ask, as Thanos writes it.")] = None
-    query_endpoints: Annotated[tuple[str, ...], doc("Whom to ask, as host:port, where there is no queryConfig.")] = ()
-    alertmanagers_config: Annotated[SecretKey | None, doc("Whom to send alerts to, as Thanos writes it.")] = None
+    query_config: Annotated[SecretKey | None, doc("Secret key with the Thanos query configuration.")] = None
+    query_endpoints: Annotated[tuple[str, ...], doc("Query endpoints as host:port, if queryConfig is unset.")] = ()
+    alertmanagers_config: Annotated[SecretKey | None, doc("Secret key with the Thanos alerting configuration.")] = None
     alertmanagers_url: tuple[str, ...] = ()
-    object_storage_config: Annotated[SecretKey | None, doc("Where blocks are uploaded to.")] = None
+    object_storage_config: Annotated[SecretKey | None, doc("Secret key with the object storage configuration.")] = None
     object_storage_config_file: str = ""
     tracing_config: SecretKey | None = None
     tracing_config_file: str = ""
     alert_relabel_configs: SecretKey | None = None
     alert_relabel_config_file: str = ""
-    remote_write: Annotated[tuple[RemoteWrite, ...], doc("Keep nothing, and send samples there.")] = ()
-    labels: Annotated[dict[str, str], doc("Labels of all that it makes.")] = field(default_factory=dict)
+    remote_write: Annotated[tuple[RemoteWrite, ...], doc("Run stateless and send samples to these endpoints.")] = ()
+    labels: Annotated[dict[str, str], doc("External labels for series and alerts.")] = field(default_factory=dict)
     alert_drop_labels: tuple[str, ...] = ()
     alert_query_url: str = ""
     external_prefix: str = ""

@@ -1,4 +1,4 @@
-"""Prometheus: a set of equal Prometheus servers, and what they select."""
+"""The `monitoring.coreos.com/v1` Prometheus."""
 
 from __future__ import annotations
 
@@ -7,7 +7,16 @@ from typing import Annotated, Literal
 from msgspec import Meta, field
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Duration, Embedded, EmbeddedList, IntOrText, check_pvc, doc
+from common.resources.fields import (
+    Conditions,
+    Duration,
+    Embedded,
+    EmbeddedList,
+    IntOrText,
+    ObservedGeneration,
+    check_pvc,
+    doc,
+)
 from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.scraping import (
     AlertingSpec,
@@ -30,19 +39,19 @@ Count = Annotated[int, Meta(ge=0, le=2**63 - 1)]
 
 
 class Storage(SpecStruct, frozen=True):
-    """Where the time series are kept; an emptyDir unless said."""
+    """Storage for the data. Defaults to an emptyDir."""
 
-    volume_claim_template: Annotated[Embedded | None, doc("A PersistentVolumeClaim for each replica.")] = None
+    volume_claim_template: Annotated[Embedded | None, doc("Template for the PVC of each replica.")] = None
     empty_dir: Embedded | None = None
     ephemeral: Embedded | None = None
-    disable_mount_sub_path: Annotated[bool, doc("Deprecated: mount the volume's root.")] = False
+    disable_mount_sub_path: Annotated[bool, doc("Deprecated: mount the volume root, not a subpath.")] = False
 
     def __post_init__(self) -> None:
         check_pvc(self.volume_claim_template, "volumeClaimTemplate")
 
 
 class Query(SpecStruct, frozen=True):
-    """Limits of queries."""
+    """Query limits."""
 
     lookback_delta: str | None = None
     max_concurrency: int | None = None
@@ -51,7 +60,7 @@ class Query(SpecStruct, frozen=True):
 
 
 class Tsdb(SpecStruct, frozen=True):
-    """The time series database."""
+    """Settings of the time series database."""
 
     out_of_order_time_window: Duration | None = None
 
@@ -63,7 +72,7 @@ class Exemplars(SpecStruct, frozen=True):
 
 
 class AlertRules(SpecStruct, frozen=True):
-    """When alerts are kept, sent again, or restored."""
+    """Timing for resending alerts and restoring their state after a restart."""
 
     for_outage_tolerance: str | None = None
     for_grace_period: str | None = None
@@ -77,16 +86,16 @@ class RulesSpec(SpecStruct, frozen=True):
 
 
 class Web(SpecStruct, frozen=True):
-    """The web server."""
+    """Settings of the web server."""
 
     page_title: str | None = None
     max_connections: int | None = None
-    tls_config: Annotated[ServerTls | None, doc("The server answers by HTTPS (Prometheus 2.24).")] = None
+    tls_config: Annotated[ServerTls | None, doc("Serve HTTPS (Prometheus 2.24+).")] = None
     http_config: HttpServer | None = None
 
 
 class ObjectReference(SpecStruct, kw_only=True, frozen=True):
-    """Objects of one kind, or one of them, that are exempt from the enforced namespace label."""
+    """A resource, or all of one kind in a namespace, to exempt from enforcedNamespaceLabel."""
 
     group: str = "monitoring.coreos.com"
     resource: str
@@ -95,7 +104,7 @@ class ObjectReference(SpecStruct, kw_only=True, frozen=True):
 
 
 class FileAccess(SpecStruct, frozen=True):
-    """Whether monitors may name files in the Prometheus container."""
+    """Whether monitors may reference files in the Prometheus container."""
 
     deny: bool = False
 
@@ -103,17 +112,17 @@ class FileAccess(SpecStruct, frozen=True):
 class PodMeta(SpecStruct, frozen=True):
     """Labels and annotations of the pods."""
 
-    name: Annotated[str | None, doc("Has no effect: a StatefulSet names its pods.")] = None
+    name: Annotated[str | None, doc("Ignored. The StatefulSet names the pods.")] = None
     labels: dict[str, str] = field(default_factory=dict)
     annotations: dict[str, str] = field(default_factory=dict)
 
 
 class SelectorSpec(SpecStruct, frozen=True):
-    """Which monitors and rules are taken: a selector that is absent takes nothing, an empty one everything."""
+    """The monitor selectors. An unset selector matches nothing, and an empty one matches everything."""
 
     service_monitor_selector: LabelSelector | None = None
     service_monitor_namespace_selector: Annotated[
-        LabelSelector | None, doc("Namespaces by label; absent means the Prometheus's own.")
+        LabelSelector | None, doc("Namespaces to search for ServiceMonitors. Defaults to this namespace.")
     ] = None
     pod_monitor_selector: LabelSelector | None = None
     pod_monitor_namespace_selector: LabelSelector | None = None
@@ -124,7 +133,7 @@ class SelectorSpec(SpecStruct, frozen=True):
 
 
 class ScrapingSpec(SelectorSpec, frozen=True):
-    """What goes into the configuration file, of a server and of an agent."""
+    """Configuration file settings shared by Prometheus and PrometheusAgent."""
 
     scrape_interval: Duration = "30s"
     scrape_timeout: Duration = ""
@@ -170,15 +179,15 @@ class ScrapingSpec(SelectorSpec, frozen=True):
 
 
 class CommonSpec(ScrapingSpec, frozen=True):
-    """How the pods are run, be they servers or agents."""
+    """Workload settings shared by Prometheus and PrometheusAgent."""
 
-    paused: Annotated[bool, doc("Leave everything as it is until this is false again.")] = False
+    paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
     version: Annotated[str, doc("Prometheus version, such as v3.5.0.", defaulted=True)] = DEFAULT_VERSION
-    image: Annotated[str | None, doc("Image; version still says what it is able to do.")] = None
+    image: Annotated[str | None, doc("Container image. Set version to match it.")] = None
     image_pull_policy: str | None = None
     image_pull_secrets: EmbeddedList = field(default_factory=list)
-    replicas: Annotated[int, doc("Equal servers that scrape the same targets.", defaulted=True), Meta(ge=0)] = 1
-    shards: Annotated[int, doc("Groups of servers between which the targets are divided."), Meta(ge=0)] = 1
+    replicas: Annotated[int, doc("Number of replicas per shard.", defaulted=True), Meta(ge=0)] = 1
+    shards: Annotated[int, doc("Number of shards to split the targets across. Defaults to 1."), Meta(ge=0)] = 1
     wal_compression: bool | None = None
     enable_remote_write_receiver: bool = False
     enable_otlp_receiver: bool | None = field(default=None, name="enableOTLPReceiver")
@@ -216,16 +225,14 @@ class CommonSpec(ScrapingSpec, frozen=True):
     termination_grace_period_seconds: int | None = None
     min_ready_seconds: int | None = None
     maximum_startup_duration_seconds: Annotated[
-        int | None, doc("How long a start (the replay of the write-ahead log) may take; at least 60.")
+        int | None, doc("Seconds allowed for startup, including WAL replay. At least 60.")
     ] = None
     resources: Embedded | None = None
     volumes: EmbeddedList = field(default_factory=list)
     volume_mounts: EmbeddedList = field(default_factory=list)
     secrets: Annotated[tuple[str, ...], doc("Secrets mounted under /etc/prometheus/secrets/.")] = ()
     config_maps: Annotated[tuple[str, ...], doc("ConfigMaps mounted under /etc/prometheus/configmaps/.")] = ()
-    containers: Annotated[EmbeddedList, doc("Merged over the generated containers by name, or added.")] = field(
-        default_factory=list
-    )
+    containers: Annotated[EmbeddedList, doc("Containers to add, or patch by name.")] = field(default_factory=list)
     init_containers: EmbeddedList = field(default_factory=list)
 
     def __post_init__(self) -> None:
@@ -233,14 +240,14 @@ class CommonSpec(ScrapingSpec, frozen=True):
 
 
 class RuleExclusion(SpecStruct, kw_only=True, frozen=True):
-    """A PrometheusRule that is exempt from the enforced namespace label."""
+    """A PrometheusRule to exempt from enforcedNamespaceLabel."""
 
     rule_namespace: str
     rule_name: str
 
 
 class PrometheusSpec(CommonSpec, frozen=True):
-    """What is wanted of a Prometheus."""
+    """Desired state of the Prometheus servers."""
 
     rule_selector: LabelSelector | None = None
     rule_namespace_selector: LabelSelector | None = None
@@ -263,17 +270,17 @@ class PrometheusSpec(CommonSpec, frozen=True):
     query: Query | None = None
     rules: RulesSpec = RulesSpec()
     shard_retention_policy: Embedded | None = None
-    thanos: Annotated[ThanosSidecar | None, doc("A Thanos sidecar beside each server.")] = None
+    thanos: Annotated[ThanosSidecar | None, doc("Adds a Thanos sidecar to each pod.")] = None
     base_image: Annotated[str, doc("Deprecated: use image.")] = ""
     tag: Annotated[str, doc("Deprecated: use image.")] = ""
     sha: Annotated[str, doc("Deprecated: use image.")] = ""
     retention_percentage: Annotated[
-        IntOrText | None, doc("Maximum share of the volume that the data may use, from 0 to 100 (Prometheus 3.11).")
+        IntOrText | None, doc("Maximum share of the volume that the data may use, from 0 to 100 (Prometheus 3.11+).")
     ] = None
 
 
 class ShardStatus(SpecStruct, kw_only=True, frozen=True):
-    """One shard."""
+    """Pod counts of one shard."""
 
     shard_id: str = field(name="shardID")
     replicas: int = 0
@@ -283,17 +290,17 @@ class ShardStatus(SpecStruct, kw_only=True, frozen=True):
 
 
 class PrometheusStatus(SpecStruct, frozen=True):
-    """How the servers are."""
+    """Observed state of the Prometheus servers."""
 
     paused: bool = False
-    replicas: Annotated[int, doc("Pods that are there.")] = 0
-    updated_replicas: Annotated[int, doc("Pods of the newest template.")] = 0
-    available_replicas: Annotated[int, doc("Pods that are ready.")] = 0
-    unavailable_replicas: Annotated[int, doc("Pods that are wanted and not available.")] = 0
+    replicas: Annotated[int, doc("Number of existing pods.")] = 0
+    updated_replicas: Annotated[int, doc("Number of pods at the latest revision.")] = 0
+    available_replicas: Annotated[int, doc("Number of ready pods.")] = 0
+    unavailable_replicas: Annotated[int, doc("Number of desired pods that are not available.")] = 0
     shards: int = 1
-    selector: Annotated[str, doc("Selects the pods, for kubectl scale and autoscalers.")] = ""
+    selector: Annotated[str, doc("Label selector of the pods, for the scale subresource.")] = ""
     shard_statuses: tuple[ShardStatus, ...] = ()
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
     conditions: Conditions = field(default_factory=list)
 
 
@@ -304,9 +311,9 @@ STATUS_COLUMNS = (
     Column("Age", ".metadata.creationTimestamp", "date"),
     Column("Paused", ".status.paused", "boolean", priority=1),
 )
-"""Columns of all kinds that run servers."""
+"""The printer columns of all kinds that run pods."""
 LIVE_STATUS = ("replicas", "updatedReplicas", "availableReplicas", "unavailableReplicas", "shardStatuses")
-"""Their status fields that count pods."""
+"""The status fields that count pods."""
 
 KIND = Kind(
     resource=PROMETHEUS,

@@ -1,4 +1,4 @@
-"""`data.triad.dev/v1` PrometheusRestore: a new Prometheus that starts with the data of a snapshot."""
+"""The `data.triad.dev/v1` PrometheusRestore."""
 
 from __future__ import annotations
 
@@ -7,49 +7,57 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, Embedded, Label, ObjectName, doc, matching
+from common.resources.fields import (
+    CompletionTime,
+    Conditions,
+    Embedded,
+    Label,
+    ObjectName,
+    ObservedGeneration,
+    StartTime,
+    StatusMessage,
+    Timestamp,
+    doc,
+)
 from common.resources.kind import AGE, Column, Kind, OneShot
 from common.snapshot.api import Destination
 
-TIME_PATTERN = r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})"
-
 
 class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
-    """A snapshot: that of a resource, or the newest in a place."""
+    """Selects the snapshot to restore, by resource or by S3 location."""
 
     snapshot_name: Annotated[
-        ObjectName | None, doc("A PrometheusSnapshot of this namespace; the newest of one with a schedule.")
+        ObjectName | None,
+        doc("Name of a PrometheusSnapshot in the same namespace. For a schedule, its newest is used."),
     ] = None
     destination: Annotated[
         Destination | None,
-        doc("Where to look instead, with the prefix of the Prometheus that was snapshotted: also one that is gone."),
+        doc("S3 location to search, with the prefix of the source Prometheus, which need not exist."),
     ] = None
     before: Annotated[
-        Annotated[str, matching(TIME_PATTERN)] | None,
-        doc("The last one that was taken before this time (RFC 3339); before this resource was made if not set."),
+        Timestamp | None,
+        doc("Use the last snapshot before this time, such as 2026-01-31T12:00:00Z. Defaults to the creation time."),
     ] = None
 
 
 class PrometheusRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot, and the Prometheus to make. It is done once; a later change of the spec does nothing."""
+    """The snapshot to restore and the Prometheus to create. The restore runs once; later edits have no effect."""
 
-    prometheus_name: Annotated[Label, doc("Name of the new Prometheus. There must be none of that name.")]
-    source: Annotated[RestoreSource, doc("Which snapshot.")]
-    template: Annotated[
-        Embedded, doc("The spec of the new Prometheus (monitoring.coreos.com/v1). Its data must be kept in a claim.")
-    ]
+    prometheus_name: Annotated[Label, doc("Name of the Prometheus to create. It must not exist yet.")]
+    source: RestoreSource
+    template: Annotated[Embedded, doc("Spec of the new Prometheus. It must set storage.volumeClaimTemplate.")]
 
 
 class PrometheusRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """How far it is."""
+    """Observed state of the restore."""
 
-    phase: Annotated[str, doc("In one word: Pending, Restoring, Succeeded, Failed.")] = ""
-    message: Annotated[str, doc("What it waits for, or why it failed.")] = ""
-    keys: Annotated[list[str], doc("The snapshots that were put back, one for each shard.")] = []
-    start_time: str = ""
-    completion_time: str = ""
+    phase: Annotated[str, doc("Current phase: Pending, Restoring, Succeeded or Failed.")] = ""
+    message: StatusMessage = ""
+    keys: Annotated[list[str], doc("Object keys of the restored snapshots, one per shard.")] = []
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -67,5 +75,5 @@ KIND = Kind(
     ),
     family="restore",
     one_shot=OneShot(overwrites=lambda restore: str(restore.spec.prometheus_name)),
-    doc="A Prometheus made from a snapshot in S3.",
+    doc="A one-time restore of a snapshot in S3 into a new Prometheus.",
 )

@@ -1,6 +1,6 @@
-"""`data.triad.dev/v1` PrometheusSnapshot: one snapshot of a Prometheus, or one at each time of a schedule.
+"""The `data.triad.dev/v1` PrometheusSnapshot.
 
-A type of its own, since those of monitoring.coreos.com may be somebody else's: it works beside prometheus-operator too.
+It is a separate kind so that it also works when prometheus-operator owns the monitoring.coreos.com CRDs.
 """
 
 from __future__ import annotations
@@ -10,55 +10,65 @@ from typing import Annotated
 from msgspec import Struct
 
 from common.kube.resource import Resource
-from common.resources.fields import Conditions, ObjectName, doc
+from common.resources.fields import (
+    CompletionTime,
+    Conditions,
+    ObjectName,
+    ObservedGeneration,
+    StartTime,
+    StatusMessage,
+    doc,
+)
 from common.resources.kind import AGE, Column, Kind, OneShot
-from common.snapshot.api import CronSchedule, Destination, Retention
+from common.snapshot.api import CronSchedule, Destination, LastSnapshotTime, Retention, SnapshotTime, StatusBucket
 
 
 class PrometheusSnapshotSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshots that are wanted. Without a schedule one is taken, once; a later change takes no other."""
+    """The snapshots to take. Without a schedule, one snapshot is taken and later edits have no effect."""
 
-    prometheus_name: Annotated[ObjectName, doc("Name of the Prometheus, in the same namespace.")]
-    destination: Annotated[Destination, doc("Where they go.")]
-    schedule: Annotated[CronSchedule | None, doc("When: cron, @hourly, @daily, or @every 6h. Once if not set.")] = None
-    suspend: Annotated[bool, doc("Take none for the time being.")] = False
-    retention: Annotated[Retention, doc("How many of a schedule are kept; all, if nothing is said.")] = Retention()
+    prometheus_name: Annotated[ObjectName, doc("Name of the Prometheus in the same namespace.")]
+    destination: Destination
+    schedule: Annotated[CronSchedule | None, doc("Cron expression, @daily or @every 6h. Omit it to run once.")] = None
+    suspend: Annotated[bool, doc("Stop taking snapshots on the schedule.")] = False
+    retention: Retention = Retention()
 
 
 class SnapshotInfo(Struct, rename="camel", frozen=True, kw_only=True):
-    """One shard's snapshot in the bucket."""
+    """The snapshot of one shard."""
 
-    key: Annotated[str, doc("The object's key. The object stays when this resource is deleted.")]
-    shard: int = 0
-    time: Annotated[str, doc("When it was taken.")] = ""
-    size: Annotated[int, doc("Bytes.")] = 0
+    key: Annotated[str, doc("Object key of the snapshot. Deleting this resource does not delete the object.")]
+    shard: Annotated[int, doc("Index of the shard, starting at 0.")] = 0
+    time: SnapshotTime = ""
+    size: Annotated[int, doc("Size of the snapshot in bytes.")] = 0
     samples_from: Annotated[str, doc("Time of the first sample.")] = ""
     samples_until: Annotated[str, doc("Time of the last sample.")] = ""
-    version: Annotated[str, doc("Version of Prometheus that it was taken from.")] = ""
+    version: Annotated[str, doc("Prometheus version that the snapshot was taken from.")] = ""
 
     @property
     def schedule(self) -> str:
-        """Each shard has a schedule of its own."""
+        """The name of the shard's schedule."""
         return shard_name(self.shard)
 
 
 def shard_name(shard: int) -> str:
-    """What a shard is called in keys, and in the names and labels of Jobs."""
+    """Return the name of a shard in object keys, Job names and labels."""
     return f"shard-{shard}"
 
 
 class PrometheusSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
-    """What became of it."""
+    """Observed state of the snapshots."""
 
-    phase: Annotated[str, doc("In one word: Pending, Running, Succeeded, Failed; Scheduled where it goes on.")] = ""
-    message: Annotated[str, doc("Why it is pending or has failed.")] = ""
-    bucket: str = ""
-    snapshots: Annotated[list[SnapshotInfo], doc("Those that are there, newest first.")] = []
-    last_snapshot_time: str = ""
-    start_time: str = ""
-    completion_time: str = ""
+    phase: Annotated[str, doc("Current phase: Pending, Running, Succeeded or Failed, or Scheduled for a schedule.")] = (
+        ""
+    )
+    message: StatusMessage = ""
+    bucket: StatusBucket = ""
+    snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []
+    last_snapshot_time: LastSnapshotTime = ""
+    start_time: StartTime = ""
+    completion_time: CompletionTime = ""
     conditions: Conditions = []
-    observed_generation: int = 0
+    observed_generation: ObservedGeneration = 0
 
 
 KIND = Kind(
@@ -78,5 +88,5 @@ KIND = Kind(
     ),
     family="snapshot",
     one_shot=OneShot(),
-    doc="Snapshots of a Prometheus in S3.",
+    doc="On-demand or scheduled snapshots of a Prometheus to S3.",
 )

@@ -1,4 +1,4 @@
-"""How the servers answer: certificate, who is let in, HTTP settings."""
+"""TLS and HTTP settings of the web servers."""
 
 from __future__ import annotations
 
@@ -11,17 +11,20 @@ from prom_operator.api.shared import SecretKey, SecretOrConfigMap, SpecStruct
 
 
 class ServerTls(SpecStruct, frozen=True):
-    """TLS of a server. Attributes have the names of the web configuration file."""
+    """TLS settings of the server.
+
+    The attribute names are those of the web configuration file.
+    """
 
     cert: SecretOrConfigMap | None = None
     key_secret: SecretKey | None = None
-    client_ca: Annotated[SecretOrConfigMap | None, doc("Who vouches for clients' certificates.")] = field(
+    client_ca: Annotated[SecretOrConfigMap | None, doc("CA for verifying client certificates.")] = field(
         default=None, name="client_ca"
     )
-    cert_file: Annotated[str, doc("Path in the server's container.")] = ""
-    key_file: Annotated[str, doc("Path in the server's container.")] = ""
-    client_ca_file: Annotated[str, doc("Path in the server's container.")] = field(default="", name="clientCAFile")
-    client_auth_type: Annotated[str, doc("Such as RequireAndVerifyClientCert; nobody is asked unless said.")] = ""
+    cert_file: Annotated[str, doc("Path of the certificate in the container.")] = ""
+    key_file: Annotated[str, doc("Path of the private key in the container.")] = ""
+    client_ca_file: Annotated[str, doc("Path of the client CA file.")] = field(default="", name="clientCAFile")
+    client_auth_type: Annotated[str, doc("Policy such as RequireAndVerifyClientCert. Off by default.")] = ""
     min_version: str = ""
     max_version: str = ""
     cipher_suites: tuple[str, ...] = ()
@@ -30,7 +33,7 @@ class ServerTls(SpecStruct, frozen=True):
 
 
 class Headers(SpecStruct, frozen=True):
-    """Headers of every answer."""
+    """Headers to add to every response."""
 
     content_security_policy: str = ""
     x_frame_options: str = ""

@@ -87,7 +87,7 @@ async def test_foreign_crd_is_not_changed(client: Client, caplog: pytest.LogCapt
     before = await live(client)
     await register(client, [OURS], MANAGER)
     assert (await live(client))["metadata"]["generation"] == before["metadata"]["generation"]
-    assert [record.message for record in caplog.records] == ["CRD left as it is"]
+    assert [record.message for record in caplog.records] == ["Skipping CRD update"]
 
 
 async def test_crd_of_a_newer_operator_is_not_changed(client: Client) -> None:
@@ -103,7 +103,7 @@ async def test_terminating_crd_is_not_treated_as_installed(client: Client) -> No
     await client.merge_patch(CRD, None, NAME, {"metadata": {"finalizers": ["triad.dev/test"]}})
     await client.delete(CRD, None, NAME)
     try:
-        with pytest.raises(RegistrationError, match="somebody deletes it"):
+        with pytest.raises(RegistrationError, match="is being deleted"):
             await register(client, [OURS], MANAGER)
     finally:
         await client.merge_patch(CRD, None, NAME, {"metadata": {"finalizers": None}})

@@ -64,7 +64,10 @@ class Spec(Struct, rename="camel", frozen=True, kw_only=True):
 
     size: Annotated[int, doc("Number of members.", defaulted=True), Meta(ge=1, le=7)] = 3
     version: Annotated[
-        str, doc("The version, such as 3.6.1."), matching(r"v?[0-9]+\.[0-9]+\.[0-9]+"), Meta(max_length=32)
+        str,
+        doc("The version, such as 3.6.1."),
+        matching(r"v?[0-9]+\.[0-9]+\.[0-9]+", "a version such as 3.6.1"),
+        Meta(max_length=32),
     ]
     paused: bool = False
     ratio: Annotated[float, Meta(gt=0, lt=1)] | None = None
@@ -142,8 +145,8 @@ WRONG: tuple[tuple[dict[str, Any], str], ...] = (
     ({"size": True}, "spec.size: Expected int, got bool"),
     ({"ratio": 0}, "spec.ratio: Expected float > 0"),
     ({"version": None}, "spec.version: Required, but missing"),
-    ({"version": "3.6.1\n"}, "spec.version: Expected a string that matches"),
-    ({"version": "x3.6.1"}, "spec.version: Expected a string that matches"),
+    ({"version": "3.6.1\n"}, "spec.version: Expected a version such as 3.6.1"),
+    ({"version": "x3.6.1"}, "spec.version: Expected a version such as 3.6.1"),
     ({"mode": "Slow"}, "spec.mode: Invalid enum value 'Slow'"),
     ({"storageType": "ABS"}, "spec.storageType: Invalid enum value 'ABS'"),
     ({"sets": [{"name": "a"}, {}]}, "spec.sets[1].name: Required, but missing"),
@@ -151,11 +154,11 @@ WRONG: tuple[tuple[dict[str, Any], str], ...] = (
     ({"storage": {"size": "ten"}}, "spec.storage.size: Expected a quantity such as 500m, 2 or 10Gi"),
     ({"storage": {"size": 1.5}}, "spec.storage.size: Expected int | str, got float"),
     ({"storage": []}, "spec.storage: Expected object, got array"),
-    ({"storage": {"storageClassName": "A B"}}, "spec.storage.storageClassName: Expected the name of an object"),
+    ({"storage": {"storageClassName": "A B"}}, "spec.storage.storageClassName: Expected a lower-case DNS name"),
     ({"labels": {"a": 1}}, "spec.labels[...]: Expected str, got int"),
     ({"interval": "1 day"}, "spec.interval: Expected a duration such as 30s or 1h30m"),
     ({"timeout": "1w"}, "spec.timeout: Expected a duration such as 30s or 1h30m"),
-    ({"image": "a b"}, "spec.image: Expected the name of an image"),
+    ({"image": "a b"}, "spec.image: Expected an image reference"),
     ({"client-node-replicas": "x"}, "spec.client-node-replicas: Expected int, got str"),
     ({"notes": "x" * 5000}, "spec.notes: Expected str of length <= 4096"),
     ({"tolerations": "all"}, "spec.tolerations: Expected array, got str"),

@@ -75,7 +75,7 @@ def conditions(path: str, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
 def test_fields_that_nothing_is_done_about_are_named(capsys: pytest.CaptureFixture[str]) -> None:
     assert "FieldsNotActedOn" not in conditions("etcd.coreos.com/v1beta1/backup-s3-restore.yaml", capsys)
     told = conditions("etcd.coreos.com/v1beta1/backup-pv.yaml", capsys)["FieldsNotActedOn"]["message"]
-    assert "spec.backup (PersistentVolume is not served" in told
+    assert "spec.backup (PersistentVolume is not supported" in told
     told = conditions("etcd.database.coreos.com/v1beta2/pod-policy.yaml", capsys)["FieldsNotActedOn"]["message"]
     assert "spec.pod.busyboxImage" in told
     assert "spec.pod.DNSTimeoutInSecond" in told

@@ -11,7 +11,7 @@ from common.resources.crd import build_crd
 from tests.support.kube.sample_types import KIND, OLD_KIND
 
 Change = Callable[[dict[str, Any], dict[str, Any]], Any]
-"""Takes the CRD and the properties of the spec of its first version, and changes them in place."""
+"""Modifies a CRD in place, given the CRD and the spec properties of its first version."""
 
 
 def changed(change: Change) -> dict[str, Any]:
@@ -68,18 +68,18 @@ GROWS: list[Change] = [
 
 
 @pytest.mark.parametrize(("change", "message"), SHRINKS)
-def test_what_takes_less_is_named(change: Change, message: str) -> None:
+def test_breaking_changes_are_reported(change: Change, message: str) -> None:
     lost = breaking_changes(changed(lambda crd, p: None), changed(change))
     assert len(lost) == 1
     assert lost[0].startswith(message)
 
 
 @pytest.mark.parametrize("change", GROWS)
-def test_what_takes_more_or_the_same_is_fine(change: Change) -> None:
+def test_compatible_changes_are_not_reported(change: Change) -> None:
     assert breaking_changes(changed(lambda crd, p: None), changed(change)) == []
 
 
-def test_a_field_may_go_where_unknown_fields_are_kept() -> None:
+def test_field_may_be_removed_if_unknown_fields_are_preserved() -> None:
     def lose_zones(crd: dict[str, Any], _: Any) -> None:
         old = crd["spec"]["versions"][1]["schema"]["openAPIV3Schema"]["properties"]["spec"]
         del old["properties"]["zones"]
@@ -87,7 +87,7 @@ def test_a_field_may_go_where_unknown_fields_are_kept() -> None:
     assert breaking_changes(changed(lambda crd, p: None), changed(lose_zones)) == []
 
 
-def test_a_version_that_had_no_schema_is_compared_too() -> None:
+def test_version_without_a_schema_is_compared() -> None:
     old = changed(lambda crd, p: crd["spec"]["versions"][0].pop("schema"))
     assert "v1 is required now" not in breaking_changes(old, old)
     assert "v1.spec is required now" in breaking_changes(old, changed(lambda crd, p: None))

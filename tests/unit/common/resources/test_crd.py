@@ -24,21 +24,21 @@ def test_exactly_one_version_is_stored() -> None:
         build_crd([OLD_KIND])
 
 
-def test_a_resource_is_converted_by_no_webhook() -> None:
+def test_conversion_needs_no_webhook() -> None:
     assert build_crd([KIND, OLD_KIND])["spec"]["conversion"] == {"strategy": "None"}
 
 
-def test_the_revision_is_that_of_the_newest_version() -> None:
+def test_revision_is_the_highest_of_all_versions() -> None:
     crd = build_crd([KIND, dataclasses.replace(OLD_KIND, revision=7)])
     assert crd["metadata"]["annotations"]["triad.dev/schema-revision"] == "7"
 
 
-def test_spec_is_required_where_something_in_it_is() -> None:
+def test_spec_is_required_if_it_has_a_required_field() -> None:
     new, old = (version["schema"]["openAPIV3Schema"] for version in build_crd([KIND, OLD_KIND])["spec"]["versions"])
     assert new["required"] == ["spec"]
     assert "required" not in old
 
 
-def test_a_kind_must_fit_the_label_that_names_it() -> None:
+def test_kind_key_must_fit_in_a_label_value() -> None:
     with pytest.raises(ValueError, match="too long"):
         dataclasses.replace(KIND, resource=Resource("a" * 60, "v1", "Other", "others"))

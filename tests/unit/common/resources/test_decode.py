@@ -31,19 +31,19 @@ def problem(**spec: Any) -> str:
     return found.problem.message
 
 
-def test_a_spec_becomes_its_type() -> None:
+def test_spec_is_decoded_to_its_type() -> None:
     resource = decoded(size=5, mode="Fast")
     assert resource.metadata.name == "a"
     assert isinstance(resource.spec, Spec)
     assert (resource.spec.size, resource.spec.mode, resource.problem) == (5, Mode.FAST, None)
 
 
-def test_bytes_and_mappings_are_the_same() -> None:
+def test_bytes_and_mappings_decode_equally() -> None:
     raw = {"metadata": {"name": "a"}, "spec": {**VALID, "sets": [{"name": "x"}]}, "status": {"size": 2}}
     assert decode(KIND, json.dumps(raw).encode()) == decode(KIND, raw)
 
 
-def test_defaults_are_filled_in_whatever_the_api_server_did() -> None:
+def test_defaults_are_applied_without_the_api_server() -> None:
     spec = decoded(sets=[{"name": "x"}]).spec
     assert (spec.size, spec.storage, spec.sets[0].count) == (3, Storage("1Gi"), 1)
 
@@ -53,16 +53,16 @@ def test_unknown_fields_are_ignored() -> None:
 
 
 @pytest.mark.parametrize("spec", RIGHT)
-def test_what_is_right_has_no_problem(spec: dict[str, Any]) -> None:
+def test_valid_spec_has_no_problem(spec: dict[str, Any]) -> None:
     assert decoded(**spec).problem is None
 
 
 @pytest.mark.parametrize(("spec", "message"), WRONG)
-def test_a_problem_names_the_place_and_what_is_expected(spec: dict[str, Any], message: str) -> None:
+def test_problem_names_the_field_and_the_expected_value(spec: dict[str, Any], message: str) -> None:
     assert problem(**spec).startswith(message)
 
 
-def test_a_spec_that_is_no_object_is_a_problem() -> None:
+def test_non_object_spec_is_a_problem() -> None:
     resource = decode(KIND, {"metadata": {"name": "a"}, "spec": "three"})
     assert resource.problem is not None
     assert resource.problem.message == "spec: Expected object, got str"
@@ -80,8 +80,8 @@ def test_null_is_absent() -> None:
     assert (spec.size, spec.sets[0].count, spec.storage.size, spec.labels, spec.port) == (3, 1, "1Gi", {}, None)
 
 
-def test_many_nulls_are_taken_out_in_no_time() -> None:
-    """While one resource is decoded all others wait, and the Lease with them."""
+def test_many_nulls_are_dropped_quickly() -> None:
+    """Decoding blocks the event loop, including Lease renewal."""
     many = msgspec.defstruct("Many", [("sets", tuple[Set, ...])])
     spec = {"sets": [{"name": "a", "count": None, "settings": None}] * 3000}
     before = time.process_time()
@@ -91,7 +91,7 @@ def test_many_nulls_are_taken_out_in_no_time() -> None:
 
 
 def test_nulls_are_absent_in_lists_of_any_length() -> None:
-    """As in a PrometheusRule whose last rule has `labels:` with nothing below, beside a group with fewer rules."""
+    """For example, a PrometheusRule with an empty `labels:` in its last rule, next to a shorter group."""
     group = msgspec.defstruct("Group", [("sets", tuple[Set, ...])])
     groups = msgspec.defstruct("Groups", [("groups", tuple[group, ...])])
     last = {"sets": [{"name": "a"}, {"name": "b"}, {"name": "c", "count": None}]}
@@ -106,7 +106,7 @@ def test_null_within_an_embedded_object_keeps_its_meaning() -> None:
     assert spec.sets[0].settings == {"x": None}
 
 
-def test_what_was_given_is_not_changed() -> None:
+def test_input_is_not_modified() -> None:
     raw: dict[str, Any] = {"metadata": {"name": "a", "labels": None}, "spec": {**VALID, "size": None}}
     before = json.dumps(raw)
     decode(KIND, raw)
@@ -114,30 +114,30 @@ def test_what_was_given_is_not_changed() -> None:
 
 
 @pytest.mark.parametrize("metadata", [None, {}, {"name": 5}, [], {"name": "a", "labels": {"a": 1}}])
-def test_no_usable_metadata_is_malformed(metadata: Any) -> None:
+def test_unusable_metadata_is_malformed(metadata: Any) -> None:
     with pytest.raises(Malformed, match=r"^metadata"):
         decode(KIND, {"metadata": metadata, "spec": VALID})
 
 
 @pytest.mark.parametrize("raw", [b"", b"{", b"[]", b'"x"', b"\xff"])
-def test_no_json_object_is_malformed(raw: bytes) -> None:
+def test_non_object_json_is_malformed(raw: bytes) -> None:
     with pytest.raises(Malformed):
         decode(KIND, raw)
 
 
-def test_a_status_that_is_no_object_counts_as_none() -> None:
+def test_non_object_status_is_treated_as_empty() -> None:
     assert decode(KIND, {"metadata": {"name": "a"}, "spec": VALID, "status": "fine"}).status == {}
 
 
 @pytest.mark.parametrize("hostile", ["a\nb", "x" * 5000, "\x1b[31m", "a\u2028b", "{{ x }}", "a` - at `$.size"])
-def test_a_message_is_one_short_line_whatever_was_written(hostile: str) -> None:
+def test_message_is_one_short_line_for_any_input(hostile: str) -> None:
     message = problem(mode=hostile)
     assert len(message) <= MAX_MESSAGE_LENGTH
     assert len(message.splitlines()) == 1
     assert message.isprintable()
 
 
-def test_readable_without_a_place() -> None:
+def test_error_without_a_path_is_formatted() -> None:
     assert format_validation_error("Expected `object`, got `int`", "spec") == "spec: Expected object, got int"
 
 
@@ -154,7 +154,7 @@ specs = st.dictionaries(
 
 
 def plain(schema: Any) -> Any:
-    """A structural schema as plain JSON schema."""
+    """Convert a structural schema to plain JSON Schema."""
     if isinstance(schema, list):
         return [plain(s) for s in schema]
     if not isinstance(schema, dict):
@@ -187,7 +187,7 @@ def whole_floats(value: Any) -> bool:
 
 
 @given(specs, st.booleans())
-def test_decode_takes_what_the_schema_takes(spec: dict[str, Any], valid_version: bool) -> None:
+def test_decode_accepts_what_the_schema_accepts(spec: dict[str, Any], valid_version: bool) -> None:
     if valid_version:
         spec = {**spec, "version": "3.6.1"}
     assume(without_null(spec) and not whole_floats(spec))
@@ -196,6 +196,11 @@ def test_decode_takes_what_the_schema_takes(spec: dict[str, Any], valid_version:
 
 
 @given(json_values | specs)
-def test_no_spec_makes_decode_raise(spec: Any) -> None:
+def test_decode_never_raises_for_a_spec(spec: Any) -> None:
     resource = decode(KIND, {"metadata": {"name": "a"}, "spec": spec})
     assert (resource.spec is None) == (resource.problem is not None)
+
+
+def test_pattern_without_a_description_is_not_shown() -> None:
+    message = format_validation_error("Expected `str` matching regex '^x+$' - at `$.name`", "spec")
+    assert message == "spec.name: Expected a string in the format that the field's description gives"

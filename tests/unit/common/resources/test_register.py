@@ -1,4 +1,4 @@
-"""Whose CRD it is. The rest of registration is tried on a real API server."""
+"""When an installed CRD is updated. The integration tests cover the rest of registration."""
 
 from __future__ import annotations
 
@@ -17,43 +17,43 @@ OLD = build_crd([KIND])
 NEWER = build_crd([dataclasses.replace(KIND, revision=2)])
 
 
-def test_an_older_one_of_ours_is_replaced() -> None:
+def test_older_crd_is_replaced() -> None:
     assert skip_reason(OLD, NEW) is None
 
 
-def test_the_same_is_not_left_alone_so_that_drift_is_mended() -> None:
+def test_same_revision_is_applied_to_correct_drift() -> None:
     assert skip_reason(NEW, NEW) is None
 
 
-def test_one_without_our_label_is_somebody_elses() -> None:
-    theirs = copy.deepcopy(NEW)
-    del theirs["metadata"]["labels"]
-    assert "somebody else's" in (skip_reason(theirs, NEW) or "")
+def test_crd_without_our_label_is_skipped() -> None:
+    foreign = copy.deepcopy(NEW)
+    del foreign["metadata"]["labels"]
+    assert "managed by another tool" in (skip_reason(foreign, NEW) or "")
 
 
-def test_one_of_a_higher_revision_is_a_newer_operators() -> None:
+def test_crd_with_a_higher_revision_is_skipped() -> None:
     assert "newer operator" in (skip_reason(NEWER, NEW) or "")
 
 
-def test_one_that_knows_more_is_newer_though_its_revision_was_forgotten() -> None:
+def test_breaking_change_at_the_same_revision_is_skipped() -> None:
     assert "version v1beta1 removed" in (skip_reason(NEW, OLD) or "")
 
 
-def test_a_higher_revision_may_take_something_away() -> None:
+def test_higher_revision_may_make_a_breaking_change() -> None:
     assert skip_reason(NEW, NEWER) is None
 
 
 def live(**conditions: str) -> LiveCrd:
-    told = [{"type": type_, "status": status, "message": "taken"} for type_, status in conditions.items()]
-    return msgspec.convert({"metadata": {"name": "a"}, "status": {"conditions": told}}, LiveCrd)
+    reported = [{"type": type_, "status": status, "message": "taken"} for type_, status in conditions.items()]
+    return msgspec.convert({"metadata": {"name": "a"}, "status": {"conditions": reported}}, LiveCrd)
 
 
-def test_established_is_what_the_api_server_says() -> None:
+def test_established_follows_the_crd_conditions() -> None:
     assert not live().established
     assert not live(NamesAccepted="True", Established="False").established
     assert live(NamesAccepted="True", Established="True").established
 
 
-def test_names_that_are_taken_end_the_wait() -> None:
+def test_name_conflict_raises() -> None:
     with pytest.raises(RegistrationError, match="CRD a: taken"):
         _ = live(NamesAccepted="False", Established="False").established

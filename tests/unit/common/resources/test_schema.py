@@ -13,7 +13,7 @@ from tests.support.kube.sample_types import OldSpec, Spec
 
 
 def of(type_: Any) -> dict[str, Any]:
-    """The schema of a field of this type that may be absent."""
+    """Return the schema of an optional field of this type."""
     holder = msgspec.defstruct("Holder", [("it", type_ | None, None)])
     schema: dict[str, Any] = structural_schema(holder)["properties"]["it"]
     return schema
@@ -36,7 +36,7 @@ def of(type_: Any) -> dict[str, Any]:
         (Literal[1, 2], {"type": "integer", "enum": [1, 2]}),
         (IntOrString, {"x-kubernetes-int-or-string": True, "maxLength": 255}),
         (Annotated[int, Meta(ge=1, le=7)], {"type": "integer", "minimum": 1, "maximum": 7}),
-        # As the API server's float, it would refuse every number.
+        # The API server would overflow this maximum and reject every value.
         (Annotated[int, Meta(ge=0, le=2**63 - 1)], {"type": "integer", "minimum": 0}),
         (
             Annotated[float, Meta(gt=0, lt=1)],
@@ -51,7 +51,7 @@ def test_a_type_has_a_structural_schema(type_: Any, schema: dict[str, Any]) -> N
 
 
 @pytest.mark.parametrize("type_", [int | bool, tuple[int, str], bytes, Literal[1, "a"], str | list[str]])
-def test_what_has_no_structural_schema_is_named_with_its_place(type_: Any) -> None:
+def test_unsupported_type_is_reported_with_its_path(type_: Any) -> None:
     with pytest.raises(Unsupported, match=r"^it"):
         of(type_)
 
@@ -60,7 +60,7 @@ class Tree(Struct):
     branches: list[Tree]
 
 
-def test_a_type_that_contains_itself_is_refused() -> None:
+def test_recursive_type_is_rejected() -> None:
     with pytest.raises(Unsupported, match=r"branches\.\[\].*contains itself"):
         structural_schema(Tree)
 
@@ -73,7 +73,7 @@ def test_descriptions_come_from_docstrings_and_fields() -> None:
     assert "description" not in structural_schema(msgspec.defstruct("Undescribed", [("a", int)]))
 
 
-def test_a_field_may_keep_its_type_to_itself() -> None:
+def test_schemaless_field_omits_its_properties() -> None:
     class Whole(Struct):
         part: Annotated[Spec | None, SCHEMALESS, doc("Said elsewhere.")] = None
 
@@ -85,7 +85,7 @@ def test_only_fields_without_a_default_are_required() -> None:
     assert structural_schema(Spec)["required"] == ["version"]
 
 
-def test_a_default_is_in_the_schema_where_the_field_says_so() -> None:
+def test_only_defaulted_fields_have_a_schema_default() -> None:
     properties = structural_schema(Spec)["properties"]
     assert properties["size"]["default"] == 3
     assert properties["mode"] == {
@@ -94,7 +94,7 @@ def test_a_default_is_in_the_schema_where_the_field_says_so() -> None:
     assert "default" not in properties["paused"]
 
 
-def test_the_default_of_an_object_lets_its_fields_have_theirs() -> None:
+def test_object_default_enables_nested_defaults() -> None:
     storage = structural_schema(Spec)["properties"]["storage"]
     assert storage["default"] == {}
     assert storage["properties"]["size"]["default"] == "1Gi"
@@ -113,16 +113,16 @@ class NoDefault(Struct):
 
 
 @pytest.mark.parametrize("type_", [OtherDefault, NoDefault])
-def test_a_default_that_a_schema_cannot_say_is_refused(type_: Any) -> None:
+def test_inexpressible_default_is_rejected(type_: Any) -> None:
     with pytest.raises(Unsupported):
         structural_schema(type_)
 
 
-def test_names_are_as_users_write_them() -> None:
+def test_properties_use_json_names() -> None:
     assert "client-node-replicas" in structural_schema(Spec)["properties"]
 
 
-def test_a_type_without_a_schema_of_its_own_keeps_everything() -> None:
+def test_preserve_unknown_keeps_all_fields() -> None:
     schema = structural_schema(OldSpec, preserve_unknown=True)
     assert schema["x-kubernetes-preserve-unknown-fields"]
     assert schema["properties"]["snapshot"]["x-kubernetes-preserve-unknown-fields"]

@@ -1,4 +1,4 @@
-"""Older versions in the hub's words, and their statuses in their own."""
+"""Conversion of the legacy kinds to the hub, and of the status back to their formats."""
 
 from __future__ import annotations
 
@@ -27,8 +27,8 @@ def hub(kind: Kind, **spec: Any) -> Hub:
 
 
 def test_v1_is_the_hub() -> None:
-    wish = hub(KIND, version="3.6.16")
-    assert (wish.spec.size, wish.spec.storage, wish.not_acted_on) == (3, Storage(), ())
+    converted = hub(KIND, version="3.6.16")
+    assert (converted.spec.size, converted.spec.storage, converted.not_acted_on) == (3, Storage(), ())
 
 
 def test_v1beta2_keeps_data_in_an_empty_dir_unless_asked() -> None:
@@ -40,7 +40,7 @@ def test_v1beta2_keeps_data_in_an_empty_dir_unless_asked() -> None:
 
 
 def test_the_pod_policy_becomes_a_pod_template() -> None:
-    wish = hub(
+    converted = hub(
         coreos_v1beta2.KIND,
         size=3,
         pod={
@@ -54,7 +54,7 @@ def test_the_pod_policy_becomes_a_pod_template() -> None:
             "ClusterDomain": "cluster.local",
         },
     )
-    template = wish.spec.pod_template
+    template = converted.spec.pod_template
     assert template["metadata"] == {"labels": {"team": "a"}, "annotations": {"note": "b"}}
     spec = template["spec"]
     assert spec["nodeSelector"] == {"disk": "ssd"}
@@ -63,16 +63,16 @@ def test_the_pod_policy_becomes_a_pod_template() -> None:
     assert spec["securityContext"] == {"runAsUser": 1}
     (term,) = spec["affinity"]["podAntiAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
     assert term["labelSelector"] == {"matchLabels": {"etcd_cluster": "db"}}
-    assert wish.spec.cluster_domain == "cluster.local"
+    assert converted.spec.cluster_domain == "cluster.local"
 
 
 @pytest.mark.parametrize(("given", "domain"), [("", None), (".cluster.local", "cluster.local"), ("a.b.", "a.b")])
-def test_domains_as_coreos_stored_and_documented_them(given: str, domain: str | None) -> None:
-    """It wrote an empty one into each resource with a `pod`."""
+def test_legacy_cluster_domain_formats_are_accepted(given: str, domain: str | None) -> None:
+    """coreos/etcd-operator stored an empty domain in every resource that had a `pod`."""
     assert hub(coreos_v1beta2.KIND, size=3, pod={"ClusterDomain": given}).spec.cluster_domain == domain
 
 
-def test_affinity_and_anti_affinity_go_together() -> None:
+def test_affinity_and_anti_affinity_are_merged() -> None:
     affinity = {"nodeAffinity": {"x": 1}}
     spec = hub(coreos_v1beta2.KIND, size=3, pod={"affinity": affinity, "antiAffinity": True}).spec.pod_template["spec"]
     assert spec["affinity"].keys() == {"nodeAffinity", "podAntiAffinity"}
@@ -81,12 +81,12 @@ def test_affinity_and_anti_affinity_go_together() -> None:
 @pytest.mark.parametrize(
     "spec", [{"selfHosted": {}}, {"TLS": {"static": {"operatorSecret": 3, "member": {"peerSecret": ["x"]}}}}]
 )
-def test_what_v1beta1_asks_for_and_nobody_gives(spec: dict[str, Any]) -> None:
+def test_unsupported_v1beta1_features(spec: dict[str, Any]) -> None:
     with pytest.raises(Refused):
         hub(coreos_v1beta1.KIND, size=3, **spec)
 
 
-def test_etcd_keeps_all_history_in_old_types_as_it_always_did() -> None:
+def test_legacy_kinds_disable_auto_compaction() -> None:
     assert hub(coreos_v1beta1.KIND, size=3).spec.etcd.auto_compaction_retention == "0"
     assert hub(KIND, version="3.6.16").spec.etcd.auto_compaction_retention == "1h"
 
@@ -122,7 +122,7 @@ def test_the_status_of_v1beta2() -> None:
 
 
 @pytest.mark.parametrize(("reason", "type_"), [("Resizing", "Scaling"), ("Replacing", "Recovering"), ("Settled", None)])
-def test_what_is_under_way_in_v1beta2s_words(reason: str, type_: str | None) -> None:
+def test_progress_maps_to_v1beta2_condition_types(reason: str, type_: str | None) -> None:
     progressing = {
         "type": "Progressing", "status": "True", "reason": reason, "message": "m", "lastTransitionTime": "t",
     }  # fmt: skip
@@ -145,29 +145,35 @@ def test_shaping_twice_changes_nothing(shape: Any) -> None:
 
 
 @pytest.mark.parametrize("shape", [coreos_v1beta1.shape_status, coreos_v1beta2.shape_status])
-def test_a_refused_new_resource_has_failed_and_says_why(shape: Any) -> None:
-    refused = {"type": "Accepted", "status": "False", "reason": "x", "message": "mend it", "lastTransitionTime": "t"}
+def test_rejected_new_resource_is_failed_with_a_reason(shape: Any) -> None:
+    refused = {
+        "type": "Accepted",
+        "status": "False",
+        "reason": "x",
+        "message": ("Fix the spec"),
+        "lastTransitionTime": "t",
+    }
     status = shape({"conditions": [refused], "observedGeneration": 1})
-    assert (status["phase"], status["reason"]) == ("Failed", "mend it")
+    assert (status["phase"], status["reason"]) == ("Failed", "Fix the spec")
 
 
-def test_paused_is_said_in_the_old_words() -> None:
+def test_paused_maps_to_control_paused() -> None:
     assert coreos_v1beta2.shape_status({**STANDARD, "phase": "Paused"})["controlPaused"] is True
 
 
 @pytest.mark.parametrize(("most", "kept"), [(5, 5), (0, None), (-1, None)])
-def test_backups_of_2017_are_all_kept_unless_a_number_is_named(most: int, kept: int | None) -> None:
-    """The first operator refused a negative one. As a count it would leave the newest alone."""
+def test_v1beta1_keeps_all_backups_unless_max_backups_is_positive(most: int, kept: int | None) -> None:
+    """coreos/etcd-operator rejected a negative value. Used as a count, it would keep only the newest backup."""
     backup = {"storageType": "S3", "s3": {"s3Bucket": "snaps"}, "maxBackups": most}
     (schedule,) = hub(coreos_v1beta1.KIND, size=3, backup=backup).spec.snapshots
     assert schedule.retention.count == kept
 
 
-def test_what_the_first_operator_told_of_a_cluster_is_no_obstacle_to_a_refusal() -> None:
-    """Its conditions have neither a status nor these times."""
-    told = {"phase": "Running", "conditions": [{"type": "Ready", "reason": "", "transitionTime": "t"}]}
+def test_rejection_handles_conditions_written_by_coreos_operator() -> None:
+    """Those conditions have no status or lastTransitionTime."""
+    legacy_status = {"phase": "Running", "conditions": [{"type": "Ready", "reason": "", "transitionTime": "t"}]}
     manifest = {"metadata": {"name": "db", "namespace": "default"}, "spec": {"size": 3, "selfHosted": {}}}
-    cluster = decode(coreos_v1beta1.KIND, {**manifest, "status": told})
-    status = build_status(OPERATOR, cluster, refused_plan(Reason("SelfHostedNotSupported", "take it out")), 1.8e9)
-    assert status["reason"] == "take it out"
+    cluster = decode(coreos_v1beta1.KIND, {**manifest, "status": legacy_status})
+    status = build_status(OPERATOR, cluster, refused_plan(Reason("SelfHostedNotSupported", "Remove it")), 1.8e9)
+    assert status["reason"] == "Remove it"
     assert [c["type"] for c in status["conditions"]] == ["Accepted", "Ready"]

@@ -156,9 +156,7 @@ class ClusterSpec(Struct, rename="kebab", kw_only=True):
     kibana: Kibana | None = None
     cerebro: Cerebro | None = None
     keep_secrets_on_delete: Annotated[bool, doc("Keep the certificate Secrets when the cluster is deleted.")] = False
-    use_ssl: Annotated[bool | None, doc("Enable TLS. If unset, a new cluster uses TLS if its version supports it.")] = (
-        None
-    )
+    use_ssl: Annotated[bool | None, doc("Enable TLS. If unset, new clusters use it where supported.")] = None
     service_account_name: Annotated[str, doc("ServiceAccount name.")] = field(default="", name="serviceAccountName")
 
 

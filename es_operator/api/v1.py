@@ -111,9 +111,7 @@ class NodeSet(Struct, rename="camel", kw_only=True):
 class HttpService(Struct, rename="camel", kw_only=True):
     """The Service that clients connect to."""
 
-    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("Service type. Defaults to ClusterIP.")] = (
-        "ClusterIP"
-    )
+    type: Annotated[Literal["ClusterIP", "NodePort", "LoadBalancer"], doc("Defaults to ClusterIP.")] = "ClusterIP"
     node_port: Annotated[int, doc("Node port. With 0, the default, Kubernetes assigns one."), Meta(ge=0, le=65535)] = 0
     annotations: Annotated[dict[str, str], doc("Annotations of the Service.")] = {}
 
@@ -121,9 +119,7 @@ class HttpService(Struct, rename="camel", kw_only=True):
 class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     """Desired state of the Elasticsearch cluster."""
 
-    distribution: Annotated[DistributionName, doc("Distribution to run. Defaults to elasticsearch. Immutable.")] = (
-        "elasticsearch"
-    )
+    distribution: Annotated[DistributionName, doc("Defaults to elasticsearch. Immutable.")] = "elasticsearch"
     version: Annotated[str, doc("Version of the distribution, such as 8.19.0."), Meta(max_length=64)]
     image: Annotated[Image | None, doc("Container image. Defaults to the distribution's official image.")] = None
     image_pull_policy: Annotated[PullPolicy | None, doc("Pull policy of the image.")] = None

@@ -91,9 +91,7 @@ class EtcdOptions(Struct, rename="camel", frozen=True):
         matching(r"[0-9]{1,9}(ms|s|m|h)?", "a duration such as 1h, or a number of revisions such as 10000"),
     ] = "1h"
     heartbeat_interval: Annotated[GoDuration | None, doc("Interval between leader heartbeats, such as 100ms.")] = None
-    election_timeout: Annotated[GoDuration | None, doc("Time without heartbeats before an election, such as 1s.")] = (
-        None
-    )
+    election_timeout: Annotated[GoDuration | None, doc("Leader election timeout, such as 1s.")] = None
     snapshot_count: Annotated[Annotated[int, Meta(ge=1)] | None, doc("Committed entries per Raft snapshot.")] = None
     max_request: Annotated[Quantity | None, doc("Maximum size of a client request, such as 2Mi.")] = None
     log_level: Annotated[Literal["debug", "info", "warn", "error"] | None, doc("Log level of etcd.")] = None

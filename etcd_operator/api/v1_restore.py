@@ -26,9 +26,7 @@ class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Observed state of the restore."""
 
     phase: Annotated[str, doc("Current phase: Pending, Verifying, Stopping, Restoring, Succeeded or Failed.")] = ""
-    message: Annotated[str, doc("What the restore is waiting for, why it failed, or how many revisions were lost.")] = (
-        ""
-    )
+    message: Annotated[str, doc("What the restore is waiting for, why it failed, or what was lost.")] = ""
     key: Annotated[str, doc("Object key of the selected snapshot.")] = ""
     revision: Annotated[int, doc("etcd revision of the selected snapshot.")] = 0
     revision_before: Annotated[int, doc("Revision of the cluster when it was stopped, or 0 if it was unreachable.")] = 0

@@ -104,7 +104,9 @@ class ServiceMonitorSpec(MonitorSpec, kw_only=True, frozen=True):
 
     endpoints: tuple[ServiceEndpoint, ...] = ()
     target_labels: Annotated[tuple[str, ...], doc("Service labels to copy to the scraped series.")] = ()
-    service_discovery_role: Annotated[str | None, doc("Endpoints or EndpointSlice. Overrides the Prometheus.")] = None
+    service_discovery_role: Annotated[
+        str | None, doc("Endpoints or EndpointSlice. Defaults to the setting of the Prometheus.")
+    ] = None
 
 
 class PodMonitorSpec(MonitorSpec, kw_only=True, frozen=True):

@@ -30,9 +30,7 @@ class ThanosSidecar(SpecStruct, frozen=True):
     http_listen_local: bool = False
     tracing_config: Embedded | None = None
     tracing_config_file: str = ""
-    grpc_server_tls_config: Annotated[TlsConfig | None, doc("TLS for the gRPC server. Only file paths are used.")] = (
-        None
-    )
+    grpc_server_tls_config: Annotated[TlsConfig | None, doc("gRPC server TLS. Only file paths are used.")] = None
     log_level: str = ""
     log_format: str = ""
     min_time: str = ""

@@ -28,7 +28,7 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
 
     snapshot_name: Annotated[
         ObjectName | None,
-        doc("Name of a PrometheusSnapshot in the same namespace. For a schedule, its newest is used."),
+        doc("Name of a PrometheusSnapshot in the same namespace. Its newest snapshot is used."),
     ] = None
     destination: Annotated[
         Destination | None,
@@ -36,7 +36,10 @@ class RestoreSource(Struct, rename="camel", frozen=True, kw_only=True):
     ] = None
     before: Annotated[
         Timestamp | None,
-        doc("Use the last snapshot before this time, such as 2026-01-31T12:00:00Z. Defaults to the creation time."),
+        doc(
+            "Use the last snapshot before this time, such as 2026-01-31T12:00:00Z. Defaults to this resource's "
+            "creation time."
+        ),
     ] = None
 
 

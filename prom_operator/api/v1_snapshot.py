@@ -58,9 +58,7 @@ def shard_name(shard: int) -> str:
 class PrometheusSnapshotStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Observed state of the snapshots."""
 
-    phase: Annotated[str, doc("Current phase: Pending, Running, Succeeded or Failed, or Scheduled for a schedule.")] = (
-        ""
-    )
+    phase: Annotated[str, doc("Current phase: Pending, Scheduled, Running, Succeeded or Failed.")] = ""
     message: StatusMessage = ""
     bucket: StatusBucket = ""
     snapshots: Annotated[list[SnapshotInfo], doc("Stored snapshots, newest first.")] = []

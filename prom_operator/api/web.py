@@ -24,7 +24,7 @@ class ServerTls(SpecStruct, frozen=True):
     cert_file: Annotated[str, doc("Path of the certificate in the container.")] = ""
     key_file: Annotated[str, doc("Path of the private key in the container.")] = ""
     client_ca_file: Annotated[str, doc("Path of the client CA file.")] = field(default="", name="clientCAFile")
-    client_auth_type: Annotated[str, doc("Policy such as RequireAndVerifyClientCert. Off by default.")] = ""
+    client_auth_type: Annotated[str, doc("Client certificate policy, such as RequireAndVerifyClientCert.")] = ""
     min_version: str = ""
     max_version: str = ""
     cipher_suites: tuple[str, ...] = ()

@@ -158,8 +158,7 @@ def test_kibana_and_cerebro_beside_a_cluster_with_tls(capsys: pytest.CaptureFixt
 def test_nothing_that_is_set_is_silently_ignored(capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(GOLDEN / "enterprises.upmc.com/v1/everything.yaml", capsys)
     named = conditions(plan)["FieldsNotActedOn"]["message"]
-    for field in "statsd-host (Elasticsearch's own images have nothing":
-        assert field in named
+    assert "statsd-host (the official images have no StatsD plugin)" in named
     (data, *_) = [o for o in objects(plan, "StatefulSet") if o["metadata"]["name"].startswith("es-data")]
     (container,) = data["spec"]["template"]["spec"]["containers"]
     assert {"name": "ES_JAVA_OPTS", "value": "-Xms3g -Xmx3g"} in container["env"], "as `scaling` says of data nodes"

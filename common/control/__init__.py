@@ -1,1 +1,1 @@
-"""Observe, analyze, act: the queue, the loop, plans and their steps, conditions, events, metrics."""
+"""The reconcile loop (observe, analyze, act) with its work queue, plans, conditions, events and metrics."""

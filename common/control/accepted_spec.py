@@ -33,26 +33,26 @@ LastAcceptedSpec = Annotated[
 
 
 class Rejection(msgspec.Struct, frozen=True):
-    """One generation of a resource that was not accepted."""
+    """A rejected generation of a resource."""
 
     uid: str
     generation: int
     reason: Reason | None = None
-    """Set if the API server rejected its objects, which analysis cannot find out again."""
+    """Set if the API server rejected its objects, because analysis cannot reproduce that result."""
     until: float = 0.0
-    """When to ask the API server again, in seconds since the epoch."""
+    """When to repeat the dry run, in seconds since the epoch."""
 
     @classmethod
     def of(cls, resource: CustomResource, reason: Reason | None = None, until: float = 0.0) -> Rejection:
-        """For the current generation of a resource."""
+        """Return a rejection of the resource's current generation."""
         return cls(resource.metadata.uid, resource.metadata.generation, reason, until)
 
     def concerns(self, resource: CustomResource) -> bool:
-        """The resource has not been edited or re-created since."""
+        """Whether the resource has been neither edited nor recreated since the rejection."""
         return (self.uid, self.generation) == (resource.metadata.uid, resource.metadata.generation)
 
     def holds(self, resource: CustomResource, now: float) -> bool:
-        """The API server's answer is still current."""
+        """Whether the API server's rejection still applies."""
         return self.concerns(resource) and now < self.until
 
 
@@ -67,7 +67,7 @@ def is_rejected(resource: CustomResource, rejection: Rejection | None) -> bool:
 
 
 def fallback(resource: CustomResource) -> CustomResource | None:
-    """The resource with its last accepted spec; None if there is none, or if it is the submitted one.
+    """Return the resource with its last accepted spec, or None if there is none or it equals the submitted spec.
 
     `paused` follows the submitted spec, so that a user can always stop the operator.
     """
@@ -79,7 +79,7 @@ def fallback(resource: CustomResource) -> CustomResource | None:
 
 
 def is_paused(resource: CustomResource) -> bool:
-    """Whether the submitted spec says `paused: true`, even if it cannot be decoded."""
+    """Whether the submitted spec sets `paused: true`, even if it cannot be decoded."""
     if resource.spec is not None:
         return getattr(resource.spec, "paused", False) is True
     spec = msgspec.json.decode(resource.spec_json or b"{}")
@@ -87,7 +87,7 @@ def is_paused(resource: CustomResource) -> bool:
 
 
 def stored_spec(resource: CustomResource) -> str:
-    """The encoded last accepted spec; empty if there is none, or if the annotation is not the operator's."""
+    """Return the encoded last accepted spec, or "" if there is none or the operator did not write the annotation."""
     if resource.kind.accepted_spec == "annotation":
         encoded = resource.metadata.annotations.get(ANNOTATION, "")
         return encoded if encoded and _condition(resource, CONDITION).get("message") == _digest(encoded) else ""
@@ -95,7 +95,7 @@ def stored_spec(resource: CustomResource) -> str:
 
 
 def spec_to_store(resource: CustomResource) -> str | None:
-    """What to store if the submitted spec is accepted; None if nothing changes.
+    """Return the value to store if the submitted spec is accepted, or None if nothing changes.
 
     A paused spec is not validated, so it is not stored. An oversized one gives "", which removes its predecessor.
     """
@@ -109,7 +109,7 @@ def spec_to_store(resource: CustomResource) -> str | None:
 
 
 def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: str, now: float) -> dict[str, Any]:
-    """The status that stores an encoded spec, or vouches for the annotation that does."""
+    """Return the status with the encoded spec, or with the digest of the annotation that stores it."""
     if resource.kind.accepted_spec == "status":
         return {**status, FIELD: encoded}
     others = [c for c in status.get("conditions") or [] if c.get("type") != CONDITION]
@@ -118,7 +118,7 @@ def status_with_spec(resource: CustomResource, status: dict[str, Any], encoded: 
 
 
 def carry_over_record(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
-    """A new status with the record of the previous one."""
+    """Copy the accepted spec, or its digest, from the previous status into a new one."""
     if FIELD in resource.status:
         return {**status, FIELD: resource.status[FIELD]}
     if condition := _condition(resource, CONDITION):

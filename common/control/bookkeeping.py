@@ -28,7 +28,7 @@ log = logging.getLogger(__name__)
 
 ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_shot.ANNOTATION})
 """The annotations that the core writes on custom resources. They must not propagate to owned objects."""
-REJECTION_TTL_SECONDS = 60.0  # how long a rejection by the API server stands; an admission policy may change
+REJECTION_TTL_SECONDS = 60.0  # an admission policy may change
 
 
 def same_input(one: CustomResource, other: CustomResource) -> bool:
@@ -62,7 +62,7 @@ class Bookkeeper:
         try:
             await self._dry_run(steps)
         except Forbidden:
-            return False  # quota or RBAC: not the edit's fault, and reported when it is applied
+            return False  # quota or RBAC: unrelated to the edit, and reported when it is applied
         except Invalid as error:
             reason = Reason("InvalidSpec", f"The API server rejects the resulting StatefulSet: {error.message}")
             until = self._world.now + REJECTION_TTL_SECONDS
@@ -138,7 +138,7 @@ class Bookkeeper:
 
     async def _add_to_history(self, resource: CustomResource, completed: str) -> None:
         entries, identity = one_shot.history(resource, self._world), one_shot.identity(resource)
-        # In a full history, an old restore that still exists would evict a newer one, which would then return.
+        # If the history is full, an old restore that still exists and a newer one would keep evicting each other.
         if identity in entries or (len(entries) >= one_shot.HISTORY_ENTRIES and completed <= min(entries.values())):
             return
         created = resource.metadata.creation_timestamp
@@ -171,19 +171,19 @@ class Bookkeeper:
     async def _patch(
         self, resource: CustomResource, patch: dict[str, Any], subresource: str | None = None
     ) -> CustomResource:
-        """Raises Conflict if the spec changed meanwhile: the plan in hand is then out of date."""
+        """Patch the resource. Raises Conflict if its spec has changed, because the plan is then stale."""
         meta, kind = resource.metadata, resource.kind
         patch = {**patch, "metadata": {**patch.get("metadata", {}), "uid": meta.uid}}
         try:
             response = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, patch, subresource)
-        except NotFound:  # deleted, or its CRD has no status subresource; the status write tells which
+        except NotFound:  # deleted, or its CRD has no status subresource; the status write handles both
             return resource
         written = decode(kind, response)
         self._world.custom[kind.key].put(written)
         if written.metadata.generation != meta.generation:
-            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} was changed")
+            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
         if not same_input(resource, written):
-            self._requeue(_key(resource))  # the watch event of that edit will be taken for an echo
+            self._requeue(_key(resource))  # the watch event of that edit will be ignored as already cached
         return written
 
 
@@ -192,7 +192,7 @@ def _accepts(plan: Plan) -> bool:
 
 
 def _replaces_accepted_spec(resource: CustomResource, plan: Plan) -> bool:
-    """The first spec has no predecessor to fall back to, so it is recorded with the status at no extra cost."""
+    """Whether the plan accepts an edit. A first spec has no fallback, so it is recorded later, with the status."""
     return (
         _accepts(plan)
         and bool(accepted_spec.stored_spec(resource))

@@ -17,12 +17,12 @@ from common.control.operator import Operator
 from common.version import VERSION
 
 RECURSION_LIMIT = 12_000
-"""The API server takes resources that are nested 10,000 deep."""
-_STACK_BYTES = 64 << 20  # bytes
+"""The API server accepts resources that are nested 10,000 levels deep."""
+_STACK_BYTES = 64 << 20
 
 
 def main(operator: Operator, arguments: Sequence[str] | None = None, programs: Sequence[JobCommand] = ()) -> int:
-    """Run one command. Returns the exit code."""
+    """Run one command and return its exit code."""
     options = build_parser(operator, programs).parse_args(arguments)
     if options.command == "run":
         raise_recursion_limit()
@@ -35,23 +35,17 @@ def main(operator: Operator, arguments: Sequence[str] | None = None, programs: S
         status = _run_print_command(operator, options)
         sys.stdout.flush()
     except BrokenPipeError:
-        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # or Python fails once more as it ends
+        os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())  # or the flush at exit fails too
         return 128 + signal.SIGPIPE
     return status
 
 
 def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
-    """The commands that print something and end."""
     if options.command == "crds":
         from common.resources.crd import build_crds
 
-        yaml.dump_all(
-            build_crds((*operator.kinds, *operator.dependents)),
-            sys.stdout,
-            yaml.CSafeDumper,
-            sort_keys=False,
-            width=120,
-        )
+        crds = build_crds((*operator.kinds, *operator.dependents))
+        yaml.dump_all(crds, sys.stdout, yaml.CSafeDumper, sort_keys=False, width=120)
         return 0
     if options.command == "plan":
         from common.control.plan_command import show_plan
@@ -64,68 +58,72 @@ def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
 
 
 def raise_recursion_limit() -> None:
-    """Python gives up at 1,000 levels: one such resource would keep all others from being listed, for ever."""
-    present, most = resource.getrlimit(resource.RLIMIT_STACK)
-    if present != resource.RLIM_INFINITY and present < _STACK_BYTES <= (
-        most if most != resource.RLIM_INFINITY else _STACK_BYTES
-    ):
-        resource.setrlimit(resource.RLIMIT_STACK, (_STACK_BYTES, most))
+    """Raise Python's limit of 1,000 levels, at which one deeply nested resource would break every list request."""
+    soft, hard = resource.getrlimit(resource.RLIMIT_STACK)
+    unlimited = resource.RLIM_INFINITY
+    if soft != unlimited and soft < _STACK_BYTES and (hard == unlimited or hard >= _STACK_BYTES):
+        resource.setrlimit(resource.RLIMIT_STACK, (_STACK_BYTES, hard))
     sys.setrecursionlimit(RECURSION_LIMIT)
 
 
 def build_parser(operator: Operator, programs: Sequence[JobCommand] = ()) -> argparse.ArgumentParser:
-    """The commands and their options."""
-    top = argparse.ArgumentParser(prog=operator.name, description=f"The {operator.name} of triad.")
+    """Return the parser for all commands."""
+    top = argparse.ArgumentParser(prog=operator.name, description=f"Run or inspect the triad {operator.name}.")
     top.add_argument("--version", action="version", version=f"%(prog)s {VERSION}")
     commands = top.add_subparsers(dest="command", required=True)
-    _add_run(commands.add_parser("run", help="watch the resources and look after their clusters"), operator)
-    plan = commands.add_parser("plan", help="show what would be done with the resources in some files, and why")
-    plan.add_argument(
-        "-f", "--file", dest="files", action="extend", nargs="+", required=True, metavar="FILE",
-        help="manifests: the resources and whatever else exists; together they are the whole world; - reads stdin",
-    )  # fmt: skip
-    plan.add_argument("-o", "--output", choices=("yaml", "json"), default="yaml")
-    _add_why(commands.add_parser("why", help="look at running clusters: what holds them, and what comes next"))
-    commands.add_parser("crds", help="print the resource types as CustomResourceDefinitions")
+
+    def add(name: str, summary: str) -> argparse.ArgumentParser:
+        return commands.add_parser(name, help=summary, description=f"{summary[0].upper()}{summary[1:]}.")
+
+    _add_run(add("run", "run the operator: watch its resources and reconcile them"))
+    _add_plan(add("plan", "print the plan for the resources in manifest files, without a cluster"))
+    _add_why(add("why", "show the conditions, wait reasons and next steps of live resources"))
+    add("crds", "print the CustomResourceDefinitions as YAML")
     for program in programs:
         commands.add_parser(program.command, help=program.help, add_help=False)
     return top
 
 
-def _add_run(run: argparse.ArgumentParser, operator: Operator) -> None:
+def _add_run(run: argparse.ArgumentParser) -> None:
     _add_kubeconfig(run)
     where = run.add_mutually_exclusive_group()
-    where.add_argument(
-        "--namespace", type=_namespaces, metavar="NAME[,NAME]",
-        help="namespaces to serve (default: the operator's own)",
-    )  # fmt: skip
-    where.add_argument("--all-namespaces", action="store_true", help="serve the whole cluster")
-    run.add_argument("--leader-elect", action="store_true", help="let a Lease decide which of several replicas acts")
-    run.add_argument(
-        "--metrics-bind-address", default=":8080", metavar="HOST:PORT", help="for /metrics, /healthz and /readyz"
+    namespaces = "namespaces to watch (default: the operator's own)"
+    where.add_argument("--namespace", type=_namespaces, metavar="NAME[,NAME]", help=namespaces)
+    where.add_argument("--all-namespaces", action="store_true", help="watch all namespaces")
+    run.add_argument("--leader-elect", action="store_true", help="elect a leader, so that only one replica reconciles")
+    address = "address on which to serve /metrics, /healthz and /readyz"
+    run.add_argument("--metrics-bind-address", default=":8080", metavar="HOST:PORT", help=address)
+    log_format = "text" if sys.stderr.isatty() else "json"
+    run.add_argument("--log-format", choices=("json", "text"), default=log_format, help="format of the log on stderr")
+    levels = ("debug", "info", "warning", "error")
+    run.add_argument("--log-level", choices=levels, default="info", help="lowest severity to log")
+
+
+def _add_plan(plan: argparse.ArgumentParser) -> None:
+    what = "manifests of the resources and of all objects to treat as existing; - reads stdin"
+    plan.add_argument(
+        "-f", "--file", dest="files", action="extend", nargs="+", required=True, metavar="FILE", help=what
     )
-    run.add_argument("--log-format", choices=("json", "text"), default="text" if sys.stderr.isatty() else "json")
-    run.add_argument("--log-level", choices=("debug", "info", "warning", "error"), default="info")
+    plan.add_argument("-o", "--output", choices=("yaml", "json"), default="yaml", help="output format")
 
 
 def _add_why(why: argparse.ArgumentParser) -> None:
-    why.add_argument("names", nargs="*", metavar="NAME", help="default: all there are")
+    why.add_argument("names", nargs="*", metavar="NAME", help="names of the resources to show (default: all)")
     _add_kubeconfig(why)
     where = why.add_mutually_exclusive_group()
-    where.add_argument("-n", "--namespace", metavar="NAME", help="default: the kubeconfig's, or the pod's own")
-    where.add_argument("-A", "--all-namespaces", action="store_true", help="in the whole cluster")
-    why.add_argument("-o", "--output", choices=("text", "yaml", "json"), default="text")
+    where.add_argument("-n", "--namespace", metavar="NAME", help="namespace (default: that of the context or pod)")
+    where.add_argument("-A", "--all-namespaces", action="store_true", help="show resources in all namespaces")
+    why.add_argument("-o", "--output", choices=("text", "yaml", "json"), default="text", help="output format")
 
 
 def _add_kubeconfig(command: argparse.ArgumentParser) -> None:
-    command.add_argument(
-        "--kubeconfig", metavar="FILE", help="default: $KUBECONFIG, then the pod's service account, then ~/.kube/config"
-    )
-    command.add_argument("--context", metavar="NAME", help="the kubeconfig context to use (default: current-context)")
+    file = "kubeconfig file (default: $KUBECONFIG, then the pod's service account, then ~/.kube/config)"
+    command.add_argument("--kubeconfig", metavar="FILE", help=file)
+    command.add_argument("--context", metavar="NAME", help="kubeconfig context (default: current-context)")
 
 
 def _namespaces(text: str) -> list[str]:
     names = [name.strip() for name in text.split(",") if name.strip()]
     if not names:
-        raise argparse.ArgumentTypeError("name at least one namespace")
+        raise argparse.ArgumentTypeError("expected at least one namespace, such as default")
     return names

@@ -1,4 +1,4 @@
-"""Conditions as they stand in a status: the times, and what changed."""
+"""Timestamps, and merging the conditions of a plan into a status."""
 
 from __future__ import annotations
 
@@ -10,21 +10,20 @@ from common.control.plan import Condition
 
 
 def timestamp(seconds: float) -> str:
-    """RFC 3339 in UTC, whole seconds, as the API server writes times."""
+    """Format a time as the API server does: RFC 3339 in UTC, with whole seconds."""
     return datetime.fromtimestamp(seconds, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
 
 
 def epoch(time: str | None) -> float:
-    """The way back: seconds since the epoch; 0 where nothing is said."""
+    """Parse a timestamp into seconds since the epoch, or return 0 if it is empty."""
     return datetime.fromisoformat(time).timestamp() if time else 0.0
 
 
 def merge_conditions(
     previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition], now: float, generation: int
 ) -> list[dict[str, Any]]:
-    """The conditions to write: lastTransitionTime moves only where the status does.
+    """Return the `desired` conditions, in order, with a lastTransitionTime that changes only when the status does.
 
-    Conditions that are no longer wanted go; the order is that of `wanted`.
     Source: Kubernetes API conventions, "typical status properties".
     """
     before = {c.get("type"): c for c in previous}
@@ -47,6 +46,6 @@ def merge_conditions(
 
 
 def changed_conditions(previous: Sequence[Mapping[str, Any]], desired: Sequence[Condition]) -> list[Condition]:
-    """The conditions that tell something new: another status or another reason than before."""
+    """Return the conditions whose status or reason has changed."""
     before = {c.get("type"): (c.get("status"), c.get("reason")) for c in previous}
     return [c for c in desired if before.get(c.type) != (c.status, c.reason)]

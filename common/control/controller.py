@@ -1,4 +1,4 @@
-"""The loop: take a key, observe, analyze, act, report, and know when to look again."""
+"""The reconcile loop: take a key from the queue, observe, analyze, act, write the status and requeue."""
 
 from __future__ import annotations
 
@@ -30,20 +30,16 @@ from common.workload.manifests import to_unstructured
 
 log = logging.getLogger(__name__)
 
-MAX_CONCURRENT_RECONCILES = 1000  # a cluster that does not answer holds one of these for as long as its time-outs last
-MAX_CONCURRENT_PLANS = (
-    64  # that are carried out; twice the requests that are made at once, and each holds a cluster's objects
-)
-REQUEUE_AFTER_CALL_SECONDS = 1.0  # seconds until the next look after the application was called
-REQUEUE_AFTER_DENIAL_SECONDS = (
-    60.0  # seconds until the next look where something was refused: no watch tells when it no longer would be
-)
-RECONCILE_TIMEOUT_SECONDS = 300.0  # seconds; a look that takes longer is cut off and counted as failed
-STALE_SECONDS = 60.0  # how long a status may stand while its cluster cannot be observed
+MAX_CONCURRENT_RECONCILES = 1000  # an unresponsive cluster occupies a slot until its requests time out
+MAX_CONCURRENT_PLANS = 64  # twice the limit on concurrent API requests; each plan holds a cluster's objects
+REQUEUE_AFTER_CALL_SECONDS = 1.0  # no watch reports the effect of a call
+REQUEUE_AFTER_DENIAL_SECONDS = 60.0  # no watch reports that a rejected request would now succeed
+RECONCILE_TIMEOUT_SECONDS = 300.0
+STALE_SECONDS = 60.0  # how long a status is kept while its cluster cannot be observed
 
 
 class Controller:
-    """Runs one operator's looks. One task for each look, so that no cluster waits for another."""
+    """Runs an operator's reconciles, each in its own task, so that no cluster waits for another."""
 
     def __init__(
         self, operator: Operator, world: World, client: Client, applier: Applier, recorder: EventRecorder
@@ -61,7 +57,7 @@ class Controller:
         self._plan_slots = asyncio.Semaphore(MAX_CONCURRENT_PLANS)
 
     async def run(self) -> None:
-        """Look at keys until cancelled; looks under way are then cut off, which every step allows."""
+        """Reconcile keys until cancelled. This also cancels running reconciles, which is safe at every step."""
         slots = asyncio.Semaphore(MAX_CONCURRENT_RECONCILES)
         async with asyncio.TaskGroup() as reconciles:
             while True:
@@ -70,25 +66,24 @@ class Controller:
                 reconciles.create_task(self._reconcile_with_backoff(key)).add_done_callback(lambda _: slots.release())
 
     async def _reconcile_with_backoff(self, key: Key) -> None:
-        """One look whose failure goes to the backoff and nowhere else."""
         started_at = time.perf_counter()
         try:
             async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
                 result = await self._reconcile(key)
             self.queue.reset_backoff(key)
         except asyncio.CancelledError:
-            self.queue.add(key)  # kopf, ending, also ends what it did not start: such a look is made again
+            self.queue.add(key)  # on exit, kopf also cancels tasks that it did not start
             raise
         except Conflict as conflict:
             result = "requeue"
             backoff = self.queue.add_rate_limited(key)
-            log.info("Something changed meanwhile", extra={"key": str(key), "error": str(conflict), "backoff": backoff})
+            log.info("Requeuing after a conflict", extra={"key": str(key), "error": str(conflict), "backoff": backoff})
         except Exception as error:
             result = "error"
             backoff = self.queue.add_rate_limited(key)
             metrics.RECONCILE_ERRORS.labels(self._operator.name).inc()
             log.warning(
-                "A look failed",
+                "Reconcile failed",
                 extra={"key": str(key), "error": f"{type(error).__name__}: {error}", "backoff": round(backoff, 3)},
                 exc_info=log.isEnabledFor(logging.DEBUG) or not isinstance(error, ApiError | OSError),
             )
@@ -133,16 +128,15 @@ class Controller:
             completed = True
         except (Forbidden, Invalid, NameTaken) as refused:
             self._record_denial(key, refused)
-            self.queue.add_after(
-                key, REQUEUE_AFTER_DENIAL_SECONDS
-            )  # also who has no quota left is looked after: the backoff grows too long
+            # A quota can stay exhausted for months, and the backoff alone would then delay remediation too long.
+            self.queue.add_after(key, REQUEUE_AFTER_DENIAL_SECONDS)
             raise
         finally:
             if not applied and (completed or plan.reasons or resource.status):
                 # After a failed step, a plan without reasons must not read as "this generation is applied".
                 await self._report(resource, plan, settled=completed or bool(plan.reasons))
         if applied:
-            # What was seen is no longer so: an edit that was just carried over to a StatefulSet is not settled yet.
+            # The observation is now stale, so its status would report an edit as complete before the rollout starts.
             self.queue.add(key)
             return "requeue"
         requeue_after = REQUEUE_AFTER_CALL_SECONDS if called and plan.requeue_after is None else plan.requeue_after
@@ -152,7 +146,7 @@ class Controller:
         return "requeue_after"
 
     async def _compute_plan(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> Plan:
-        """The plan. If planning keeps failing, the status stops claiming health."""
+        """Compute the plan. If that keeps failing, set the health conditions to Unknown."""
         try:
             plan = await compute_plan(
                 self._operator, key, resource, self._world, lambda: slot.enter_async_context(self._plan_slots)
@@ -168,17 +162,16 @@ class Controller:
         return plan
 
     def _objects_to_recreate(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
-        """Those of its objects that seem to be missing although it was looked after before."""
+        """Return the objects that are missing from the cache although the resource has been reconciled before."""
         desired = (s.action.object for s in steps if isinstance(s.action, Apply))
         return [manifest for manifest in desired if self._applier.creates(manifest)] if resource.status else []
 
     async def _confirm(self, resource: CustomResource) -> None:
-        """Read the resource itself anew, before a step that cannot be taken back. Raises Conflict where it changed.
+        """Read the live resource into the cache before an irreversible step. Raises Conflict if it has changed.
 
-        A cache that fell behind, after a start or in the gap after a 410, may still have an earlier wish; to shrink a
-        cluster that was asked to grow would be no small mistake. Nor are objects made anew that vanished because their
-        owner did: kopf never tells of a deletion in such a gap, and until the next sweep they would be made and
-        collected over and over. The cache learns what was found.
+        After a start or a 410, a stale cache may hold an earlier spec and scale down a cluster that should grow. kopf
+        also misses deletions in that gap, so the objects of a deleted owner would be recreated and garbage collected
+        repeatedly until the next resync.
         """
         meta, kind = resource.metadata, resource.kind
         raw = await self._client.get(kind.resource, meta.namespace, meta.name)
@@ -189,12 +182,12 @@ class Controller:
         self._world.custom[kind.key].put(live)
         now = live.metadata
         if (now.uid, now.generation, now.deletion_timestamp) != (meta.uid, meta.generation, meta.deletion_timestamp):
-            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} was changed")
+            raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
 
     def _evict(self, resource: CustomResource) -> None:
-        """Take a resource that is not there any more out of the cache, unless another of its name came meanwhile.
+        """Remove a deleted resource from the cache, unless another one of the same name has replaced it.
 
-        The event of its deletion will be no news then, so whoever waits for its name is told here.
+        Its deletion event will then be ignored, so the resources that wait for its name are enqueued here.
         """
         meta, store = resource.metadata, self._world.custom[resource.kind.key]
         cached = store.get(meta.namespace, meta.name)
@@ -206,10 +199,10 @@ class Controller:
     async def _act(
         self, key: Key, resource: CustomResource, steps: Sequence[Step], slot: AsyncExitStack
     ) -> tuple[bool, bool]:
-        """Carry out what is needed; the `turn` ends before the first call, which may take minutes.
+        """Execute the steps, and return whether objects were applied and whether the application was called.
 
-        Returns whether objects were applied, and whether the application was called: no watch tells of what that
-        changed. What the API server refused is raised when the steps that heal were taken all the same.
+        `slot` is released before the first call, which may take minutes. If the API server rejects an Apply, the
+        remediation steps still run before the error is raised.
         """
         applied, unreported, refused = False, list[Step](), None
         try:
@@ -243,13 +236,12 @@ class Controller:
 
     def _record_denial(self, key: Key, refused: ApiError) -> None:
         if (resource := self._world.resource(key)) is not None:
-            message = f"what is to be done was refused: {refused.message}"
+            message = f"A reconcile step was rejected: {refused.message}"
             self._recorder.record(resource, "Warning", refused.reason, "Act", message)
 
     def _record_steps(self, key: Key, resource: CustomResource, executed: Sequence[Step]) -> None:
-        """One line in the log, and one event for each reason."""
         if executed:
-            log.info("Steps taken", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in executed))})
+            log.info("Executed steps", extra={"key": str(key), "steps": list(dict.fromkeys(s.why for s in executed))})
             record_steps(self._recorder, resource, executed)
 
     async def _report(self, resource: CustomResource, plan: Plan, *, settled: bool) -> None:
@@ -264,7 +256,7 @@ class Controller:
         await self._write_status(resource, status)
 
     async def _write_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
-        """Write the status if it differs from what the resource says; the answer goes into the cache at once."""
+        """Write the status if it has changed, and cache the response."""
         patch = merge_patch(resource.status, status)
         if not patch:
             return
@@ -279,13 +271,13 @@ class Controller:
         response = decode(kind, written)
         self._world.custom[kind.key].put(response)
         if not same_input(resource, response):
-            # The answer overtook the event of an edit, which will be taken for an echo when it comes.
+            # The response includes an edit, whose watch event will be ignored as already cached.
             self.queue.add(Key(kind.key, meta.namespace, meta.name))
 
     async def _cache_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
-        """No status was found: the resource is gone, or its type is somebody else's and has none.
+        """Handle a 404 on a status write: the resource is gone, or its CRD has no status subresource.
 
-        Then the cache alone keeps it, or the same would be told again and again.
+        In the second case the status is kept in the cache, so that its events are not repeated.
         """
         meta, kind = resource.metadata, resource.kind
         if await self._client.get(kind.resource, meta.namespace, meta.name) is None:
@@ -297,7 +289,7 @@ class Controller:
             store.put(msgspec.structs.replace(resource, status=to_unstructured(status)))
 
     def _set_blocked(self, key: Key, reasons: tuple[str, ...]) -> None:
-        """Show in the metrics which rules hold the cluster."""
+        """Export the reasons that block the cluster as metrics."""
         before = self._blocked.pop(key, ())
         for reason in set(before) - set(reasons):
             metrics.BLOCKED.remove(*key, reason)

@@ -22,16 +22,16 @@ from common.resources.kind import CustomResource
 
 log = logging.getLogger(__name__)
 
-DEDUPLICATION_SECONDS = 600.0  # seconds in which the same sentence about the same object is not told again
-MAX_RECENT_EVENTS = 4096  # sentences
-MAX_NOTE_BYTES = 1024  # bytes; the API server refuses longer ones
-MAX_CONCURRENT_WRITES = 2  # requests: events never crowd out the writes that they tell of
+DEDUPLICATION_SECONDS = 600.0  # an identical event about the same object is dropped for this long
+MAX_RECENT_EVENTS = 4096
+MAX_NOTE_BYTES = 1024  # the API server rejects longer notes
+MAX_CONCURRENT_WRITES = 2  # events must not starve other API requests
 
 
 def event_manifest(
     reporter: str, resource: Resource, meta: ObjectMeta, level: str, reason: str, action: str, note: str, at: float
 ) -> dict[str, Any]:
-    """The manifest of an event about an object. `at` in seconds since the epoch."""
+    """Return the manifest of an Event about an object. `at` is in seconds since the epoch."""
     return {
         "apiVersion": EVENT.api_version,
         "kind": EVENT.kind,
@@ -61,7 +61,7 @@ def _truncate(note: str) -> str:
 
 
 class EventRecorder:
-    """Tells events without making anybody wait; an event that cannot be written is dropped, with a log line."""
+    """Writes events in the background. An event that cannot be written is logged and dropped."""
 
     def __init__(self, client: Client, reporter: str) -> None:
         self._client = client
@@ -73,7 +73,7 @@ class EventRecorder:
     def record(
         self, about: CustomResource, level: Literal["Normal", "Warning"], reason: str, action: str, note: str
     ) -> None:
-        """Write one event about a custom resource, unless the same was told lately."""
+        """Write an event about a custom resource, unless an identical one was written recently."""
         identity = (about.metadata.uid, reason, note)
         now = time.monotonic()
         if now - self._recent.get(identity, -DEDUPLICATION_SECONDS) < DEDUPLICATION_SECONDS:
@@ -82,48 +82,35 @@ class EventRecorder:
         self._recent.move_to_end(identity)
         while len(self._recent) > MAX_RECENT_EVENTS:
             self._recent.popitem(last=False)
-        task = asyncio.create_task(
-            self._write(
-                reason,
-                partial(
-                    event_manifest,
-                    self._reporter,
-                    about.kind.resource,
-                    about.metadata,
-                    level,
-                    reason,
-                    action,
-                    note,
-                    time.time(),
-                ),
-            )
-        )
+        resource, meta = about.kind.resource, about.metadata
+        event = partial(event_manifest, self._reporter, resource, meta, level, reason, action, note, time.time())
+        task = asyncio.create_task(self._write(reason, event))
         self._tasks.add(task)
         task.add_done_callback(self._tasks.discard)
 
     async def close(self) -> None:
-        """Let the events under way be written."""
+        """Wait for pending events to be written."""
         await asyncio.gather(*self._tasks, return_exceptions=True)
 
     async def _write(self, reason: str, event: Callable[[], dict[str, Any]]) -> None:
-        """The event is built when its turn has come: thousands may wait."""
+        """Build the manifest only once a slot is free, because thousands of events may be waiting."""
         async with self._slots:
             try:
                 await self._client.create(event())
             except (ApiError, OSError, TimeoutError) as error:
-                log.warning("An event could not be written", extra={"reason": reason, "error": str(error)})
+                log.warning("Cannot write an event", extra={"reason": reason, "error": str(error)})
 
 
 NEGATIVE_POLARITY = frozenset(
     {"Degraded", "AtRisk", "QuorumLost", "DataLost", "DrillFailed", "FieldsNotActedOn", "Stalled"}
 )
-"""Condition types whose True is the bad news; for all others it is False."""
+"""Condition types that report a problem when True. All others do so when False."""
 OUTAGE_CONDITIONS = ("DataLost", "QuorumLost", "Available", "Degraded")
-"""Conditions that describe the same incident, the gravest first."""
+"""Conditions that describe the same incident, the most severe first."""
 
 
 def step_reason(step: Step) -> str:
-    """The step in two words, as it stands in an event's reason: `Applied`, `Deleted`, `RemoveMember`."""
+    """Return the event reason for a step, such as `Applied`, `Deleted` or `RemoveMember`."""
     match step.action:
         case Apply():
             return "Applied"
@@ -134,7 +121,7 @@ def step_reason(step: Step) -> str:
 
 
 def step_object(step: Step) -> str:
-    """The object of a step as kind/name; empty for a call."""
+    """Return the object of a step as kind/name, or "" for a call."""
     match step.action:
         case Apply(object=manifest):
             return f"{manifest['kind']}/{manifest['metadata']['name']}"
@@ -145,7 +132,7 @@ def step_object(step: Step) -> str:
 
 
 def record_steps(recorder: EventRecorder, resource: CustomResource, group: Sequence[Step]) -> None:
-    """One event for each reason in a portion of steps, naming the objects."""
+    """Record one event for each distinct reason and message among the steps, listing their objects."""
     grouped: dict[tuple[str, str], list[str]] = {}
     for step in group:
         if not step.quiet:
@@ -156,13 +143,13 @@ def record_steps(recorder: EventRecorder, resource: CustomResource, group: Seque
 
 
 def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: Plan) -> None:
-    """One event for each condition that tells something new; that a resource was accepted goes without saying."""
+    """Record an event for each changed condition, except Accepted=True."""
     known = resource.status.get("conditions") or []
     before = {c.get("type"): c.get("status") for c in known}
-    events = changed_conditions(known, plan_conditions(plan))
-    worsened = {c.type for c in events if is_warning(c, before.get(c.type)) and before.get(c.type) != c.status}
+    changed = changed_conditions(known, plan_conditions(plan))
+    worsened = {c.type for c in changed if is_warning(c, before.get(c.type)) and before.get(c.type) != c.status}
     most_severe = next((type_ for type_ in OUTAGE_CONDITIONS if type_ in worsened), None)
-    for condition in events:
+    for condition in changed:
         if condition.type == "Accepted" and condition.status == "True":
             continue
         bad = is_warning(condition, before.get(condition.type))
@@ -176,13 +163,13 @@ def record_conditions(recorder: EventRecorder, resource: CustomResource, plan: P
 
 
 def record_plan_events(recorder: EventRecorder, resource: CustomResource, plan: Plan) -> None:
-    """One event for each thing that happened."""
-    for events in plan.events:
-        recorder.record(resource, events.level, events.reason, events.reason, events.note)
+    """Record the events of a plan."""
+    for event in plan.events:
+        recorder.record(resource, event.level, event.reason, event.reason, event.note)
 
 
 def is_warning(condition: Condition, before: str | None) -> bool:
-    """True for news that an administrator should see as a warning. What is not available yet, but coming, is not."""
+    """Whether a condition warrants a Warning event. Available=False does so only if it was True before."""
     if condition.type in NEGATIVE_POLARITY:
         return condition.status == "True"
     if condition.type == "Available":

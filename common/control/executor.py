@@ -1,4 +1,4 @@
-"""Carrying out a plan's steps: neighbouring applies side by side, everything else one after the other."""
+"""Executes the steps of a plan: consecutive Apply steps concurrently, all others in order."""
 
 from __future__ import annotations
 
@@ -16,16 +16,16 @@ from common.kube.resource import CRON_JOB, DISRUPTION_BUDGET, NETWORK_POLICY, SE
 from common.workload.names import MANAGED_BY
 
 OPTIONAL_KINDS = frozenset(r.kind for r in (CRON_JOB, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE))
-"""No later step rests on these: that one of them is somebody else's must not keep a member from being replaced."""
+"""No later step depends on these kinds, so a name conflict on one must not block the replacement of a member."""
 
 
 def needed_steps(steps: Iterable[Step], applier: Applier) -> tuple[Step, ...]:
-    """The steps that would change something: an Apply whose object already is so is left out."""
+    """Return the steps without the Apply steps whose object is already up to date."""
     return tuple(s for s in steps if not isinstance(s.action, Apply) or applier.needed(s.action.object))
 
 
 def step_batches(steps: Sequence[Step]) -> Iterator[tuple[Step, ...]]:
-    """The steps in the portions in which they are carried out."""
+    """Group the steps into batches that can run concurrently."""
     batch: list[Step] = []
     for step in steps:
         if isinstance(step.action, Apply) and not step.alone:
@@ -40,13 +40,13 @@ def step_batches(steps: Sequence[Step]) -> Iterator[tuple[Step, ...]]:
 
 
 class Executor:
-    """Carries out the steps of one operator's plans."""
+    """Executes the steps of one operator's plans."""
 
     def __init__(
         self, operator: Operator, world: World, client: Client, applier: Applier,
         on_skipped: Callable[[Key, NameTaken | Invalid], None],
     ) -> None:  # fmt: skip
-        """`left_out` hears of objects that the other steps do without."""
+        """`on_skipped` is called for each optional object that cannot be applied."""
         self._operator = operator
         self._world = world
         self._client = client
@@ -54,10 +54,7 @@ class Executor:
         self._on_skipped = on_skipped
 
     async def execute(self, key: Key, group: Sequence[Step]) -> tuple[Step, ...]:
-        """Carry out one portion; returns the steps that changed something.
-
-        Every step of it is tried; the first failure is raised when all have ended.
-        """
+        """Run every step of a batch, then raise the first failure or return the steps that changed something."""
         outcomes = await asyncio.gather(*(self._execute_step(key, step) for step in group), return_exceptions=True)
         for outcome in outcomes:
             if isinstance(outcome, BaseException):
@@ -65,10 +62,10 @@ class Executor:
         return tuple(step for step, changed in zip(group, outcomes, strict=True) if changed)
 
     async def confirm_missing(self, manifest: Manifest) -> None:
-        """Raises Conflict where a watched object that was not seen is there by a live read; the cache learns of it.
+        """Check with a live read that an object is missing. If it exists, cache it and raise Conflict.
 
-        A plan that took it for missing may be that of a new cluster, with fewer pods than the running one has voters.
-        Of an object without our label no watch would tell: that is left to the apply.
+        A plan that assumed it was missing may bootstrap a new cluster, with fewer pods than the running one has voters.
+        An object without the operator's label is not watched, so it is left to the apply.
         """
         resource, meta = resource_of(manifest), manifest["metadata"]
         store = self._world.store(resource)
@@ -78,24 +75,21 @@ class Executor:
         live = store.decode(raw)
         if live.metadata.labels.get(MANAGED_BY) == self._operator.name:
             store.put(live)
-            raise Conflict(409, "Changed", f"the {resource.kind} {meta['name']} is there already")
+            raise Conflict(409, "Changed", f"{resource.kind} {meta['name']} already exists")
 
     async def _confirm_replicas(self, manifest: Manifest, observed: int) -> None:
-        """Raises Conflict where the StatefulSet has another size by a live read; the cache learns of it.
+        """Check the replicas of a StatefulSet with a live read. If they differ, cache it and raise Conflict.
 
-        After a start a cache may be of the time before it grew: "grow from 2 to 3" then takes a fourth pod away.
-        Source: ECK #5274.
+        With a stale cache after a start, scaling "from 2 to 3" could remove a fourth pod. Source: ECK #5274.
         """
         meta = manifest["metadata"]
         live = await self._client.get_as(STATEFUL_SET, meta["namespace"], meta["name"], StatefulSet)
         if live is None or live.replicas == observed:
             return
         owners = {owner["uid"] for owner in meta["ownerReferences"]}
-        if owners & {owner.uid for owner in live.metadata.owner_references}:  # of somebody else's the apply tells
+        if owners & {owner.uid for owner in live.metadata.owner_references}:  # the apply reports other owners
             self._world.store(STATEFUL_SET).put(live)
-            raise Conflict(
-                409, "Changed", f"the StatefulSet {meta['name']} has {live.replicas} replicas, not {observed}"
-            )
+            raise Conflict(409, "Changed", f"StatefulSet {meta['name']} has {live.replicas} replicas, not {observed}")
 
     async def _execute_step(self, key: Key, step: Step) -> bool:
         match step.action:
@@ -105,7 +99,7 @@ class Executor:
                 try:
                     return await self._applier.apply(manifest)
                 except (NameTaken, Invalid) as refused:
-                    # Kubernetes 1.25 does not know all fields of a budget.
+                    # Kubernetes 1.25 rejects some PodDisruptionBudget fields.
                     optional = OPTIONAL_KINDS if isinstance(refused, NameTaken) else {DISRUPTION_BUDGET.kind}
                     if manifest["kind"] not in optional:
                         raise

@@ -1,4 +1,4 @@
-"""/healthz, /readyz and /metrics."""
+"""The HTTP server for /healthz, /readyz and /metrics."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ log = logging.getLogger(__name__)
 
 
 class HealthServer:
-    """Answers the kubelet and Prometheus. `ready` is asked at each request."""
+    """Serves probes and metrics. `ready` is called for each readiness probe."""
 
     def __init__(self, address: str, ready: Callable[[], bool]) -> None:
         host, _, port = address.rpartition(":")
@@ -28,7 +28,7 @@ class HealthServer:
         self._runner = web.AppRunner(app, access_log=None, handle_signals=False)
 
     async def start(self) -> None:
-        """Listen. Where the port is taken (several operators run by hand on one host) any free one is used."""
+        """Listen, on a free port if the configured one is in use, as when several operators run on one host."""
         await self._runner.setup()
         try:
             await web.TCPSite(self._runner, self._host, self._port).start()
@@ -36,7 +36,7 @@ class HealthServer:
             site = web.TCPSite(self._runner, self._host, 0)
             await site.start()
             log.warning(
-                "The metrics address is taken; listening on another port",
+                "The metrics address is in use; listening on another port",
                 extra={"wanted": self._port, "addresses": str(self._runner.addresses), "error": str(error)},
             )
 

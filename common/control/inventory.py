@@ -36,7 +36,7 @@ class Inventory(msgspec.Struct, frozen=True):
 
 
 def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -> str:
-    """The annotation for these objects; empty if there are none."""
+    """Return the annotation value for these objects, or "" if there are none."""
     objects: dict[str, list[str]] = {}
     for kind, name in sorted((of.kind, found.metadata.name) for of, found in state):
         objects.setdefault(kind, []).append(name)
@@ -45,7 +45,7 @@ def encode(resource: CustomResource, state: Iterable[tuple[Resource, Object]]) -
 
 
 def missing(resource: CustomResource, world: World) -> list[str]:
-    """The objects that an imported resource had in its previous life and that do not exist, as kind/name."""
+    """Return the objects, as kind/name, that an imported resource had before its export and that are still missing."""
     meta = resource.metadata
     if ANNOTATION not in meta.annotations:
         return []

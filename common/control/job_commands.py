@@ -1,7 +1,4 @@
-"""Further commands of an operator's package, which its Jobs run: each a module of its own with a `main`.
-
-They are run before the operator is imported. A Job pays for what it uses, and not for kopf and a client of Kubernetes.
-"""
+"""Dispatches the commands that Jobs run, before the operator is imported, so that they load neither it nor kopf."""
 
 from __future__ import annotations
 
@@ -12,16 +9,16 @@ from typing import NamedTuple
 
 
 class JobCommand(NamedTuple):
-    """One command."""
+    """A command that a Job runs."""
 
     command: str
     help: str
     module: str
-    """It has `main(arguments) -> exit code`."""
+    """The name of a module with `main(arguments) -> exit code`."""
 
 
 def run_job_command(programs: Sequence[JobCommand], arguments: Sequence[str] | None = None) -> int | None:
-    """Run the one that is asked for; None where another command is."""
+    """Run the requested Job command and return its exit code, or return None for any other command."""
     argv = sys.argv[1:] if arguments is None else arguments
     module = next((p.module for p in programs if argv and p.command == argv[0]), None)
     if module is None:

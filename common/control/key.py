@@ -9,7 +9,7 @@ from common.workload import names
 
 
 class Key(NamedTuple):
-    """Names one cluster: what stands on the queue."""
+    """Identifies a custom resource."""
 
     kind: str
     """Kind and group, as `EtcdCluster.data.triad.dev`; also the value of the label names.KIND."""
@@ -21,7 +21,7 @@ class Key(NamedTuple):
 
 
 def owner_key(observed: Object) -> Key | None:
-    """The cluster that an owned object belongs to, read back from its labels."""
+    """Return the key of the resource that an object belongs to, according to its labels."""
     labels = observed.metadata.labels
     kind, instance = labels.get(names.KIND), labels.get(names.INSTANCE)
     return Key(kind, observed.metadata.namespace, instance) if kind and instance else None

@@ -1,4 +1,4 @@
-"""Logs: constant messages with keys and values, as JSON or as text."""
+"""Structured logging: constant messages with key-value pairs, as JSON or text."""
 
 from __future__ import annotations
 
@@ -13,14 +13,14 @@ _STANDARD = frozenset(vars(logging.makeLogRecord({}))) | {"message", "asctime", 
 
 
 class KeyValueFormatter(logging.Formatter):
-    """Writes a record's extra fields behind its message, or as members of one JSON object a line."""
+    """Formats a record and its extra fields as text or as one JSON object per line."""
 
     def __init__(self, style: Literal["json", "text"]) -> None:
         super().__init__()
         self._json = style == "json"
 
     def format(self, record: logging.LogRecord) -> str:
-        """One line; a traceback, where there is one, stays within it under JSON."""
+        """Format a record. In JSON, a traceback stays on the same line."""
         extra = {k: v for k, v in vars(record).items() if k not in _STANDARD and not k.startswith("k8s_")}
         if record.exc_info and record.exc_info[0] is not None:
             extra["traceback"] = self.formatException(record.exc_info)
@@ -37,7 +37,7 @@ class KeyValueFormatter(logging.Formatter):
 
 
 def configure_logging(style: Literal["json", "text"], level: str) -> None:
-    """Send everything to stderr in the chosen style. kopf tells what it does in detail only when asked for debug."""
+    """Log to stderr. Libraries log only warnings and errors unless the level is debug."""
     handler = logging.StreamHandler(sys.stderr)
     handler.setFormatter(KeyValueFormatter(style))
     root = logging.getLogger()

@@ -1,4 +1,4 @@
-"""The daemon: register the types, fill the caches, elect a leader, and let the loop work."""
+"""The operator process: registers the CRDs, syncs the caches, elects a leader and runs the controller."""
 
 from __future__ import annotations
 
@@ -34,15 +34,13 @@ from common.resources.register import RegistrationError, register
 
 log = logging.getLogger(__name__)
 
-BACKOFF_RESET_SECONDS = (
-    60.0  # seconds that kopf must have run for its end not to count towards the pause before the next start
-)
+BACKOFF_RESET_SECONDS = 60.0  # kopf's restart backoff is reset once it has run this long
 DISCOVERY_SECONDS = 2.0  # between checks for a CRD that was deleted
 SHUTDOWN_TIMEOUT_SECONDS = 10.0  # for Operator.on_shutdown; the pod's grace period is 30
 
 
 async def run(operator: Operator, options: argparse.Namespace) -> int:
-    """Run one operator until a signal. Returns 0 after a signal, 1 when it cannot start or cannot go on."""
+    """Run an operator until it is signalled (exit code 0), or cannot start or continue (exit code 1)."""
     try:
         return await _run(operator, options)
     except (ConfigError, RegistrationError, ApiError) as error:
@@ -66,24 +64,16 @@ async def _run(operator: Operator, options: argparse.Namespace) -> int:
         health = HealthServer(options.metrics_bind_address, lambda: manager.ready)
         await health.start()
         stack.push_async_callback(health.close)
-        election = (
-            LeaderElection(client, own_namespace, f"{operator.name}.triad.dev", lease_identity())
-            if options.leader_elect
-            else None
-        )
+        lease = f"{operator.name}.triad.dev"
+        election = LeaderElection(client, own_namespace, lease, lease_identity()) if options.leader_elect else None
         return await manager.run(access, election)
 
 
 class _Manager:
-    """The tasks of one operator's process."""
+    """Supervises the tasks of an operator process."""
 
     def __init__(
-        self,
-        operator: Operator,
-        world: World,
-        client: Client,
-        controller: Controller,
-        namespaces: Sequence[str | None],
+        self, operator: Operator, world: World, client: Client, controller: Controller, namespaces: Sequence[str | None]
     ) -> None:
         self.ready = False
         self._operator = operator
@@ -100,7 +90,7 @@ class _Manager:
         self._source = ResourceSource(world, operator.kinds, controller.queue.add)
 
     async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
-        """Fill the caches, then work until kopf ends: upon a signal, or because a watch of its own broke."""
+        """Sync the caches, then reconcile until a signal arrives or a task fails."""
         informers = create_informers(self._operator, self._client, self._world, self._namespaces)
         for informer in informers:
             self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
@@ -110,12 +100,12 @@ class _Manager:
             )
             for informer in informers:
                 informer.on_change.append(partial(self._on_change, informer.watch))
-            gc.freeze()  # what start-up made stays: later collections need not walk it
+            gc.freeze()  # startup objects are long-lived, so the garbage collector can skip them
             self.ready = True
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
-            self._start(self._source.resync_forever(self._client, self._namespaces), "sweep")
-            # Before kopf, which in ending also ends every task that is younger than itself.
-            self._reconciles = self._start(self._work(), "looks")
+            self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
+            # Start before kopf, which on exit cancels every task that was created after it started.
+            self._reconciles = self._start(self._work(), "controller")
             if election is None:
                 self._is_leader.set()
             else:
@@ -132,7 +122,7 @@ class _Manager:
         return task
 
     async def _shut_down(self) -> None:
-        """End everything but kopf; looks under way are cut off, and the Lease is released."""
+        """Cancel all tasks but kopf's. This interrupts running reconciles and releases the Lease."""
         self.ready = False
         try:
             await self._call_on_shutdown()
@@ -142,7 +132,7 @@ class _Manager:
             await asyncio.gather(*self._tasks, return_exceptions=True)
 
     async def _call_on_shutdown(self) -> None:
-        """Only once, and only in a leader that was signalled: after a failure, another replica may be acting."""
+        """Run the hook once, and only in a signalled leader: after a failure, another replica may be active."""
         on_shutdown, reconciles = self._operator.on_shutdown, self._reconciles
         if on_shutdown is None or reconciles is None or reconciles.done():
             return
@@ -156,10 +146,10 @@ class _Manager:
             log.warning("Cleanup at shutdown did not finish", extra={"error": f"{type(error).__name__}: {error}"})
 
     async def _watch_resources(self, access: ClientConfig) -> None:
-        """Run kopf until a signal. It ends on an ERROR in a watch, and when the API server stays away.
+        """Run kopf until a signal. It exits on a watch ERROR, and when the API server stays unreachable.
 
-        Then it is started afresh, after a sweep for what was missed: caches and informers are as good as before.
-        A kind whose CRD was deleted is skipped until the CRD is back, so that the others are still served.
+        It is then restarted after a resync; the caches and informers remain valid. A kind whose CRD was deleted is
+        skipped until the CRD is back, so that the others are still served.
         """
         backoff = Backoff(INITIAL_BACKOFF_SECONDS, MAX_BACKOFF_SECONDS)
         while not self._stop.is_set():
@@ -171,7 +161,7 @@ class _Manager:
                 if self._stop.is_set() or restart is None:
                     return
             except Exception as error:
-                log.warning("kopf ended, starting it afresh", extra={"error": f"{type(error).__name__}: {error}"})
+                log.warning("kopf exited; restarting it", extra={"error": f"{type(error).__name__}: {error}"})
             if time.monotonic() - started_at > BACKOFF_RESET_SECONDS:
                 backoff.reset()
             await self._until_stopped(self._catch_up(backoff))
@@ -181,7 +171,7 @@ class _Manager:
         await self._source.resync_or_log(self._client, self._namespaces)
         self._unserved = await self._without_crd(self._operator.kinds)
         for kind in self._unserved:
-            log.error("The CRD was deleted. Re-create it, or restart the operator", extra={"kind": kind.key})
+            log.error("The CRD was deleted. Recreate it, or restart the operator.", extra={"kind": kind.key})
 
     async def _until_crd_returns(self) -> None:
         while await self._without_crd(self._unserved) == self._unserved:  # noqa: ASYNC110 - no watch on CRDs
@@ -194,7 +184,7 @@ class _Manager:
             return self._unserved
 
     async def _until_stopped(self, work: Coroutine[Any, Any, None]) -> None:
-        """Do it, unless a signal comes: the Lease is to be released before the kubelet's patience is at its end."""
+        """Run `work` unless a signal interrupts it: the Lease must be released within the pod's grace period."""
         tasks: list[asyncio.Task[Any]] = [asyncio.create_task(work), asyncio.create_task(self._stop.wait())]
         try:
             done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)
@@ -205,21 +195,20 @@ class _Manager:
                 task.cancel()
 
     async def _work(self) -> None:
-        """Look at keys while this process leads."""
         await self._is_leader.wait()
         await self._controller.run()
 
     async def _lead(self, election: LeaderElection, reconciles: asyncio.Task[None]) -> None:
-        """Work only while this process holds the Lease. A process that lost it ends."""
+        """Allow reconciles while this process holds the Lease, and exit if it is lost."""
 
         def started() -> None:
             metrics.IS_LEADER.labels(self._operator.name).set(1)
-            log.info("This replica leads")
+            log.info("Became the leader")
             self._is_leader.set()
 
         def lost() -> None:
             metrics.IS_LEADER.labels(self._operator.name).set(0)
-            log.error("The lease was lost; ending, so that only one replica acts")
+            log.error("Lost the leader Lease; exiting so that only one replica reconciles")
             reconciles.cancel()
             self._failed = True
             self._stop.set()
@@ -227,17 +216,17 @@ class _Manager:
         await election.run(started, lost)
 
     def _on_task_done(self, task: asyncio.Task[None]) -> None:
-        """A task that ends by itself ends the process: Kubernetes starts it afresh, with nothing half alive."""
+        """Stop the process when any task ends, so that Kubernetes restarts it in a clean state."""
         if task.cancelled():
             return
         error = task.exception()
         if error is not None:
-            log.error("A part of the operator failed; ending", extra={"part": task.get_name()}, exc_info=error)
+            log.error("An operator task failed; exiting", extra={"part": task.get_name()}, exc_info=error)
         self._failed = True
         self._stop.set()
 
     def _on_change(self, watch: Watch[Any], old: Any, new: Any) -> None:
-        """A watched object changed: its cluster looks again, or those that it affects."""
+        """Enqueue the resources that own a changed object or are affected by it."""
         keys: set[Key] = {k for k in map(watch.key_of, filter(None, (old, new))) if isinstance(k, Key)}
         keys.update(self._operator.affected(watch.resource, old, new, self._world))
         for key in keys:
@@ -246,7 +235,7 @@ class _Manager:
 
 
 def lease_identity() -> str:
-    """Names this process in the Lease: host name and process, as client-go's `<host>_<unique>`."""
+    """Return this process's holder identity for the Lease, in client-go's form `<host>_<unique>`."""
     return f"{socket.gethostname()}_{os.getpid()}_{time.time_ns():x}"
 
 

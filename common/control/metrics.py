@@ -1,4 +1,4 @@
-"""Metrics under the names that controller-runtime's dashboards know."""
+"""The operator's metrics. Generic ones use controller-runtime's names, so that its dashboards work."""
 
 from __future__ import annotations
 
@@ -13,38 +13,38 @@ REGISTRY = CollectorRegistry()
 ProcessCollector(registry=REGISTRY)
 
 RECONCILES = Counter(
-    "controller_runtime_reconcile", "Looks at a resource, by outcome.", ["controller", "result"], registry=REGISTRY
+    "controller_runtime_reconcile", "Number of reconciles, by result.", ["controller", "result"], registry=REGISTRY
 )
 RECONCILE_ERRORS = Counter(
-    "controller_runtime_reconcile_errors", "Looks that failed.", ["controller"], registry=REGISTRY
+    "controller_runtime_reconcile_errors", "Number of failed reconciles.", ["controller"], registry=REGISTRY
 )
 RECONCILE_SECONDS = Histogram(
-    "controller_runtime_reconcile_time_seconds", "How long a look took.", ["controller"], registry=REGISTRY
+    "controller_runtime_reconcile_time_seconds", "Reconcile duration in seconds.", ["controller"], registry=REGISTRY
 )
-QUEUE_DEPTH = Gauge("workqueue_depth", "Keys that wait to be looked at.", ["name"], registry=REGISTRY)
-QUEUE_ADDS = Counter("workqueue_adds", "Keys put on the queue.", ["name"], registry=REGISTRY)
-QUEUE_RETRIES = Counter("workqueue_retries", "Keys put on the queue after a failure.", ["name"], registry=REGISTRY)
-REQUESTS = Counter("rest_client_requests", "Requests to the API server.", ["method", "code"], registry=REGISTRY)
-IS_LEADER = Gauge("leader_election_master_status", "1 where this process holds the lease.", ["name"], registry=REGISTRY)
-RESOURCES = Gauge("triad_resources", "Custom resources known, by kind.", ["kind"], registry=REGISTRY)
+QUEUE_DEPTH = Gauge("workqueue_depth", "Number of resources waiting in the work queue.", ["name"], registry=REGISTRY)
+QUEUE_ADDS = Counter("workqueue_adds", "Number of additions to the work queue.", ["name"], registry=REGISTRY)
+QUEUE_RETRIES = Counter("workqueue_retries", "Number of requeues with backoff.", ["name"], registry=REGISTRY)
+REQUESTS = Counter("rest_client_requests", "Number of API server requests.", ["method", "code"], registry=REGISTRY)
+IS_LEADER = Gauge("leader_election_master_status", "1 if this replica is the leader.", ["name"], registry=REGISTRY)
+RESOURCES = Gauge("triad_resources", "Number of custom resources, by kind.", ["kind"], registry=REGISTRY)
 BLOCKED = Gauge(
     "triad_cluster_held",
-    "1 where a rule holds the cluster where it is, by the rule's reason.",
+    "1 for each reason why a resource is waiting or blocked.",
     ["kind", "namespace", "name", "reason"],
     registry=REGISTRY,
 )
 
 _CLUSTER_METRIC_HELP = {
-    "snapshot_last_success_timestamp_seconds": "When the last good snapshot was taken.",
-    "snapshot_age_seconds": "Age of the last good snapshot.",
-    "snapshot_size_bytes": "Size of the last good snapshot.",
+    "snapshot_last_success_timestamp_seconds": "Unix time of the last successful snapshot.",
+    "snapshot_age_seconds": "Age of the last successful snapshot in seconds.",
+    "snapshot_size_bytes": "Size of the last successful snapshot in bytes.",
 }
 _AGE_OF = {"snapshot_age_seconds": "snapshot_last_success_timestamp_seconds"}
-"""Ages grow while nothing happens, so they are counted when somebody asks."""
+"""Ages change without a reconcile, so they are computed from these timestamps at scrape time."""
 
 
 class ClusterMetrics(Collector):
-    """What plans say of their clusters in numbers."""
+    """Exports the per-cluster gauges that plans report."""
 
     def __init__(self) -> None:
         self._known: dict[tuple[str, str, str], Mapping[str, float]] = {}
@@ -55,14 +55,14 @@ class ClusterMetrics(Collector):
         self._help.update(help_by_name)
 
     def update(self, key: tuple[str, str, str], metrics: Mapping[str, float]) -> None:
-        """The figures of a cluster from now on; none takes it out."""
+        """Replace the metrics of a cluster. An empty mapping removes them."""
         if metrics:
             self._known[key] = metrics
         else:
             self._known.pop(key, None)
 
     def collect(self) -> Iterator[GaugeMetricFamily]:
-        """One family for each figure that some cluster has."""
+        """Yield each gauge that has a value for at least one cluster."""
         now = time.time()
         for name, help_ in self._help.items():
             family = GaugeMetricFamily(f"triad_{name}", help_, labels=["kind", "namespace", "name"])

@@ -1,4 +1,4 @@
-"""A world from files alone: what `plan` looks at instead of a cluster."""
+"""Builds the World for the `plan` command from manifest files instead of a cluster."""
 
 from __future__ import annotations
 
@@ -24,15 +24,13 @@ from common.resources.kind import Kind
 from common.workload.registry import Registry
 from common.workload.yaml_loader import Loader
 
-_DEFAULT_CREATION_TIME = (
-    "2024-01-01T00:00:00Z"  # for objects whose file does not say: as if they were made in one moment
-)
+_DEFAULT_CREATION_TIME = "2024-01-01T00:00:00Z"  # fixed, so that objects without one are equally old
 
 
 def load_world(operator: Operator, paths: Sequence[str]) -> tuple[World, list[Key]]:
-    """The world that the files describe, and the keys of the operator's own resources in it, in the files' order.
+    """Return the World that the files describe, and the keys of the operator's resources in file order.
 
-    Raises Refused for a file that cannot be read or is not made of Kubernetes objects.
+    Raises Refused if a file is unreadable or contains anything but Kubernetes objects.
     """
     world = World(operator.kinds, operator.watches, clock=time.time, offline=True)
     try:
@@ -55,7 +53,7 @@ def load_world(operator: Operator, paths: Sequence[str]) -> tuple[World, list[Ke
 
 
 def _watched(operator: Operator) -> dict[tuple[str, str], Watch[Any]]:
-    """By apiVersion and kind. The API server shows what was written in one version in all of them."""
+    """Index the watches by apiVersion and kind, including the other versions in which a kind is served."""
     found = {(w.resource.api_version, w.resource.kind): w for w in operator.watches}
     types = {(w.resource.group, w.resource.kind): w for w in operator.watches}
     for other in (kind.resource for kind in operator.dependents):
@@ -85,13 +83,13 @@ def _add(world: World, kind: Kind, manifest: dict[str, Any]) -> Key:
 def _manifests(paths: Sequence[str]) -> Iterator[dict[str, Any]]:
     for path in paths:
         try:
-            # As bytes: YAML says how its encoding shows, and PowerShell redirects into UTF-16.
+            # Read bytes so that the parser detects the encoding: PowerShell redirects output as UTF-16.
             content = Path("/dev/stdin" if path == "-" else path).read_bytes()
             documents = list(yaml.load_all(content, Loader))
         except (OSError, UnicodeDecodeError) as error:
-            raise Refused("FileUnreadable", f"{path} cannot be read: {error}") from error
+            raise Refused("FileUnreadable", f"Cannot read {path}: {error}") from error
         except yaml.YAMLError as error:
-            raise Refused("FileInvalid", f"{path} is not YAML: {' '.join(str(error).split())}") from error
+            raise Refused("FileInvalid", f"{path} is not valid YAML: {' '.join(str(error).split())}") from error
         yield from _objects(path, documents)
 
 
@@ -108,18 +106,15 @@ def _objects(path: str, documents: Iterable[Any]) -> Iterator[dict[str, Any]]:
 
 def _check_object(path: str, document: Any) -> None:
     if not isinstance(document, Mapping):
-        raise Refused("FileInvalid", f"{path} holds something that is no Kubernetes object")
+        raise Refused("FileInvalid", f"{path} contains a document that is not a Kubernetes object")
     metadata = document.get("metadata")
     named = isinstance(metadata, Mapping) and isinstance(metadata.get("name"), str)
     if not (isinstance(document.get("apiVersion"), str) and isinstance(document.get("kind"), str) and named):
-        raise Refused("FileInvalid", f"{path} holds an object without apiVersion, kind or metadata.name")
+        raise Refused("FileInvalid", f"{path} contains an object without apiVersion, kind or metadata.name")
 
 
 def _owner_uids(manifests: Iterable[dict[str, Any]]) -> dict[str, str]:
-    """UIDs as the objects have them that belong to somebody.
-
-    Who asks what an edit would do has the objects from the cluster, and the resource from a repository, without a UID.
-    """
+    """Return the UIDs in owner references, for a resource that comes from Git while its objects come from a cluster."""
     found = {}
     for metadata in (manifest["metadata"] for manifest in manifests):
         for owner in metadata["ownerReferences"] if isinstance(metadata.get("ownerReferences"), list) else ():
@@ -133,9 +128,7 @@ def _identity(of: Mapping[str, Any], namespace: Any, name: Any) -> str:
 
 
 def _add_server_defaults(manifest: dict[str, Any], owners: Mapping[str, str], *, namespaced: bool) -> None:
-    """Give the object what the API server would have given it, and take from it what is null: `kubectl create
-    --dry-run` writes a `creationTimestamp: null`, and charts write `annotations:` with nothing below.
-    """
+    """Fill in what the API server would, and drop the null metadata that `kubectl --dry-run` and charts write."""
     metadata = manifest["metadata"] = {name: value for name, value in manifest["metadata"].items() if value is not None}
     if namespaced:
         metadata.setdefault("namespace", "default")

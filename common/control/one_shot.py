@@ -51,7 +51,7 @@ class RunRecord(msgspec.Struct, frozen=True, omit_defaults=True):
 
 
 def may_run(resource: CustomResource, world: World) -> bool:
-    """False for a copy of a resource that already ran. For controllers that read restores directly."""
+    """Whether the resource is not a copy of one that already ran. For controllers that read restores directly."""
     return blocked(resource, world) is None
 
 
@@ -61,7 +61,7 @@ def is_tool_managed(resource: CustomResource) -> bool:
 
 
 def blocked(resource: CustomResource, world: World) -> Plan | None:
-    """The plan for a resource that must not run: its recorded result, or the reason. None if it may run."""
+    """Return the recorded result or the blocking reason of a resource that must not run, or None if it may run."""
     one_shot, meta = resource.kind.one_shot, resource.metadata
     if one_shot is None or resource.spec is None or is_final(resource.kind, resource.status):
         return None
@@ -81,7 +81,7 @@ def blocked(resource: CustomResource, world: World) -> Plan | None:
 
 
 def block(code: str, finding: str) -> Plan:
-    """The plan for a restore that would run again, with the way to repeat it deliberately."""
+    """Return the plan that blocks a repeated restore and explains how to repeat it deliberately."""
     message = (
         f"{finding}. It is blocked because it would overwrite newer data. "
         f'To run it again, set the annotation {RUN} to a new value, such as "2". Otherwise delete it.'
@@ -100,7 +100,7 @@ def is_final(kind: Kind, status: Mapping[str, Any]) -> bool:
 
 
 def annotation(resource: CustomResource, status: Mapping[str, Any]) -> str | None:
-    """The record to write for a resource that runs or ran; None if the existing one is current."""
+    """Return the record to write for a resource that is running or has run, or None if it is up to date."""
     meta, before = resource.metadata, _record(resource)
     final = is_final(resource.kind, status)
     digest = identity(resource)
@@ -111,19 +111,19 @@ def annotation(resource: CustomResource, status: Mapping[str, Any]) -> str | Non
 
 
 def identity(resource: CustomResource) -> str:
-    """A digest that copies of a manifest share. It omits default values, so that a new field does not change it."""
+    """Return a digest that copies of a manifest share. It omits defaults, so that a new field does not change it."""
     meta = resource.metadata
     parts = [resource.kind.key, meta.name, meta.annotations.get(RUN, ""), _without_defaults(resource.spec)]
     return hashlib.sha256(msgspec.json.encode(parts, order="sorted")).hexdigest()[:32]
 
 
 def history_name(kind: Kind) -> str:
-    """The name of the ConfigMap that lists the successful restores of a namespace."""
+    """Return the name of the ConfigMap that lists the successful restores of a namespace."""
     return f"{kind.singular}-history"
 
 
 def history(resource: CustomResource, world: World) -> dict[str, str]:
-    """Completion times by identity."""
+    """Return the completion times of successful restores, by identity."""
     found: RawObject | None = world.store(CONFIG_MAP).get(resource.metadata.namespace, history_name(resource.kind))
     if found is None or not isinstance(found.data, msgspec.Raw):
         return {}
@@ -131,7 +131,7 @@ def history(resource: CustomResource, world: World) -> dict[str, str]:
 
 
 def _record(resource: CustomResource) -> RunRecord | None:
-    """A copy under another name is a new resource."""
+    """Return the run record, ignoring one that was copied from a resource with another name."""
     try:
         record = msgspec.json.decode(resource.metadata.annotations.get(ANNOTATION, ""), type=RunRecord)
     except msgspec.MsgspecError:
@@ -148,7 +148,7 @@ def _result(status: Mapping[str, Any]) -> Plan:
 
 
 def _has_data(cluster: str, namespace: str, world: World) -> bool:
-    """The cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
+    """Whether the cluster or one of its PVCs exists. If neither does, a repeated restore overwrites nothing."""
     resources = (store.get(namespace, cluster) for store in world.custom.values())
     return any(found is not None and found.kind.accepted_spec for found in resources) or any(
         pvc.metadata.namespace == namespace and pvc.metadata.labels.get(INSTANCE) == cluster for pvc in world.store(PVC)

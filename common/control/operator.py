@@ -23,24 +23,24 @@ T = TypeVar("T")
 
 
 class World:
-    """What observe may read: caches only. Informers fill them, or files do under `plan`."""
+    """The caches that observe reads. Informers fill them, or files do under `plan`."""
 
     def __init__(
         self, kinds: Sequence[Kind], watches: Sequence[Watch[Any]], *, clock: Callable[[], float], offline: bool = False
     ) -> None:
         self.custom: dict[str, Store[CustomResource]] = {k.key: Store(_namespace) for k in kinds}
-        """By kind; each store also knows the resources of a namespace."""
+        """Custom resources by kind, indexed by namespace."""
         self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of) for w in watches}
         self.offline = offline
-        """True under `plan`: no application can be asked."""
+        """True under `plan`, where the application cannot be queried."""
         self.secrets: SecretCache | None = None
-        """Reads those Secrets without which the application cannot be asked; None where there is no cluster."""
+        """Reads the Secrets that are needed to connect to the application; None when offline."""
         self.lookup: Lookup | None = None
-        """Reads single objects that are not worth a watch; None where there is no cluster."""
+        """Reads single objects that are not worth a watch; None when offline."""
         self.registry = Registry()
         """The registry mirror and pull secrets that the operator is configured with."""
         self.rejections: dict[Key, accepted_spec.Rejection] = {}
-        """Edits that were found invalid; the status says so only after the reconcile."""
+        """Rejected edits, which the status reports only after the reconcile."""
         self._clock = clock
 
     @property
@@ -49,18 +49,18 @@ class World:
         return self._clock()
 
     def resource(self, key: Key) -> CustomResource | None:
-        """The custom resource of a key, with the spec in effect: the last accepted one while an edit is rejected."""
+        """Return a resource with the spec in effect, which is the last accepted one while an edit is rejected."""
         found = self.custom[key.kind].get(key.namespace, key.name)
         if found is None or not accepted_spec.is_rejected(found, self.rejections.get(key)):
             return found
         return accepted_spec.fallback(found) or found
 
     def store(self, resource: Resource) -> Store[Any]:
-        """The cache of a watched resource. Raises KeyError for one that is not watched."""
+        """Return the cache of a watched resource. Raises KeyError if it is not watched."""
         return self.stores[resource]
 
     def owned(self, key: Key, resource: Resource) -> list[Any]:
-        """The objects of one cluster, sorted by name."""
+        """Return a cluster's objects of one kind, sorted by name."""
         return self.stores[resource].of(key)
 
     def remember(self, resource: Resource, response: bytes) -> None:
@@ -75,7 +75,7 @@ class World:
         return None if found is None or self.secrets is None else await self.secrets.read(found.metadata)
 
     def keys_to_enqueue(self, kind: str, namespace: str, name: str) -> list[Key]:
-        """Who looks again at news of a resource: itself, and those of its name, which may wait for it to go."""
+        """Return the key of a changed resource, and those of other kinds with its name, which may be waiting for it."""
         return [
             Key(other, namespace, name)
             for other, store in self.custom.items()
@@ -83,19 +83,19 @@ class World:
         ]
 
     def rival(self, key: Key) -> Key | None:
-        """An older resource of another kind with the same name, which owns the object names that this one needs.
+        """Return the key of an older resource of another kind that owns the object names that this one needs.
 
-        Only kinds of one family name their objects alike: a snapshot may have the name of its cluster.
+        Only kinds of the same family conflict: a snapshot may have the name of its cluster.
         """
         own = self.resource(key)
         if own is None:
             return None
-        claims = [(own.metadata.creation_timestamp, key)]
+        candidates = [(own.metadata.creation_timestamp, key)]
         for kind, store in self.custom.items():
             other = store.get(key.namespace, key.name)
             if kind != key.kind and other is not None and other.kind.family == own.kind.family:
-                claims.append((other.metadata.creation_timestamp, Key(kind, key.namespace, key.name)))
-        oldest = min(claims)[1]
+                candidates.append((other.metadata.creation_timestamp, Key(kind, key.namespace, key.name)))
+        oldest = min(candidates)[1]
         return None if oldest == key else oldest
 
 
@@ -104,7 +104,7 @@ def _namespace(resource: CustomResource) -> str:
 
 
 def nothing_affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-    """For operators whose every watched object belongs to one cluster."""
+    """The default `Operator.affected`, for operators whose watched objects each belong to one cluster."""
     return ()
 
 
@@ -112,34 +112,33 @@ StateObjects = Callable[[Key, World], Iterable[tuple[Resource, Object]]]
 
 
 def owned_state(*resources: Resource) -> StateObjects:
-    """An `Operator.state` made of the cluster's own objects of these kinds."""
+    """Return an `Operator.state` that lists the cluster's own objects of these kinds."""
     return lambda key, world: [(resource, found) for resource in resources for found in world.owned(key, resource)]
 
 
 def standard_status(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
-    """For versions whose conditions have the standard shape."""
+    """The default `Operator.shape_status`, which leaves the status unchanged."""
     return status
 
 
 @dataclass(frozen=True)
 class Operator:
-    """One operator, wired: the core runs it without knowing which it is."""
+    """Everything that the core needs to run an operator."""
 
     name: str
-    """Such as `etcd-operator`: field manager, lease, source of events."""
+    """Such as `etcd-operator`. Used as the field manager, in the Lease name and as the source of events."""
     kinds: tuple[Kind, ...]
-    """The resources whose clusters it runs, newest version first."""
+    """The kinds that it reconciles, newest version first."""
     watches: tuple[Watch[Any], ...]
     observe: Callable[[Key, CustomResource, World], Awaitable[Any]]
     analyze: Callable[[Any], Plan]
     act: Callable[[Call, Key, World, Client], Awaitable[None]]
     affected: Callable[[Resource, Any, Any, World], Iterable[Key]] = field(default=nothing_affected)
-    """Which clusters look again when a watched object changes that has no owner_key."""
+    """Returns the keys to enqueue, besides the owner's, when a watched object changes."""
     shape_status: Callable[[CustomResource, dict[str, Any]], dict[str, Any]] = field(default=standard_status)
-    """Turns the standard status (with `conditions` and `observedGeneration`) into the shape of the resource's version;
-    the last word before it is compared and written."""
+    """Converts the standard status to the format of the resource's API version, just before it is written."""
     dependents: tuple[Kind, ...] = ()
-    """Further types that it registers and reads by a watch (ServiceMonitor, …)."""
+    """Other kinds that it registers and watches but does not reconcile, such as ServiceMonitor."""
     state: StateObjects = field(default=owned_state())
     """The objects of a cluster that cannot be regenerated: PVCs, credentials, membership. They are protected from
     pruning, and an imported resource waits for them."""
@@ -149,43 +148,43 @@ class Operator:
 
 
 async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:
-    """For resources whose plans consist of objects alone."""
-    raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+    """The `act` of a reconciler whose plans contain no calls."""
+    raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")
 
 
 @dataclass(frozen=True)
 class Reconciler:
-    """How the resources of some kinds are looked after."""
+    """The observe, analyze and act functions for some kinds."""
 
     kinds: tuple[Kind, ...]
     observe: Callable[[Key, CustomResource, World], Awaitable[Any]]
-    """Returns an observation that names its resource by an attribute `key`."""
+    """Returns an observation whose `key` attribute identifies the resource."""
     analyze: Callable[[Any], Plan]
     act: Callable[[Call, Key, World, Client], Awaitable[None]] = no_calls
 
 
 class Reconcilers:
-    """The roles of one operator as one observe, analyze and act: a table by kind."""
+    """Dispatches observe, analyze and act to the reconciler of each kind."""
 
     def __init__(self, *reconcilers: Reconciler) -> None:
         self._by_kind = {kind.key: reconciler for reconciler in reconcilers for kind in reconciler.kinds}
         self.kinds = tuple(kind for reconciler in reconcilers for kind in reconciler.kinds)
 
     async def observe(self, key: Key, resource: CustomResource, world: World) -> Any:
-        """See the resource as its role does."""
+        """Observe a resource with the reconciler of its kind."""
         return await self._by_kind[key.kind].observe(key, resource, world)
 
     def analyze(self, observed: Any) -> Plan:
-        """The next steps, by the role of what was seen."""
+        """Analyze an observation with the reconciler of its kind."""
         return self._by_kind[observed.key.kind].analyze(observed)
 
     async def act(self, call: Call, key: Key, world: World, client: Client) -> None:
-        """Carry one call out."""
+        """Execute a call with the reconciler of the key's kind."""
         await self._by_kind[key.kind].act(call, key, world, client)
 
 
 def resource_keys(world: World, kinds: Iterable[Kind]) -> Iterator[Key]:
-    """All resources of these kinds."""
+    """Yield the keys of all resources of these kinds."""
     for kind in kinds:
         for resource in world.custom[kind.key].all():
             yield Key(kind.key, resource.metadata.namespace, resource.metadata.name)
@@ -194,7 +193,7 @@ def resource_keys(world: World, kinds: Iterable[Kind]) -> Iterator[Key]:
 def oldest_resource(
     world: World, kinds: Iterable[Kind], namespace: str, name: str
 ) -> tuple[Key, CustomResource] | None:
-    """The one that has the objects of a name: the oldest, where resources of several kinds claim it."""
+    """Return the oldest resource of this name among the kinds, which is the one that owns the objects."""
     found = [
         (resource.metadata.creation_timestamp, Key(kind.key, namespace, name), resource)
         for kind in kinds

@@ -42,7 +42,7 @@ async def set_secret_owner(
 async def find_unmanaged(
     resource: Resource, namespace: str, name: str, world: World, lookup: Lookup | None
 ) -> Object | None:
-    """The object of this name, where it has no label of ours: so no watch shows it. None where it is not there."""
+    """Return the named object if it exists and lacks the managed-by label, which hides it from the watches."""
     found: Object | None = world.store(resource).get(namespace, name)
     if found is None and lookup is not None:
         try:

@@ -1,7 +1,4 @@
-"""What an operator means to do: steps, the status to report, when to look again, and why it waits.
-
-A Plan is a value. `analyze` makes it, `plan` prints it, the loop carries it out.
-"""
+"""Plans, which `analyze` returns, the `plan` command prints and the controller executes."""
 
 from __future__ import annotations
 
@@ -16,18 +13,17 @@ Manifest = Mapping[str, Any]
 
 
 class Apply(msgspec.Struct, frozen=True):
-    """Server-side apply of a whole object. No request is made when the live object already is so."""
+    """Server-side apply of a whole object. No request is made if the live object is up to date."""
 
     object: Manifest
     replicas_seen: int | None = None
-    """Of a StatefulSet whose size follows from its present one: only while it has so many; 0 where none was seen."""
+    """For scaling a StatefulSet: apply only if it still has this many replicas (0 if none was observed)."""
 
 
 class Delete(msgspec.Struct, frozen=True):
-    """Delete an object, only while it still is the one that was seen.
+    """Delete an object, with `uid` and `resource_version` as preconditions.
 
-    `uid` and `resource_version` become preconditions of the request. `propagation` Orphan leaves the pods of a
-    StatefulSet running.
+    With `propagation` Orphan, the pods of a StatefulSet keep running.
     """
 
     api_version: str
@@ -38,23 +34,22 @@ class Delete(msgspec.Struct, frozen=True):
     resource_version: str | None = None
     propagation: Literal["Background", "Foreground", "Orphan"] = "Background"
     successor: Manifest | None = None
-    """What is to take its place at the next look: where the API server would refuse that, nothing is deleted."""
+    """The object that the next reconcile creates in its place. Nothing is deleted if its dry run is rejected."""
 
 
 class Call(msgspec.Struct, frozen=True):
-    """A call of the application's own API. Each operator's calls extend this; its act.py matches over them."""
+    """A call to the application's API. Each operator defines subclasses and executes them in its `act`."""
 
 
 Action = Apply | Delete | Call
 
 
 class Step(msgspec.Struct, frozen=True):
-    """One action and, for people, why.
+    """An action and its explanation for users.
 
-    Neighbouring Apply steps are carried out side by side. Any other step waits for those before it, and those after
-    wait for it; `alone` asks the same of an Apply. When a step fails the rest are not tried.
-    But `healing` ones are where the API server refused an Apply that is not `alone`: they must not rest on any such.
-    `quiet` steps emit no event: routine upkeep, such as the seed list of running nodes.
+    Consecutive Apply steps run concurrently unless they are `alone`; all other steps run in order. A failure skips the
+    remaining steps. `healing` marks remediation, which still runs after the API server has rejected an Apply that is
+    not `alone`, and so must not depend on one. `quiet` marks routine work that emits no event.
     """
 
     action: Action
@@ -65,14 +60,14 @@ class Step(msgspec.Struct, frozen=True):
 
 
 class Reason(msgspec.Struct, frozen=True):
-    """Why a cluster is held where it is: a CamelCase code for machines, a sentence for people that says what to do."""
+    """Why a cluster is waiting or blocked: a CamelCase code, and a message that says what to do."""
 
     code: str
     message: str
 
 
 class Condition(msgspec.Struct, frozen=True):
-    """A condition as analyze decides it; the loop adds the times."""
+    """A condition as analyze reports it. The controller adds the transition time."""
 
     type: str
     status: Literal["True", "False", "Unknown"]
@@ -81,7 +76,7 @@ class Condition(msgspec.Struct, frozen=True):
 
 
 class Event(msgspec.Struct, frozen=True):
-    """Something that happened since the last look, to be told as an event; analyze knows from the status what was."""
+    """A Kubernetes Event to record. Analyze detects what happened by comparing with the previous status."""
 
     level: Literal["Normal", "Warning"]
     reason: str
@@ -89,20 +84,20 @@ class Event(msgspec.Struct, frozen=True):
 
 
 class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
-    """The outcome of one look at a cluster."""
+    """The result of analyzing a cluster in one reconcile."""
 
     steps: tuple[Step, ...] = ()
     conditions: tuple[Condition, ...] = ()
     status: Manifest = msgspec.field(default_factory=dict)
-    """The status in the resource's own version, without conditions' times."""
+    """The status in the format of the resource's API version, without the conditions' transition times."""
     reasons: tuple[Reason, ...] = ()
     requeue_after: float | None = None
-    """Seconds until the next look, if nothing happens before; None where every change arrives by a watch."""
+    """Seconds until the next reconcile at the latest; None if watches report every relevant change."""
     events: tuple[Event, ...] = ()
     metrics: Mapping[str, float] = msgspec.field(default_factory=dict)
     """The cluster's gauges, named without `triad_`. Only those that metrics.CLUSTER_METRICS knows are exported."""
     refused: bool = False
-    """True where only a person can go on; the first reason says what to do."""
+    """True if manual action is required, which the first reason describes."""
     provisional: bool = False
     """The spec can be validated only after these steps, so it is not recorded as accepted yet."""
     # The field names of 0.1.0. An alias is not enough for them, because msgspec.structs.replace accepts only fields.
@@ -118,7 +113,7 @@ class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
 
     @property
     def rejects_spec(self) -> bool:
-        """The submitted spec is not in effect, though the cluster may be reconciled with an earlier one."""
+        """Whether the submitted spec is not in effect. The cluster may still be reconciled with an earlier one."""
         return self.refused or any(c.type == "Accepted" and c.status == "False" for c in self.conditions)
 
 
@@ -126,7 +121,7 @@ _LEGACY_FIELDS = [(vars(Plan)[old], new) for old, new in ALIASES["members"][__na
 
 
 def merge_plans(plans: Sequence[Plan]) -> Plan:
-    """The last one, and what the others do and say beside it."""
+    """Return the last plan with the steps and reasons of the others, and the earliest requeue."""
     *others, last = plans
     delays = [p.requeue_after for p in plans if p.requeue_after is not None]
     return msgspec.structs.replace(
@@ -138,9 +133,9 @@ def merge_plans(plans: Sequence[Plan]) -> Plan:
 
 
 class Refused(Exception):
-    """A person must change something. Nothing was changed; nothing is tried again until the resource is edited.
+    """Manual action is required. Nothing was changed, and nothing is retried until the resource is edited.
 
-    Or after `look_again` seconds, where it can be mended elsewhere and no watch would tell.
+    Set `requeue_after` to retry anyway if the fix may be a change that no watch reports.
     """
 
     def __init__(self, code: str, message: str, requeue_after: float | None = None) -> None:
@@ -150,17 +145,17 @@ class Refused(Exception):
 
 
 def remediation_steps(plan: Plan) -> tuple[Step, ...]:
-    """Its steps, to be taken also while a mistake in a podTemplate, or a policy, has the API server refuse objects."""
+    """Return the plan's steps, marked to run even if a bad podTemplate or a policy gets other objects rejected."""
     return tuple(msgspec.structs.replace(step, healing=True) for step in plan.steps)
 
 
 def apply_all(manifests: Iterable[Manifest], why: str) -> tuple[Step, ...]:
-    """One Apply step for each manifest, side by side."""
+    """Return an Apply step for each manifest. The steps run concurrently."""
     return tuple(Step(Apply(m), why) for m in manifests)
 
 
 def with_rejection(reason: Reason, plan: Plan, requeue_after: float | None = None) -> Plan:
-    """A plan with its own steps, conditions and status, that also reports the spec as not accepted."""
+    """Return the plan with Accepted=False and this reason first, keeping its steps and status."""
     accepted = Condition("Accepted", "False", reason.code, reason.message)
     return msgspec.structs.replace(
         plan,
@@ -171,13 +166,13 @@ def with_rejection(reason: Reason, plan: Plan, requeue_after: float | None = Non
 
 
 def refused_plan(reason: Reason, requeue_after: float | None = None) -> Plan:
-    """The plan for a resource that only a person can mend."""
+    """Return the plan for a resource that requires manual action."""
     accepted = Condition("Accepted", "False", reason.code, reason.message)
     return Plan(conditions=(accepted,), reasons=(reason,), refused=True, requeue_after=requeue_after)
 
 
 def refused_with_steps(refused: Refused, *rest: Plan | None) -> Plan:
-    """The same, where some things go on all the same: a mistake may stay for months. Raises it where nothing does."""
+    """Return a refused plan that keeps the steps of `rest`, since an error can last for months. Raise it if no plan."""
     plans = [plan for plan in rest if plan is not None]
     if not plans:
         raise refused

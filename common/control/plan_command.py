@@ -1,4 +1,4 @@
-"""The `plan` command: what an operator would do with the resources in some files, and why."""
+"""The `plan` command, which prints what an operator would do with the resources in manifest files."""
 
 from __future__ import annotations
 
@@ -22,12 +22,12 @@ from common.kube.compare import with_applied_hash
 
 
 async def show_plan(operator: Operator, paths: Sequence[str], form: Literal["yaml", "json"]) -> int:
-    """Print the plan for all resources in the files. Returns the exit code: 1 where one of them is refused."""
+    """Print the plans for all resources in the files. Return exit code 1 if a file or a spec is rejected, or else 0."""
     try:
         world, keys = load_world(operator, paths)
         if not keys:
             kinds = ", ".join(sorted({f"{k.resource.api_version} {k.resource.kind}" for k in operator.kinds}))
-            raise Refused("NothingToPlan", f"no resource of {operator.name} in the files; it serves {kinds}")
+            raise Refused("NothingToPlan", f"The files contain no resource that {operator.name} serves: {kinds}")
         plans = {key: await plan_for(operator, key, world) for key in keys}
     except Refused as refused:
         print_error(operator, refused.reason.code, refused.reason.message)
@@ -41,7 +41,7 @@ async def show_plan(operator: Operator, paths: Sequence[str], form: Literal["yam
 
 
 def write_output(output: dict[str, Any], form: Literal["yaml", "json"]) -> None:
-    """To stdout."""
+    """Write YAML or JSON to stdout."""
     if form == "json":
         json.dump(output, sys.stdout, indent=2)
         sys.stdout.write("\n")
@@ -50,14 +50,14 @@ def write_output(output: dict[str, Any], form: Literal["yaml", "json"]) -> None:
 
 
 async def plan_for(operator: Operator, key: Key, world: World) -> Plan:
-    """The plan for a resource that is in this world."""
+    """Return the plan for a resource that exists in the World."""
     resource = world.resource(key)
-    assert resource is not None  # noqa: S101 - the key was taken from there
+    assert resource is not None  # noqa: S101 - the key comes from this World
     return await compute_plan(operator, key, resource, world)
 
 
 def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) -> dict[str, Any]:
-    """What is to be done, how the clusters are, and why they wait."""
+    """Return the steps, statuses and reasons of the plans as plain data."""
     applier = Applier(None, operator.name, world.stores)
     steps = [_describe_step(s) for plan in plans.values() for s in needed_steps(plan.steps, applier)]
     statuses = {str(key): _status(operator, key, plan, world) for key, plan in plans.items()}
@@ -93,14 +93,14 @@ def _describe_delete(delete: Delete) -> dict[str, Any]:
 
 
 def print_error(operator: Operator, code: str, message: str) -> None:
-    """One line on stderr, whatever the message holds."""
+    """Print an error to stderr as one line of printable characters."""
     line = " ".join(message.split())
     printable = "".join(c if c.isprintable() else "\ufffd" for c in line)
     sys.stderr.write(f"{operator.name}: {code}: {printable}\n")
 
 
 class _Dumper(yaml.CSafeDumper):
-    """Writes strings of several lines as blocks, and never an alias."""
+    """Writes multi-line strings as blocks, and no aliases."""
 
     def ignore_aliases(self, data: Any) -> bool:
         return True

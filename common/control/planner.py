@@ -1,4 +1,4 @@
-"""From a key to a plan: what the loop and the `plan` command have in common."""
+"""Computes the plan for a resource. The controller and the `plan` and `why` commands share it."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from common.workload.registry import Registry
 
 
 async def _no_wait() -> None:
-    """Nothing to wait for."""
+    """The default `acquire_slot`, which returns immediately."""
 
 
 async def compute_plan(
@@ -36,32 +36,32 @@ async def compute_plan(
 ) -> Plan:
     """Observe and analyze one cluster. If its spec is rejected, the plan follows the last accepted one and says why.
 
-    `turn` is awaited once, in between: what was seen is small, a plan holds every object of the cluster.
+    `acquire_slot` is awaited once, before analysis: an observation is small, but a plan holds all the objects.
     """
     resource = resource.submitted or resource
     if (conflict := _name_conflict(key, world)) is not None and resource.problem is None:
         return refused_plan(conflict)
     if (blocked := one_shot.blocked(resource, world) or inventory.await_import(resource, world)) is not None:
         return blocked
-    turns = [acquire_slot]
+    pending = [acquire_slot]
 
-    async def first_turn() -> None:
-        if turns:
-            await turns.pop()()
+    async def acquire_once() -> None:
+        if pending:
+            await pending.pop()()
 
     rejection = world.rejections.pop(key, None)
     if rejection is not None and rejection.reason is not None and rejection.holds(resource, world.now):
         plan = refused_plan(rejection.reason, rejection.until - world.now)
     else:
         rejection = accepted_spec.Rejection.of(resource)
-        plan = await _observe_and_analyze(operator, key, resource, world, first_turn)
+        plan = await _observe_and_analyze(operator, key, resource, world, acquire_once)
     previous = accepted_spec.fallback(resource) if plan.rejects_spec and conflict is None else None
     if previous is None:
         return plan
     world.rejections[key] = rejection
-    continued = await _observe_and_analyze(operator, key, previous, world, first_turn)
+    continued = await _observe_and_analyze(operator, key, previous, world, acquire_once)
     if continued.rejects_spec:
-        # Its status is the better one: it describes the cluster that runs.
+        # Prefer the fallback's status, which describes the running cluster.
         return with_rejection(plan.reasons[0], continued, plan.requeue_after) if continued.status else plan
     reason = plan.reasons[0]
     message = f"{reason.message.rstrip('.')}. The cluster is still reconciled with the last accepted spec."
@@ -103,12 +103,12 @@ def _rewrite_images(action: Action, registry: Registry) -> Action:
 
 
 def _name_conflict(key: Key, world: World) -> Reason | None:
-    """Both would own the same StatefulSet and Services, and undo each other's work for ever."""
+    """Reject the newer of two resources that would keep overwriting the same StatefulSet and Services."""
     rival = world.rival(key)
     if rival is None:
         return None
     return Reason(
         "NameTaken",
-        f"{rival.kind} {rival.namespace}/{rival.name} is older and owns the objects of this name; "
-        f"delete one of the two, or create this one under another name",
+        f"{rival.kind} {rival.namespace}/{rival.name} is older and owns the objects with this name. Delete one of "
+        "the two resources, or recreate this one with another name.",
     )

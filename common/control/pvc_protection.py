@@ -1,4 +1,4 @@
-"""Keeping GitOps tools from pruning PVCs, and reporting PVCs that were deleted anyway. Pure."""
+"""Protects PVCs from pruning by GitOps tools, and reports PVCs that are being deleted anyway. Pure."""
 
 from __future__ import annotations
 
@@ -14,16 +14,16 @@ PRUNE_PROTECTION = {
     "argocd.argoproj.io/compare-options": "IgnoreExtraneous",
     "kustomize.toolkit.fluxcd.io/prune": "disabled",
 }
-"""Argo CD, when it tracks by label, takes any ownerless object with its app.kubernetes.io/instance for its own."""
+"""When Argo CD tracks by label, it treats any ownerless object with its app.kubernetes.io/instance as its own."""
 
 
 def missing_annotations(meta: ObjectMeta) -> dict[str, str]:
-    """The annotations to add to an object. A value that the user has set is kept."""
+    """Return the annotations to add to an object, keeping any value that the user has set."""
     return {name: value for name, value in PRUNE_PROTECTION.items() if name not in meta.annotations}
 
 
 def template_annotations(live: StatefulSet | None) -> dict[str, str]:
-    """The annotations for a StatefulSet's claim templates, which are immutable: only a new one can gain them."""
+    """Return the annotations for volumeClaimTemplates. These are immutable, so only a new StatefulSet gains them."""
     if live is None:
         return dict(PRUNE_PROTECTION)
     spec = msgspec.json.decode(live.spec) if isinstance(live.spec, msgspec.Raw) else {}
@@ -33,15 +33,15 @@ def template_annotations(live: StatefulSet | None) -> dict[str, str]:
 
 
 def terminating_pvcs_condition(names: Iterable[str]) -> Condition | None:
-    """The AtRisk condition for PVCs that are being deleted while pods still use them; None if there are none."""
-    claims = ", ".join(sorted(names))
-    if not claims:
+    """Return the AtRisk condition for PVCs that are being deleted while pods use them, or None if there are none."""
+    pvcs = ", ".join(sorted(names))
+    if not pvcs:
         return None
     return Condition(
         "AtRisk",
         "True",
         "PVCTerminating",
-        f"PVC {claims} is being deleted, and its data can be lost as soon as its pod stops. To keep the data: "
+        f"PVC {pvcs} is being deleted, and its data can be lost as soon as its pod stops. To keep the data: "
         "(1) take a snapshot; (2) set persistentVolumeReclaimPolicy: Retain on its PersistentVolume; "
         "(3) set spec.paused, delete the StatefulSet with --cascade=orphan, and delete the pod; "
         "(4) when the PVC is gone, remove spec.claimRef.uid from the PersistentVolume; "

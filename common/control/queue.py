@@ -1,4 +1,4 @@
-"""The queue of keys: each stands on it once, waits out its backoff, and comes back when it is due."""
+"""A work queue with deduplication, delays and per-key exponential backoff."""
 
 from __future__ import annotations
 
@@ -11,15 +11,12 @@ from common.control.metrics import QUEUE_ADDS, QUEUE_DEPTH, QUEUE_RETRIES
 
 K = TypeVar("K", bound=Hashable)
 
-INITIAL_BACKOFF_SECONDS = 0.005  # seconds; as client-go's DefaultControllerRateLimiter
-MAX_BACKOFF_SECONDS = 1000.0  # seconds; as there
+INITIAL_BACKOFF_SECONDS = 0.005  # both values are those of client-go's DefaultControllerRateLimiter
+MAX_BACKOFF_SECONDS = 1000.0
 
 
 class WorkQueue(Generic[K]):
-    """Keys to look at, without duplicates; a key that is being looked at is not given out a second time meanwhile.
-
-    Must be used from one event loop.
-    """
+    """Keys to reconcile. A key is queued at most once and never processed concurrently. Use from one event loop."""
 
     def __init__(self, name: str) -> None:
         self._ready: deque[K] = deque()
@@ -37,7 +34,7 @@ class WorkQueue(Generic[K]):
         return len(self._ready)
 
     def add(self, key: K) -> None:
-        """Look at the key as soon as can be; if it is being looked at, once more afterwards."""
+        """Enqueue the key. If it is being processed, it is enqueued when that is done."""
         if key in self._active:
             self._dirty.add(key)
         elif key not in self._queued:
@@ -48,7 +45,7 @@ class WorkQueue(Generic[K]):
             self._wakeup.set()
 
     def add_after(self, key: K, seconds: float) -> None:
-        """Look at the key in so many seconds, or earlier if it was due earlier."""
+        """Enqueue the key after a delay, unless it is already due earlier."""
         loop = asyncio.get_running_loop()
         due = loop.time() + seconds
         timer = self._due.get(key)
@@ -59,7 +56,7 @@ class WorkQueue(Generic[K]):
         self._due[key] = loop.call_at(due, self._on_timer, key)
 
     def add_rate_limited(self, key: K) -> float:
-        """Look at the key again after its backoff, which doubles with each failure. Returns the backoff in seconds."""
+        """Enqueue the key after its backoff, which doubles with each failure. Return the backoff in seconds."""
         failures = self._failures.get(key, 0)
         self._failures[key] = failures + 1
         backoff = min(INITIAL_BACKOFF_SECONDS * 2.0 ** min(failures, 32), MAX_BACKOFF_SECONDS)
@@ -68,11 +65,11 @@ class WorkQueue(Generic[K]):
         return backoff
 
     def reset_backoff(self, key: K) -> None:
-        """The key was looked at without failing: its next backoff is the shortest again."""
+        """Reset the key's backoff after a successful reconcile."""
         self._failures.pop(key, None)
 
     async def get(self) -> K:
-        """The next key; `done` must follow. Whatever else was due for it is taken as served by this look."""
+        """Return the next key and cancel its pending timer. The caller must call `done` afterwards."""
         while not self._ready:
             self._wakeup.clear()
             await self._wakeup.wait()
@@ -86,14 +83,14 @@ class WorkQueue(Generic[K]):
         return key
 
     def done(self, key: K) -> None:
-        """The look has ended."""
+        """Mark the key as processed."""
         self._active.discard(key)
         if key in self._dirty:
             self._dirty.discard(key)
             self.add(key)
 
     def close(self) -> None:
-        """Drop every timer."""
+        """Cancel all timers."""
         for timer in self._due.values():
             timer.cancel()
         self._due.clear()

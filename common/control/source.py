@@ -1,8 +1,7 @@
 """Fills the caches: informers for owned objects, and kopf with a periodic resync for custom resources.
 
-kopf reports no deletion that falls into the gap after a 410, so every key in the cache is checked against a list from
-time to time. The first sweep runs before kopf starts: then all kinds are known before the first look, and no look
-mistakes a resource that has not been read yet for one that is not there.
+The resync finds the deletions that kopf misses after a 410. It first runs before kopf starts, so that no reconcile
+mistakes a resource that has not been read yet for a missing one.
 """
 
 from __future__ import annotations
@@ -46,7 +45,7 @@ _EXCLUDED_PACKAGES = ("kubernetes", "kubernetes_asyncio", "pykube")
 
 
 class ResourceSource:
-    """Puts custom resources into the world, and their keys on the queue when there is news."""
+    """Caches custom resources, and enqueues their keys when they change."""
 
     def __init__(self, world: World, kinds: Sequence[Kind], enqueue: Callable[[Key], None]) -> None:
         self._world = world
@@ -54,11 +53,11 @@ class ResourceSource:
         self._enqueue = enqueue
 
     def event(self, kind: Kind, type_: str | None, body: Mapping[str, Any]) -> None:
-        """An event of a watch: what it tells is put in the cache; an echo of our own write is no news."""
+        """Cache a watch event. One that the cache already reflects, such as the operator's own write, is ignored."""
         try:
             resource = decode(kind, body)
         except Malformed as error:
-            log.warning("A resource has no usable metadata", extra={"kind": kind.key, "error": str(error)})
+            log.warning("Ignoring a resource with invalid metadata", extra={"kind": kind.key, "error": str(error)})
             return
         meta, store = resource.metadata, self._world.custom[kind.key]
         if type_ == "DELETED":
@@ -69,12 +68,12 @@ class ResourceSource:
         self._enqueue_affected(kind, meta.namespace, meta.name)
 
     async def resync(self, client: Client, namespaces: Sequence[str | None]) -> None:
-        """Make the cache equal to what the API server has, and look at whatever differed."""
+        """Update the cache from a list of each kind, and enqueue the resources that differed."""
         unserved: NotFound | None = None
         for kind in self._kinds:
             try:
                 await self._resync_kind(client, kind, namespaces)
-            except NotFound as missing:  # somebody deleted the type; that is no reason to overlook the others
+            except NotFound as missing:  # its CRD was deleted; resync the other kinds anyway
                 unserved = missing
         if unserved is not None:
             raise unserved
@@ -97,17 +96,17 @@ class ResourceSource:
                 self._enqueue_affected(kind, namespace_, name)
 
     async def resync_forever(self, client: Client, namespaces: Sequence[str | None]) -> None:
-        """Sweep from time to time."""
+        """Resync periodically."""
         while True:
             await asyncio.sleep(RESYNC_SECONDS)
             await self.resync_or_log(client, namespaces)
 
     async def resync_or_log(self, client: Client, namespaces: Sequence[str | None]) -> None:
-        """Sweep; where the API server cannot be asked, the next sweep finds what this one would have."""
+        """Resync, and only log an API error, because the next resync catches up."""
         try:
             await self.resync(client, namespaces)
         except (ApiError, OSError, TimeoutError) as error:
-            log.warning("A sweep failed", extra={"error": str(error)})
+            log.warning("Resync failed", extra={"error": str(error)})
 
     async def _read(self, client: Client, kind: Kind, namespace: str, name: str) -> None:
         raw = await client.get(kind.resource, namespace, name)
@@ -133,10 +132,10 @@ async def run_kopf(
     shut_down: Callable[[], Awaitable[None]],
     restart: Callable[[], Coroutine[Any, Any, None]] | None = None,
 ) -> None:
-    """Run kopf until `stop` is set, which a signal does too, until it fails, or until `restart` returns.
+    """Run kopf until `stop` is set (signals set it too), kopf fails, or `restart` returns.
 
-    `end_work` is awaited before kopf is through with stopping: it gives every other task of the process five seconds
-    to end, and would let the Lease wait for that long.
+    `shut_down` runs during kopf's cleanup. Otherwise kopf waits five seconds for the other tasks of the process, which
+    delays the release of the Lease.
     """
     with _hide_packages(*_EXCLUDED_PACKAGES):
         kopf = importlib.import_module("kopf")
@@ -172,7 +171,7 @@ async def run_kopf(
             namespaces=() if everywhere else [n for n in namespaces if n is not None],
             stop_flag=stop,
         )
-        for signal in (SIGINT, SIGTERM):  # kopf has set its own in between; they stop kopf and tell nobody
+        for signal in (SIGINT, SIGTERM):  # replace kopf's handlers, which stop only kopf
             asyncio.get_running_loop().add_signal_handler(signal, stop.set)
         if restart is not None:
             tasks = [*tasks, asyncio.create_task(restart())]
@@ -210,10 +209,7 @@ def _subscribe(kopf: Any, registry: Any, kind: Kind, source: ResourceSource) -> 
 
 @contextmanager
 def _hide_packages(*packages: str) -> Iterator[None]:
-    """Import without these packages: kopf takes the official clients along where they are installed, 50 MiB of them,
-
-    for a log-in that is done here.
-    """
+    """Hide packages from imports. kopf would load 50 MiB of Kubernetes clients for a login that is done here."""
     kept = {name: sys.modules.pop(name) for name in list(sys.modules) if name.split(".")[0] in packages}
     sys.modules.update(dict.fromkeys(packages))  # type: ignore[arg-type]
     try:
@@ -225,7 +221,7 @@ def _hide_packages(*packages: str) -> Iterator[None]:
 
 
 def live_world(operator: Operator, client: Client) -> World:
-    """Empty caches, with the ways to read what is not cached. Raises ConfigError."""
+    """Return a World with empty caches and live readers for what is not cached. Raises ConfigError."""
     world = World(operator.kinds, operator.watches, clock=client.now)
     world.secrets, world.lookup = SecretCache(client), Lookup(client)
     try:
@@ -238,5 +234,5 @@ def live_world(operator: Operator, client: Client) -> World:
 def create_informers(
     operator: Operator, client: Client, world: World, namespaces: Sequence[str | None]
 ) -> list[Informer[Any]]:
-    """One for each watch; they fill the caches once they run."""
+    """Return an informer for each watch. They fill the caches once they are started."""
     return [Informer(client, watch, namespaces, store=world.store(watch.resource)) for watch in operator.watches]

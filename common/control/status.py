@@ -1,4 +1,4 @@
-"""The status to write for a plan, and the smallest patch that makes it so."""
+"""Builds the status for a plan, and the merge patch that writes it."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ from common.resources.kind import CustomResource
 
 ACCEPTED = Condition("Accepted", "True", "Valid")
 HEALTH_CONDITIONS = frozenset({"Available", "Degraded", "Progressing"})
-"""Conditions that are only true of the moment at which they were observed."""
+"""Conditions that become Unknown when the cluster is not observed."""
 
 
 def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: float) -> dict[str, Any]:
-    """The whole status of a resource after a reconcile, in the resource's own version.
+    """Return the whole status of a resource after a reconcile, in the format of its API version.
 
     A refused plan keeps the rest of the previous status, except for health that it did not observe.
     """
@@ -34,7 +34,7 @@ def build_status(operator: Operator, resource: CustomResource, plan: Plan, now: 
 
 
 def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[str, Any]:
-    """The previous status of a cluster, without its claims about the running application."""
+    """Return the previous status with the health conditions set to Unknown and without the live fields."""
     if resource.kind.accepted_spec is None or not resource.status:
         return resource.status
     before: list[dict[str, Any]] = resource.status.get("conditions") or []
@@ -47,19 +47,19 @@ def unobserved_status(resource: CustomResource, why: str, now: float) -> dict[st
 
 
 def with_previous_generation(resource: CustomResource, status: Mapping[str, Any]) -> dict[str, Any]:
-    """A status with the previous observedGeneration: whoever waits for an edit must not take it for applied."""
+    """Return the status with the previous observedGeneration, so that an edit does not appear to be applied."""
     generation = resource.status.get("observedGeneration", 0)
     conditions = [{**c, "observedGeneration": generation} for c in status.get("conditions", ())]
     return {**status, "conditions": conditions, "observedGeneration": generation}
 
 
 def plan_conditions(plan: Plan) -> tuple[Condition, ...]:
-    """The conditions of a plan; every spec that was not rejected is accepted."""
+    """Return the conditions of a plan, with Accepted=True unless it rejects the spec."""
     return plan.conditions if plan.rejects_spec else (*plan.conditions, ACCEPTED)
 
 
 def merge_patch(before: Mapping[str, Any], after: Mapping[str, Any]) -> dict[str, Any]:
-    """The JSON merge patch (RFC 7396) that turns one object into the other; empty when they are equal."""
+    """Return the JSON merge patch (RFC 7396) from `before` to `after`, which is empty if they are equal."""
     patch: dict[str, Any] = {}
     for name, value in after.items():
         old = before.get(name)

@@ -1,4 +1,4 @@
-"""The `why` command: one look at running clusters, with the operator's own eyes. It changes nothing."""
+"""The read-only `why` command, which observes and analyzes live clusters as the operator does."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from common.kube.config import load_client_config, operator_namespace
 from common.kube.errors import ApiError
 from common.kube.kubeconfig import ConfigError
 
-SYNC_TIMEOUT_SECONDS = 30.0  # seconds; an informer whose list is refused tries again for ever
-NO_STEPS = "nothing is to be done"
+SYNC_TIMEOUT_SECONDS = 30.0  # an informer retries a forbidden list indefinitely
+NO_STEPS = "Nothing to do"
 
 
 async def show_why(operator: Operator, options: argparse.Namespace) -> int:
-    """Print what is seen of the named clusters, or of all there are. Returns 1 where one is missing or unreadable."""
+    """Print the plans of the named resources, or of all. Return exit code 1 if one is missing or unreadable."""
     try:
         access = load_client_config(options.kubeconfig, getattr(options, "context", None))
         namespace = None if options.all_namespaces else options.namespace or operator_namespace(access.namespace)
@@ -36,15 +36,15 @@ async def show_why(operator: Operator, options: argparse.Namespace) -> int:
         print_error(operator, "Unreadable", str(error) or type(error).__name__)
         return 1
     if options.output == "text":
-        sys.stdout.writelines(
-            f"{line}\n" for key, plan in plans.items() for line in _summary(operator, key, plan, world)
-        )
+        for key, plan in plans.items():
+            sys.stdout.writelines(f"{line}\n" for line in _summary(operator, key, plan, world))
     else:
         write_output(describe_plans(operator, plans, world), options.output)
     missing = sorted(set(options.names) - {key.name for key in plans})
     if missing or not plans:
-        where = namespace or "any namespace"
-        print_error(operator, "NotFound", f"there is no {', '.join(missing) or 'resource of this operator'} in {where}")
+        what = ", ".join(missing) or "resources of this operator"
+        where = f"namespace {namespace}" if namespace else "any namespace"
+        print_error(operator, "NotFound", f"Cannot find {what} in {where}")
         return 1
     return 0
 
@@ -57,7 +57,7 @@ def _keys(world: World, names: Sequence[str]) -> list[Key]:
 
 @asynccontextmanager
 async def _synced_world(operator: Operator, client: Client, namespace: str | None) -> AsyncIterator[World]:
-    """The caches as the operator has them, filled once."""
+    """Yield a World with the same caches as the operator's, once they are synced."""
     world = live_world(operator, client)
     informers = create_informers(operator, client, world, [namespace])
     tasks = [asyncio.create_task(informer.run()) for informer in informers]
@@ -68,7 +68,7 @@ async def _synced_world(operator: Operator, client: Client, namespace: str | Non
                 await asyncio.gather(*(informer.synced.wait() for informer in informers))
         except TimeoutError:
             late = ", ".join(i.watch.resource.plural for i in informers if not i.synced.is_set())
-            raise TimeoutError(f"these could not be listed within {SYNC_TIMEOUT_SECONDS:g} s: {late}") from None
+            raise TimeoutError(f"Cannot list {late} within {SYNC_TIMEOUT_SECONDS:g} s") from None
         yield world
     finally:
         for task in tasks:
@@ -77,15 +77,16 @@ async def _synced_world(operator: Operator, client: Client, namespace: str | Non
 
 
 def _summary(operator: Operator, key: Key, plan: Plan, world: World) -> Iterator[str]:
-    """A cluster in a few lines: how it is, what it waits for, and what comes next."""
+    """Yield the text output for a resource: its conditions, wait reasons and next steps."""
     yield f"{key.kind.partition('.')[0]} {key.namespace}/{key.name}"
-    yield from _lines("is", (f"{c.type} {c.status}, {c.reason}: {c.message}".rstrip(": ") for c in plan.conditions))
-    yield from _lines("waits", (f"{reason.code}: {reason.message}" for reason in plan.reasons))
+    conditions = (f"{c.type}={c.status}, {c.reason}: {c.message}".rstrip(": ") for c in plan.conditions)
+    yield from _lines("Status:", conditions)
+    yield from _lines("Waiting:", (f"{reason.code}: {reason.message}" for reason in plan.reasons))
     steps = needed_steps(plan.steps, Applier(None, operator.name, world.stores))
     next_ = [f"{step_reason(step)} {step_object(step)}".rstrip() + f": {step.why}" for step in steps]
-    yield from _lines("next", next_ or [NO_STEPS])
+    yield from _lines("Next:", next_ or [NO_STEPS])
 
 
 def _lines(heading: str, lines: Iterator[str] | Sequence[str]) -> Iterator[str]:
     for number, line in enumerate(lines):
-        yield f"  {'' if number else heading:<6} {' '.join(line.split())}"
+        yield f"  {'' if number else heading:<8} {' '.join(line.split())}"

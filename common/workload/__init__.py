@@ -1,1 +1,1 @@
-"""The built-in objects a cluster is made of, from templates, with the user's podTemplate merged over them."""
+"""Building blocks for a cluster's Kubernetes objects: templates, names, podTemplate merging, PVCs and images."""

@@ -16,7 +16,7 @@ DIGEST_LENGTH = 16  # hexadecimal digits
 
 
 def owner_reference(resource: Resource, meta: ObjectMeta) -> dict[str, Any]:
-    """The reference from an owned object to its custom resource."""
+    """Return the controller reference from an owned object to its custom resource."""
     return {
         "apiVersion": resource.api_version,
         "kind": resource.kind,
@@ -28,14 +28,14 @@ def owner_reference(resource: Resource, meta: ObjectMeta) -> dict[str, Any]:
 
 
 def has_previous_owner(found: ObjectMeta, resource: ObjectMeta) -> bool:
-    """It belongs to a deleted resource of the same name: the garbage collector is about to take it."""
+    """Whether an object belongs to a deleted resource of the same name, and so is about to be garbage collected."""
     return found.controller is not None and found.controller.uid != resource.uid
 
 
 def disruption_budget(metadata: Mapping[str, Any], selector: Mapping[str, str], max_unavailable: int) -> dict[str, Any]:
-    """At most `max_unavailable` pods of the selected ones may be evicted; 0 holds every drain up.
+    """Return a PodDisruptionBudget for the selected pods. A `max_unavailable` of 0 blocks drains.
 
-    Pods that are not ready may always be evicted: they serve nobody, and a node must be drainable while one crashes.
+    Unready pods can always be evicted: they serve no traffic, and a crashing pod must not block a drain.
     """
     return {
         "apiVersion": "policy/v1",
@@ -53,9 +53,9 @@ def disruption_budget(metadata: Mapping[str, Any], selector: Mapping[str, str], 
 
 
 def pod_security(user: int, group: int | None = None) -> dict[str, Any]:
-    """The pod's securityContext: never root, volumes writable for `group` (the user's own unless said).
+    """Return a non-root pod securityContext whose volumes are writable by `group`, which defaults to `user`.
 
-    OnRootMismatch: a changed ownership is checked at the top of the volume only, so a start does not walk a large one.
+    OnRootMismatch checks the ownership of the volume's root only, so a large volume does not slow down a start.
     """
     group = user if group is None else group
     return {
@@ -69,7 +69,7 @@ def pod_security(user: int, group: int | None = None) -> dict[str, Any]:
 
 
 def container_security(*, read_only_root: bool = True) -> dict[str, Any]:
-    """A container's securityContext. `read_only_root` False is for images that write beside their volumes."""
+    """Return a container securityContext. Disable `read_only_root` for images that write outside their volumes."""
     return {
         "allowPrivilegeEscalation": False,
         "capabilities": {"drop": ["ALL"]},
@@ -78,9 +78,9 @@ def container_security(*, read_only_root: bool = True) -> dict[str, Any]:
 
 
 def to_unstructured(value: Any) -> Any:
-    """The value as it looks in JSON: Structs become mappings, tuples lists, enums their values. Nothing is shared.
+    """Return a deep copy of the value in plain JSON types.
 
-    By way of the text, since msgspec.to_builtins leaves tuples as they are, and a tuple equals no list.
+    It goes through JSON text because msgspec.to_builtins keeps tuples, which never compare equal to lists.
     """
     return value if type(value) is str else msgspec.json.decode(msgspec.json.encode(value))
 

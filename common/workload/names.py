@@ -1,4 +1,4 @@
-"""Names and labels of everything an operator owns; the one place where they are made."""
+"""The labels of owned objects, and validation of resource names."""
 
 from __future__ import annotations
 
@@ -12,38 +12,36 @@ APPLICATION = "app.kubernetes.io/name"
 KIND = "triad.dev/kind"
 
 MAX_NAME_LENGTH = 52
-"""A StatefulSet's pods carry the label controller-revision-hash: its name, a dash and ten characters, 63 at most.
-
-A longer name is accepted by the API server and then no pod ever comes (kubernetes/kubernetes #64023).
+"""The pod label controller-revision-hash is the StatefulSet's name plus 11 characters, and is limited to 63. The API
+server accepts a longer name, but no pod is ever created (kubernetes/kubernetes #64023).
 """
 _SERVICE_NAME = re.compile(r"[a-z]([-a-z0-9]*[a-z0-9])?")
 
 
 def labels(operator: str, application: str, kind_key: str, instance: str) -> dict[str, str]:
-    """The labels of every owned object: a cluster's key can be read back from them."""
+    """Return the labels of an owned object, from which its owner's key can be derived."""
     return {**selector(application, kind_key, instance), MANAGED_BY: operator}
 
 
 def selector(application: str, kind_key: str, instance: str) -> dict[str, str]:
-    """The part of them that selectors use. Those can never be changed, so it names nothing that might be."""
+    """Return the subset of the labels that selectors use. Selectors are immutable, so these must never change."""
     return {APPLICATION: application, INSTANCE: instance, KIND: kind_key}
 
 
 def check_name(name: str, max_length: int = MAX_NAME_LENGTH) -> None:
-    """Refuse a resource whose name its Services and pods could not carry, before anything is created.
+    """Reject a resource name that its Services and pods cannot use, such as `3.etcd`, which the API server accepts.
 
-    The API server lets a custom resource be named `3.etcd`, or with 253 characters. A caller whose objects are named
-    with a suffix passes a smaller `longest`.
+    A caller that adds a suffix to its object names passes a smaller `max_length`.
     """
     if len(name) > max_length:
         raise InvalidResource(
             "NameTooLong",
-            f"metadata.name has {len(name)} characters, and its pods' labels leave room for {max_length}: "
-            "create it anew with a shorter name",
+            f"metadata.name has {len(name)} characters, but pod labels limit it to {max_length}. Recreate the "
+            "resource with a shorter name.",
         )
     if not _SERVICE_NAME.fullmatch(name):
         raise InvalidResource(
             "NameNotUsable",
-            f"metadata.name {name!r} cannot name a Service: create it anew with lower-case letters, digits and '-', "
-            "a letter first",
+            f"metadata.name {name!r} is not a valid Service name. Recreate the resource with a name that starts "
+            "with a letter and has only lowercase letters, digits and '-', such as db-1.",
         )

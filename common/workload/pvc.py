@@ -1,4 +1,4 @@
-"""Volume claims: how large they are, and how large their volumes."""
+"""The observed state of a PVC: its requested size, its capacity and any expansion in progress."""
 
 from __future__ import annotations
 
@@ -9,47 +9,47 @@ from common.kube.quantity import to_bytes
 
 
 class ObservedPVC(Struct, frozen=True, kw_only=True):
-    """What matters of a claim."""
+    """The parts of a PVC that rules use."""
 
     name: str
     uid: str
     resource_version: str = ""
     terminating: bool = False
     waits: bool = False
-    """It has no volume, never had one, and is to have an empty one: nothing can have been written."""
+    """It has never been bound and has no data source, so it cannot contain data."""
     requested: int = 0
-    """Bytes."""
+    """In bytes."""
     capacity: int = 0
-    """Bytes that its volume has; 0 while it has none."""
+    """In bytes; 0 while it is unbound."""
     storage_class: str = ""
     complaint: str = ""
-    """What is said of its growing."""
+    """The types and messages of its conditions that are True, which report on an expansion."""
 
     @property
     def growing(self) -> bool:
-        """It has asked for more than its volume has yet."""
+        """Whether it requests more than its volume's current capacity."""
         return 0 < self.capacity < self.requested and not self.terminating
 
     @property
     def least(self) -> int:
-        """Bytes below which its volume would have to shrink: one that never got what it asked for has less."""
+        """The smallest size in bytes that does not shrink the volume: its capacity while an expansion is pending."""
         return self.capacity if self.growing else self.requested
 
     def is_expanding_within(self, desired: int) -> bool:
-        """It has asked for no more than that, and has yet to get it.
+        """Whether it is expanding to at most `desired` bytes.
 
-        Who asked for more than anybody gives, and then corrected it, has a claim that may ask for that for ever: most
-        API servers let none take it back. The others must not wait for it.
+        Most API servers do not allow lowering a request, so a PVC may keep an unsatisfiable one after the spec has been
+        corrected. The other PVCs must not wait for it.
         """
         return self.growing and self.requested <= desired
 
     def may_grow(self, desired: int) -> bool:
-        """Only a claim that has its volume can ask for more."""
+        """Whether it requests less than `desired` bytes and can be expanded, which requires it to be bound."""
         return self.requested < desired and self.capacity > 0 and not self.terminating
 
 
 def observe_pvc(pvc: PersistentVolumeClaim) -> ObservedPVC:
-    """From the object. The name of its volume stays in a claim whatever becomes of that."""
+    """Summarize a PVC. Its volumeName stays set even if the volume is lost, so it shows that the PVC was once bound."""
     empty = not (pvc.spec.volume_name or pvc.spec.data_source or pvc.spec.data_source_ref)
     return ObservedPVC(
         name=pvc.metadata.name,

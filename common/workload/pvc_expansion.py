@@ -1,6 +1,6 @@
-"""Volumes that grow: whether their StorageClass lets them, and asking for more.
+"""Checks whether a StorageClass allows volume expansion, and expands PVCs. Each operator decides when.
 
-When to ask, and for which first, each operator decides. Source: Kubernetes, "Expanding Persistent Volumes Claims".
+Source: Kubernetes, "Expanding Persistent Volumes Claims".
 """
 
 from __future__ import annotations
@@ -18,15 +18,13 @@ from common.workload.pvc import ObservedPVC
 
 
 class StorageClass(Object, rename="camel", kw_only=True):
-    """The part of a StorageClass that is asked for."""
+    """The part of a StorageClass that the operators read."""
 
     allow_volume_expansion: bool = False
 
 
 async def allows_expansion(storage_class: str, lookup: Lookup | None) -> bool | None:
-    """Whether volumes of a class may. None where nobody may say: then it is tried, and the API server has the last
-    word.
-    """
+    """Whether a StorageClass allows expansion. None if that is unknown, in which case the API server decides."""
     if lookup is None or not storage_class:
         return None
     try:
@@ -45,9 +43,9 @@ async def can_expand_to(desired: int | None, pvcs: Iterable[ObservedPVC], lookup
 async def expand_pvc(
     client: Client, store: Store[PersistentVolumeClaim], namespace: str, pvc: str, uid: str, size: str
 ) -> None:
-    """Let a claim ask for a size, while it still is the one that was seen. Nothing makes one smaller again.
+    """Raise the storage request of the PVC with this UID. This cannot be undone.
 
-    The answer is known at once: a look before the watch tells of it would ask for another one as the first to grow.
+    The response is cached, or a reconcile before the watch event would pick another PVC to expand first.
     """
     patch = {"metadata": {"uid": uid}, "spec": {"resources": {"requests": {"storage": size}}}}
     store.put(msgspec.json.decode(await client.merge_patch(PVC, namespace, pvc, patch), type=PersistentVolumeClaim))

@@ -88,7 +88,9 @@ class Registry(Struct, frozen=True, kw_only=True):
         return {**value, path[0]: self._rewrite_at(value[path[0]], path[1:])}
 
     def _provides(self, image: str) -> bool:
-        """Any version of the operator image counts, because a pod template can outlive an operator upgrade."""
+        """Whether the image is mirrored or is the operator's. Any tag counts, because pods outlive
+        operator upgrades.
+        """
         mirrored = bool(self.mirror) and image.startswith(f"{self.mirror}/")
         return mirrored or _repository(image) == _repository(self.operator_image)
 
@@ -98,7 +100,7 @@ def _repository(image: str) -> str:
 
 
 def _is_host(component: str) -> bool:
-    """Container runtimes read any other first component as a Docker Hub account."""
+    """Whether the first component of an image is a host. Runtimes read anything else as a Docker Hub account."""
     return "." in component or ":" in component or component == "localhost"
 
 

@@ -1,9 +1,7 @@
-"""What a pod was told about new files, as it stands in its annotation.
+"""Makes the kubelet refresh a pod's mounted Secrets promptly, by changing an annotation on the pod.
 
-A kubelet refreshes the Secrets that it mounted every 60 to 90 seconds (prometheus-operator #3217, #6310), and at once
-when their pod changes: so the operator changes an annotation of the pod. The kubelet can hear of that before it hears
-of the new Secret, since the two come by different watches, and then mounts the old files anew. So it is told once more
-a little later.
+The kubelet otherwise does so every 60 to 90 seconds (prometheus-operator #3217, #6310). Pods and Secrets reach it
+through separate watches, so the first refresh may still mount the old files, and a second one follows shortly after.
 """
 
 from __future__ import annotations
@@ -12,23 +10,23 @@ from collections.abc import Iterable
 
 from msgspec import Struct
 
-REFRESH_DELAYS_SECONDS = (0.0, 5.0)  # seconds after the files were written
+REFRESH_DELAYS_SECONDS = (0.0, 5.0)  # after the files were written
 
 
 class VolumeRefresh(Struct, frozen=True):
-    """A digest of files, how often the pod was told of them, and when last."""
+    """The value of the annotation: the digest of the files, and the index and time of the last refresh."""
 
     digest: str = ""
     round: int = 0
     at: float = 0.0
-    """Seconds since the epoch, whole."""
+    """Whole seconds since the epoch."""
 
     def __str__(self) -> str:
         return f"{self.digest} {self.round} {self.at:.0f}"
 
 
 def parse_refresh(text: str) -> VolumeRefresh:
-    """An annotation's text; what cannot be read counts as nothing."""
+    """Parse the annotation. An invalid value counts as no refresh."""
     words = text.split(" ")
     if len(words) == 3 and words[1].isdecimal() and words[2].isdecimal():
         return VolumeRefresh(words[0], int(words[1]), float(words[2]))
@@ -36,7 +34,7 @@ def parse_refresh(text: str) -> VolumeRefresh:
 
 
 def next_refresh(last: VolumeRefresh, digest: str, now: float) -> tuple[VolumeRefresh | None, float]:
-    """What to tell next, and in how many seconds; None when all was told."""
+    """Return the next annotation value, or None after the last one, and the seconds until it is due."""
     if last.digest != digest:
         return VolumeRefresh(digest, 0, now), 0.0
     following = last.round + 1

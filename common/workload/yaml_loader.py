@@ -1,4 +1,4 @@
-"""YAML as Kubernetes and the applications read it, who know fewer kinds of words than Python's reader."""
+"""A YAML loader that resolves unquoted scalars as Kubernetes and the applications do."""
 
 from __future__ import annotations
 
@@ -15,11 +15,11 @@ _NUMBERS = {
         r"[-+]?(?:[0-9][0-9_]*\.[0-9_]*|\.[0-9][0-9_]*)(?:[eE][-+][0-9]+)?$|[-+]?\.(?:inf|Inf|INF)$|\.(?:nan|NaN|NAN)$"
     ),
 }
-"""Python takes 17:30 for 1050, a number of base sixty. Go knows none."""
+"""PyYAML's patterns without base-60 numbers, which Go lacks: PyYAML reads 17:30 as 1050."""
 
 
 class Loader(yaml.CSafeLoader):
-    """Leaves dates, times such as 17:30, and a plain `=`, as the strings they are."""
+    """Keeps dates, times such as 17:30, and a plain `=` as strings."""
 
 
 def _go_resolvers(resolvers: list[tuple[str, Any]]) -> Iterator[tuple[str, Any]]:

@@ -1,6 +1,6 @@
-"""Whatever stands in whichever field: `plan` shows a plan, or refuses it in one line.
+"""For any value in any field, `plan` prints a plan or a one-line error.
 
-Each field of the manifests that are kept is given values that belong nowhere. ANY_FIELD=<number> tries so many of them.
+Fields of the golden manifests are set to unexpected values. ANY_FIELD=<number> sets how many cases are sampled.
 """
 
 from __future__ import annotations
@@ -24,7 +24,7 @@ from etcd_operator.operator import OPERATOR as ETCD
 from prom_operator.operator import OPERATOR as PROMETHEUS
 
 GOLDEN = Path(__file__).parents[1] / "golden"
-TRIED = int(os.environ.get("ANY_FIELD", "60"))
+SAMPLE_SIZE = int(os.environ.get("ANY_FIELD", "60"))
 VALUES: tuple[Any, ...] = (
     None, "", 0, -1, 10**18, True, [], {}, [None], {"a": None}, "x" * 300, "{{ 7*7 }}", "a\nb: c", '"; rm -rf /',
     "\x00", "$(X)", "../..", "0", "-5Gi", "1.5",
@@ -33,16 +33,16 @@ Place = tuple[str | int, ...]
 Case = tuple[Path, int, Place, Any]
 
 
-def places(piece: Any, at: Place = ()) -> Iterator[Place]:
-    """All fields, from the outermost in."""
-    steps = piece.items() if isinstance(piece, dict) else enumerate(piece) if isinstance(piece, list) else ()
+def places(node: Any, at: Place = ()) -> Iterator[Place]:
+    """Yield the path of every field, parents first."""
+    steps = node.items() if isinstance(node, dict) else enumerate(node) if isinstance(node, list) else ()
     for step, value in steps:
         yield (*at, step)
         yield from places(value, (*at, step))
 
 
 def cases(folder: str) -> list[Case]:
-    """A field of a document of a file, and what it gets."""
+    """Return every combination of file, document, field and value."""
     found: list[Case] = []
     for path in sorted((GOLDEN / folder).glob("*/v*/*.yaml")) + sorted((GOLDEN / folder).glob("v*/*.yaml")):
         for number, document in enumerate(yaml.load_all(path.read_text(), Loader)):
@@ -52,28 +52,28 @@ def cases(folder: str) -> list[Case]:
 
 
 def with_value(case: Case) -> str:
-    """The file with the value in its place."""
+    """Return the text of the file with the field set to the value."""
     path, number, place, value = case
     documents = list(yaml.load_all(path.read_text(), Loader))
-    piece = documents[number]
+    node = documents[number]
     for step in place[:-1]:
-        piece = piece[step]
-    piece[place[-1]] = copy.deepcopy(value)
+        node = node[step]
+    node[place[-1]] = copy.deepcopy(value)
     return "---\n".join(json.dumps(document) + "\n" for document in documents)
 
 
 @pytest.mark.parametrize(
     ("folder", "operator"), [("etcd", ETCD), ("es", ELASTICSEARCH), ("prom", PROMETHEUS)], ids=["etcd", "es", "prom"]
 )
-def test_a_plan_or_one_clear_line(
+def test_plan_prints_a_plan_or_a_one_line_error(
     folder: str, operator: Operator, tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:
     file = tmp_path / "hostile.yaml"
-    for case in random.Random(TRIED).sample(cases(folder), TRIED):
+    for case in random.Random(SAMPLE_SIZE).sample(cases(folder), SAMPLE_SIZE):
         file.write_text(with_value(case))
         code = main(operator, ["plan", "-f", str(file), "-o", "json"])
-        said = capsys.readouterr()
-        lines = said.err.splitlines()
-        assert (code, len(lines)) in ((0, 0), (1, 1)), (case, said.err)
+        output = capsys.readouterr()
+        lines = output.err.splitlines()
+        assert (code, len(lines)) in ((0, 0), (1, 1)), (case, output.err)
         if code == 0:
-            assert json.loads(said.out).keys() == {"steps", "status", "reasons"}, case
+            assert json.loads(output.out).keys() == {"steps", "status", "reasons"}, case

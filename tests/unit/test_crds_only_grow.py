@@ -1,4 +1,4 @@
-"""Today's CRDs accept everything that a released version's accepted.
+"""The current CRDs accept everything that the CRDs of each release accepted.
 
 New CRDs and fields need no change here: they enter the baseline of the next release (tests/upgrade/baseline.py).
 """
@@ -15,12 +15,12 @@ from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 
 @pytest.mark.parametrize("package", OPERATORS)
 @pytest.mark.parametrize("release", sorted({VERSION, *(folder.name for folder in CRDS.iterdir())}))
-def test_types_only_grow(release, package):
+def test_crds_have_no_breaking_changes(release, package):
     operator = importlib.import_module(f"{package}.operator").OPERATOR
     today = {crd["metadata"]["name"]: crd for crd in build_crds((*operator.kinds, *operator.dependents))}
     released = read_lines(CRDS / release / f"{package}.jsonl")
     assert released
     for before in released:
         name = before["metadata"]["name"]
-        assert name in today, f"{name} is gone"
+        assert name in today, f"CRD {name} was removed"
         assert breaking_changes(before, today[name]) == []

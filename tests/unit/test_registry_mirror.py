@@ -117,7 +117,7 @@ def test_pending_etcd_job_is_recreated_only_when_the_pull_secrets_change():
     assert isinstance(step.action, Delete)
 
 
-def test_elasticsearch_with_a_blocked_downgrade_leaves_a_removed_mirror():
+def test_elasticsearch_stops_using_a_removed_mirror_during_a_blocked_downgrade():
     registry = Registry(mirror=MIRROR)
     mirrored = es.running(around=Environment(registry=registry))
     (manifest,) = map(registry.manifest, desired_workloads(mirrored, target_release(mirrored)))

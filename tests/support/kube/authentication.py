@@ -15,9 +15,9 @@ from common.control.operator import World
 from common.control.source import ResourceSource, run_kopf
 from common.kube.config import load_client_config
 from tests.support.kube.api_server import failure
+from tests.support.kube.discovery import Discoverable
 from tests.support.kube.kubeconfig import kubeconfig
 from tests.toy.operator import BOX
-from tests.unit.common.control.test_manager import Discoverable
 
 V1 = "client.authentication.k8s.io/v1"
 CA = generate_ca("ca", time.time())
@@ -105,11 +105,11 @@ async def kopf_watching(api, access):
     """Yields the keys that kopf delivers, and its task."""
     keys, stop = [], asyncio.Event()
 
-    async def end_work():
+    async def shut_down():
         api.cut_watches()  # kopf waits for all tasks of the process
 
-    intake = ResourceSource(World((BOX,), (), clock=time.time), (BOX,), keys.append)
-    task = asyncio.create_task(run_kopf(intake, (BOX,), ["a"], access, stop, end_work))
+    source = ResourceSource(World((BOX,), (), clock=time.time), (BOX,), keys.append)
+    task = asyncio.create_task(run_kopf(source, (BOX,), ["a"], access, stop, shut_down))
     try:
         yield keys, task
     finally:

@@ -1,4 +1,4 @@
-"""Resources and worlds of the vault operator."""
+"""Builders for the vault operator's resources and caches."""
 
 from common.control import accepted_spec
 from common.control.condition import epoch
@@ -17,7 +17,7 @@ def resource(kind, spec=None, status=None, **metadata):
 
 
 def accepted(kind, spec):
-    """The status of a resource whose last accepted spec is this one."""
+    """Return the status of a resource with this last accepted spec."""
     return {accepted_spec.FIELD: accepted_spec.spec_to_store(resource(kind, spec))}
 
 

@@ -29,7 +29,7 @@ class VaultSpec(msgspec.Struct, rename="camel", kw_only=True):
 
 
 class PrunedStatus(msgspec.Struct, rename="camel", kw_only=True):
-    """A status schema that has no room for the accepted spec."""
+    """A status schema without a field for the accepted spec."""
 
     replicas: int = 0
     observed_generation: int = 0

@@ -37,7 +37,7 @@ def test_an_oversized_spec_removes_its_predecessor_so_that_no_fallback_undoes_it
 
 
 @pytest.mark.parametrize("stored", ["not base64!", "AAAA", "eJyLjgUAARUAuQ=="])
-async def test_a_corrupt_record_is_no_fallback(stored):
+async def test_a_corrupt_record_is_not_used_as_a_fallback(stored):
     plan = await plan_of(resource(VAULT, {"size": 4}, {accepted_spec.FIELD: stored}))
     assert (plan.refused, plan.steps) == (True, ())
 
@@ -59,7 +59,7 @@ async def test_a_rejection_by_the_api_server_lasts_until_its_timeout_or_the_next
     assert replicas(await plan_of(edited, world)) == expected
 
 
-async def test_without_an_accepted_spec_the_status_stops_claiming_health():
+async def test_health_is_unknown_without_an_accepted_spec():
     healthy = {"replicas": 3, "conditions": [{"type": "Available", "status": "True", "reason": "Ready"}]}
     edited = resource(VAULT, {"size": "many"}, healthy)
     status = build_status(OPERATOR, edited, await plan_of(edited), 0)

@@ -1,4 +1,4 @@
-"""What the loop writes around a reconcile, and in which order."""
+"""What the controller writes around a reconcile, and in which order."""
 
 import json
 from dataclasses import replace
@@ -17,7 +17,7 @@ from tests.support.kube.api_server import ApiServer, until
 from tests.support.vault.builders import CREATED, accepted, key_of
 from tests.support.vault.operator import OPERATOR, RESTORE, VAULT
 from tests.toy.operator import BOX, Ring
-from tests.unit.common.control.test_controller import KEY, LOOKED_AFTER, box, working
+from tests.unit.common.control.test_controller import KEY, RECONCILED, box, running_controller
 
 HEALTHY = {"replicas": 3, "observedGeneration": 1, "conditions": [{"type": "Available", "status": "True"}]}
 
@@ -44,7 +44,7 @@ async def test_an_edit_is_recorded_before_its_first_step():
     async def act(*_):
         at_first_step.append(live(api, VAULT)["status"][accepted_spec.FIELD])
 
-    async with working(api, one_call(act)) as (controller, world):
+    async with running_controller(api, one_call(act)) as (controller, world):
         await submit(api, controller, world, VAULT, {"size": 5}, accepted(VAULT, {"size": 3}))
         await until(lambda: at_first_step)
     assert at_first_step[0] == accepted(VAULT, {"size": 5})[accepted_spec.FIELD]
@@ -53,7 +53,7 @@ async def test_an_edit_is_recorded_before_its_first_step():
 async def test_a_provisional_plan_does_not_replace_the_accepted_spec():
     api, three = ApiServer(), accepted(VAULT, {"size": 3})
     operator = replace(OPERATOR, analyze=lambda _: Plan(provisional=True))
-    async with working(api, operator) as (controller, world):
+    async with running_controller(api, operator) as (controller, world):
         await submit(api, controller, world, VAULT, {"size": 5}, dict(three))
         await until(lambda: "observedGeneration" in live(api, VAULT)["status"])
     assert live(api, VAULT)["status"].items() >= three.items()
@@ -65,7 +65,7 @@ async def test_a_restore_is_marked_before_its_first_step():
     async def act(*_):
         at_first_step.append(dict(live(api, RESTORE)["metadata"].get("annotations", {})))
 
-    async with working(api, one_call(act)) as (controller, world):
+    async with running_controller(api, one_call(act)) as (controller, world):
         await submit(api, controller, world, RESTORE, {}, {})
         await until(lambda: at_first_step)
     assert one_shot.ANNOTATION in at_first_step[0]
@@ -78,7 +78,7 @@ async def test_a_restore_reports_its_result_without_the_permission_to_annotate()
 
     api = ApiServer()
     api.mutate = forbid_annotations
-    async with working(api, OPERATOR) as (controller, world):
+    async with running_controller(api, OPERATOR) as (controller, world):
         await submit(api, controller, world, RESTORE, {}, {})
         await until(lambda: live(api, RESTORE)["status"].get("phase") == "Succeeded")
 
@@ -87,7 +87,7 @@ async def test_a_full_history_drops_its_oldest_entry(monkeypatch):
     monkeypatch.setattr(one_shot, "HISTORY_ENTRIES", 2)
     api, name = ApiServer(), one_shot.history_name(RESTORE)
     data = {"older": "2001-01-01T00:00:00Z", "newer": "2001-02-01T00:00:00Z"}
-    async with working(api, OPERATOR) as (controller, world):
+    async with running_controller(api, OPERATOR) as (controller, world):
         stored = await api.put("configmaps", {"metadata": {"name": name, "namespace": "a"}, "data": data})
         world.store(CONFIG_MAP).put(msgspec.json.decode(json.dumps(stored), type=RawObject))
         await submit(api, controller, world, RESTORE, {}, {})
@@ -98,7 +98,7 @@ async def test_a_full_history_drops_its_oldest_entry(monkeypatch):
 
 async def test_an_imported_result_does_not_create_the_history_before_the_import_does():
     api = ApiServer()
-    async with working(api, OPERATOR) as (controller, world):
+    async with running_controller(api, OPERATOR) as (controller, world):
         await submit(
             api, controller, world, RESTORE, {}, {"phase": "Succeeded", "completionTime": "2001-01-01T00:00:00Z"}
         )
@@ -111,7 +111,7 @@ async def test_a_failing_step_does_not_freeze_the_status():
         raise Forbidden(403, "Forbidden", "exceeded quota")
 
     api = ApiServer()
-    async with working(api, one_call(act)) as (controller, world):
+    async with running_controller(api, one_call(act)) as (controller, world):
         await submit(api, controller, world, VAULT, {}, HEALTHY)
         await until(lambda: live(api, VAULT)["status"]["replicas"] == 2)
     assert live(api, VAULT)["status"]["observedGeneration"] == 1
@@ -123,16 +123,16 @@ async def test_a_cluster_that_cannot_be_observed_is_not_reported_as_available(mo
 
     monkeypatch.setattr(loop, "STALE_SECONDS", 0)
     api = ApiServer()
-    async with working(api, replace(OPERATOR, observe=observe)) as (controller, world):
+    async with running_controller(api, replace(OPERATOR, observe=observe)) as (controller, world):
         await submit(api, controller, world, VAULT, {}, HEALTHY)
         await until(lambda: live(api, VAULT)["status"]["conditions"][0]["status"] == "Unknown")
     assert "replicas" not in live(api, VAULT)["status"]
 
 
-async def test_an_orphaned_object_is_not_given_back_to_its_deleted_owner():
+async def test_an_orphaned_object_is_not_adopted_by_its_deleted_owner():
     api = ApiServer()
-    async with working(api) as (controller, world):
-        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**LOOKED_AFTER))))
+    async with running_controller(api) as (controller, world):
+        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**RECONCILED))))
         orphan = await api.put("configmaps", {"metadata": {"name": "x-contents", "namespace": "a"}})
         world.store(CONFIG_MAP).put(msgspec.json.decode(json.dumps(orphan), type=RawObject))
         await api.remove("boxes", "a", "x")

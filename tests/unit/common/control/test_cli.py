@@ -39,7 +39,7 @@ def python(*arguments):
 
 
 @pytest.mark.parametrize("package", ["etcd_operator", "es_operator", "prom_operator"])
-def test_version_is_that_of_the_project(package):
+def test_version_matches_pyproject(package):
     version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
     result = python("-m", package, "--version")
     assert (result.returncode, result.stdout.split()[1:]) == (0, [version])

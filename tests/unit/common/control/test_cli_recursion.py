@@ -19,7 +19,7 @@ def limits() -> Iterator[None]:
     resource.setrlimit(resource.RLIMIT_STACK, stack)
 
 
-def test_a_resource_may_be_as_deep_as_the_api_server_takes_it(limits: None) -> None:
+def test_a_resource_at_the_api_servers_nesting_limit_is_decoded(limits: None) -> None:
     spec = b'{"a":' * 9_990 + b"1" + b"}" * 9_990
     items = b'{"metadata":{"name":"deep"},"spec":%b},{"metadata":{"name":"other"}}' % spec
     body = b'{"metadata":{},"items":[%b]}' % items

@@ -5,32 +5,34 @@ NOON = 1_700_000_000.0
 READY = Condition("Available", "True", "Ready", "3 of 3 members are ready")
 
 
-def test_times_are_written_as_the_api_server_writes_them():
+def test_timestamps_have_the_api_servers_format():
     assert timestamp(NOON) == "2023-11-14T22:13:20Z"
 
 
-def test_the_time_moves_only_with_the_status():
+def test_transition_time_changes_only_with_the_status():
     first = merge_conditions([], [READY], NOON, 1)
-    reworded = merge_conditions(first, [Condition("Available", "True", "StillReady", "all well")], NOON + 60, 2)
+    reworded = merge_conditions(
+        first, [Condition("Available", "True", "StillReady", "All members are healthy")], NOON + 60, 2
+    )
     flipped = merge_conditions(reworded, [Condition("Available", "False", "Down")], NOON + 120, 2)
     assert reworded[0]["lastTransitionTime"] == timestamp(NOON)
     assert reworded[0]["reason"] == "StillReady"
     assert flipped[0]["lastTransitionTime"] == timestamp(NOON + 120)
 
 
-def test_what_is_no_longer_wanted_goes():
+def test_conditions_that_are_no_longer_reported_are_removed():
     first = merge_conditions([], [READY, Condition("Degraded", "True", "MemberLost")], NOON, 1)
     assert [c["type"] for c in merge_conditions(first, [READY], NOON, 1)] == ["Available"]
 
 
-def test_a_second_look_changes_nothing():
+def test_merging_again_changes_nothing():
     first = merge_conditions([], [READY], NOON, 3)
     assert merge_conditions(first, [READY], NOON + 999, 3) == first
     assert changed_conditions(first, [READY]) == []
 
 
-def test_another_reason_is_news_and_another_message_is_not():
+def test_a_new_reason_is_a_change_but_a_new_message_is_not():
     first = merge_conditions([], [READY], NOON, 1)
     assert changed_conditions(first, [Condition("Available", "True", "Ready", "3 of 3 members, revision 7")]) == []
-    events = Condition("Available", "True", "Recovered")
-    assert changed_conditions(first, [events]) == [events]
+    recovered = Condition("Available", "True", "Recovered")
+    assert changed_conditions(first, [recovered]) == [recovered]

@@ -1,4 +1,4 @@
-"""The loop with a small API server: what it does when the cache of resources is behind."""
+"""The controller against a fake API server, including stale caches and rejected requests."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ from tests.support.kube.api_server import ApiServer, until
 from tests.toy.operator import BOX, OLD_BOX, OPERATOR, Ring, rung
 
 KEY = Key(BOX.key, "a", "x")
-LOOKED_AFTER: dict[str, Any] = {"size": 0, "conditions": [], "observedGeneration": 1}
+RECONCILED: dict[str, Any] = {"size": 0, "conditions": [], "observedGeneration": 1}
 
 
 def box(name: str = "x", **status: Any) -> dict[str, Any]:
@@ -38,7 +38,7 @@ def box(name: str = "x", **status: Any) -> dict[str, Any]:
 
 
 @asynccontextmanager
-async def working(api: ApiServer, operator: Operator = OPERATOR) -> AsyncIterator[tuple[Controller, World]]:
+async def running_controller(api: ApiServer, operator: Operator = OPERATOR) -> AsyncIterator[tuple[Controller, World]]:
     async with api.client() as client:
         world = World(operator.kinds, operator.watches, clock=lambda: 1e9)
         world.store(CONFIG_MAP).decode = codec_for(RawObject).decode  # as the informer does
@@ -55,68 +55,68 @@ async def working(api: ApiServer, operator: Operator = OPERATOR) -> AsyncIterato
             controller.queue.close()
 
 
-def made(api: ApiServer) -> list[str]:
+def config_maps(api: ApiServer) -> list[str]:
     return [name for _, name in api.objects["configmaps"]]
 
 
-async def test_a_new_resource_is_not_asked_for_again() -> None:
+async def test_a_new_resource_needs_no_live_read() -> None:
     api = ApiServer()
-    async with working(api) as (controller, world):
+    async with running_controller(api) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box())))
         controller.queue.add(KEY)
-        await until(lambda: made(api) == ["x-contents"])
+        await until(lambda: config_maps(api) == ["x-contents"])
         assert not [path for method, path in api.requests if method == "GET"]
 
 
-async def test_objects_that_vanished_are_made_anew_while_their_owner_is_there() -> None:
+async def test_deleted_objects_are_recreated_while_their_owner_exists() -> None:
     api = ApiServer()
-    async with working(api) as (controller, world):
-        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**LOOKED_AFTER))))
+    async with running_controller(api) as (controller, world):
+        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**RECONCILED))))
         controller.queue.add(KEY)
-        await until(lambda: made(api) == ["x-contents"])
+        await until(lambda: config_maps(api) == ["x-contents"])
 
 
-async def test_objects_that_vanished_with_their_owner_stay_away() -> None:
+async def test_objects_of_a_deleted_owner_are_not_recreated() -> None:
     api = ApiServer()
-    async with working(api) as (controller, world):
-        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**LOOKED_AFTER))))
+    async with running_controller(api) as (controller, world):
+        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**RECONCILED))))
         await api.remove("boxes", "a", "x")
         controller.queue.add(KEY)
         await until(lambda: world.resource(KEY) is None)
         assert [method for method, _ in api.requests] == ["GET"]
 
 
-async def test_a_successor_of_the_same_name_is_looked_after_instead() -> None:
+async def test_a_recreated_resource_replaces_the_cached_one() -> None:
     api = ApiServer()
-    async with working(api) as (controller, world):
-        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**LOOKED_AFTER))))
+    async with running_controller(api) as (controller, world):
+        world.custom[BOX.key].put(decode(BOX, await api.put("boxes", box(**RECONCILED))))
         await api.remove("boxes", "a", "x")
         successor = await api.put("boxes", box())
         controller.queue.add(KEY)
-        await until(lambda: made(api))
+        await until(lambda: config_maps(api))
         (owner,) = api.objects["configmaps"]["a", "x-contents"]["metadata"]["ownerReferences"]
         assert owner["uid"] == successor["metadata"]["uid"]
 
 
-async def test_a_look_that_applied_something_reports_nothing_that_it_saw_before() -> None:
-    """The edit was carried over and nothing has come of it: whoever waits for the status must not be told otherwise."""
+async def test_a_reconcile_that_applied_objects_writes_no_stale_status() -> None:
+    """A client that waits for the status must not see an edit as complete before it has taken effect."""
     api = ApiServer()
-    async with working(api) as (controller, world):
+    async with running_controller(api) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: "observedGeneration" in api.objects["boxes"]["a", "x"]["status"])
-        told = [kind for _, plural, kind, obj in api.history if plural == "boxes" and obj["status"]]
-        assert told == ["MODIFIED"]
+        writes = [kind for _, plural, kind, obj in api.history if plural == "boxes" and obj["status"]]
+        assert writes == ["MODIFIED"]
         assert api.objects["boxes"]["a", "x"]["status"]["conditions"][0]["reason"] == "Full"
 
 
-async def test_an_edit_that_could_not_be_carried_over_is_not_called_settled() -> None:
+async def test_an_edit_that_cannot_be_applied_keeps_the_observed_generation() -> None:
     def refuse(written: dict[str, Any]) -> None:
         if written["kind"] == "ConfigMap":
             raise web.HTTPServiceUnavailable
 
     api = ApiServer()
-    async with working(api) as (controller, world):
+    async with running_controller(api) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: "observedGeneration" in api.objects["boxes"]["a", "x"]["status"])
@@ -133,83 +133,86 @@ async def test_an_edit_that_could_not_be_carried_over_is_not_called_settled() ->
         await until(lambda: api.objects["boxes"]["a", "x"]["status"]["observedGeneration"] == 2)
 
 
-def find_invalid(kind: str, written: dict[str, Any]) -> None:
-    """The API server refuses objects of a kind."""
+def reject_kind(kind: str, written: dict[str, Any]) -> None:
+    """Reject objects of this kind with a 422."""
     if written["kind"] == kind:
-        said = {"code": 422, "reason": "Invalid", "message": "spec.tolerations: Invalid value"}
-        raise web.HTTPUnprocessableEntity(text=json.dumps(said))
+        body = {"code": 422, "reason": "Invalid", "message": "spec.tolerations: Invalid value"}
+        raise web.HTTPUnprocessableEntity(text=json.dumps(body))
 
 
-async def test_what_the_api_server_refuses_is_told_to_whoever_wrote_it() -> None:
-    """A typing error in a podTemplate shows nowhere else: the status stays as it was."""
+async def test_a_rejected_object_emits_one_warning() -> None:
+    """The status does not change, so the event is the only report of a typo in a podTemplate."""
     api = ApiServer()
-    api.mutate = partial(find_invalid, "ConfigMap")
-    async with working(api) as (controller, world):
+    api.mutate = partial(reject_kind, "ConfigMap")
+    async with running_controller(api) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: api.objects["events"])
         await until(lambda: sum("configmaps" in path for _, path in api.requests) > 2)
-        (told,) = api.objects["events"].values()
-        assert (told["type"], told["reason"]) == ("Warning", "Invalid")
-        assert "spec.tolerations: Invalid value" in told["note"]
+        (event,) = api.objects["events"].values()
+        assert (event["type"], event["reason"]) == ("Warning", "Invalid")
+        assert "spec.tolerations: Invalid value" in event["note"]
 
 
-async def test_what_heals_is_done_though_the_api_server_refuses_an_object_before_it() -> None:
-    """A typing error in a podTemplate stands for days; a member that was lost meanwhile must be replaced."""
+async def test_remediation_runs_after_an_object_is_rejected() -> None:
+    """A typo in a podTemplate can stay for days, and a member that is lost meanwhile must be replaced."""
     api = ApiServer()
-    api.mutate = partial(find_invalid, "Service")
+    api.mutate = partial(reject_kind, "Service")
     rung.clear()
-    heals = (Step(Ring(6), "the next one restarts"), Step(Ring(7), "a member is replaced", healing=True))
-    async with working(api, wanting_a_service(*heals)) as (controller, world):
+    steps = (Step(Ring(6), "Restarting a pod"), Step(Ring(7), "Replacing a member", healing=True))
+    async with running_controller(api, operator_with_service(*steps)) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
-        await until(lambda: "Invalid" in {told["reason"] for told in api.objects["events"].values()})
+        await until(lambda: "Invalid" in {event["reason"] for event in api.objects["events"].values()})
         assert set(rung) == {7}
 
 
-THEIRS: dict[str, Any] = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "x", "namespace": "a"}}
+FOREIGN_SERVICE: dict[str, Any] = {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "x", "namespace": "a"}}
 
 
-async def look_at_a_taken_service(api: ApiServer, controller: Controller, world: World) -> None:
+async def reconcile_with_service_conflict(api: ApiServer, controller: Controller, world: World) -> None:
     world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
-    await api.put("services", dict(THEIRS))
+    await api.put("services", dict(FOREIGN_SERVICE))
     controller.queue.add(KEY)
     await until(lambda: [e for e in api.objects["events"].values() if e["reason"] == "NameTaken"])
     assert "spec" not in api.objects["services"]["a", "x"]
 
 
-def wanting_a_service(*more: Step) -> Operator:
-    service = Step(Apply({**THEIRS, "spec": {"clusterIP": "None"}}), "created")
+def operator_with_service(*more: Step) -> Operator:
+    service = Step(Apply({**FOREIGN_SERVICE, "spec": {"clusterIP": "None"}}), "created")
     watches = (*OPERATOR.watches, Watch(SERVICE, RawObject))
-    return replace(OPERATOR, watches=watches, analyze=lambda seen: Plan((service, *more)))
+    return replace(OPERATOR, watches=watches, analyze=lambda observed: Plan((service, *more)))
 
 
-async def test_a_service_that_is_somebody_elses_keeps_no_member_from_being_replaced() -> None:
+async def test_a_service_name_conflict_does_not_block_later_steps() -> None:
     api = ApiServer()
     rung.clear()
-    async with working(api, wanting_a_service(Step(Ring(7), "a member is replaced"))) as (controller, world):
-        await look_at_a_taken_service(api, controller, world)
+    async with running_controller(api, operator_with_service(Step(Ring(7), "Replacing a member"))) as (
+        controller,
+        world,
+    ):
+        await reconcile_with_service_conflict(api, controller, world)
         await until(lambda: rung == [7])
 
 
-async def test_a_name_that_is_taken_is_tried_again() -> None:
-    """Nothing tells when it is free: what is somebody else's is not watched."""
+async def test_a_name_conflict_is_retried() -> None:
+    """Objects of other owners are not watched, so no event reports that the name is free."""
     api = ApiServer()
-    async with working(api, wanting_a_service()) as (controller, world):
-        await look_at_a_taken_service(api, controller, world)
+    async with running_controller(api, operator_with_service()) as (controller, world):
+        await reconcile_with_service_conflict(api, controller, world)
         await until(lambda: not controller.queue._active)
         assert KEY in controller.queue._due
 
 
-async def test_who_is_refused_something_for_months_is_looked_after_all_the_same() -> None:
-    """A quota that lets no volume grow must not hide for a quarter of an hour that the application needs somebody."""
+async def test_repeated_denials_do_not_delay_reconciles() -> None:
+    """A quota that blocks volume expansion must not hide an outage for the maximum backoff of 1,000 s."""
 
     async def refuse(*_: Any) -> None:
         raise Forbidden(403, "Forbidden", "exceeded quota")
 
     api = ApiServer()
-    operator = replace(OPERATOR, act=refuse, analyze=lambda seen: Plan((Step(Ring(1), "a volume is to grow"),)))
-    async with working(api, operator) as (controller, world):
+    operator = replace(OPERATOR, act=refuse, analyze=lambda observed: Plan((Step(Ring(1), "Expanding a PVC"),)))
+    async with running_controller(api, operator) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         for _ in range(30):
             controller.queue.add_rate_limited(KEY)
@@ -218,11 +221,11 @@ async def test_who_is_refused_something_for_months_is_looked_after_all_the_same(
         assert controller.queue._due[KEY].when() - asyncio.get_running_loop().time() <= REQUEUE_AFTER_DENIAL_SECONDS
 
 
-async def test_no_call_is_made_for_a_wish_that_is_no_longer_so() -> None:
+async def test_no_call_is_made_for_a_stale_spec() -> None:
     api = ApiServer()
     rung.clear()
-    async with working(api) as (controller, world):
-        earlier = await api.put("boxes", box(**LOOKED_AFTER) | {"spec": {"size": 2, "ring": True}})
+    async with running_controller(api) as (controller, world):
+        earlier = await api.put("boxes", box(**RECONCILED) | {"spec": {"size": 2, "ring": True}})
         world.custom[BOX.key].put(decode(BOX, json.dumps(earlier).encode()))
         later = json.loads(json.dumps(earlier)) | {"spec": {"size": 3, "ring": True}}
         later["metadata"]["generation"] = 2
@@ -232,44 +235,44 @@ async def test_no_call_is_made_for_a_wish_that_is_no_longer_so() -> None:
         assert rung[0] == 3
 
 
-async def test_a_status_that_finds_nobody_says_that_the_resource_is_gone() -> None:
+async def test_eviction_removes_a_deleted_resource_but_not_its_successor() -> None:
     api = ApiServer()
-    async with working(api) as (controller, world):
-        seen = decode(BOX, await api.put("boxes", box()))
-        world.custom[BOX.key].put(seen)
-        controller._evict(seen)
+    async with running_controller(api) as (controller, world):
+        observed = decode(BOX, await api.put("boxes", box()))
+        world.custom[BOX.key].put(observed)
+        controller._evict(observed)
         assert world.resource(KEY) is None
         successor = decode(BOX, await api.put("boxes", box() | {"metadata": {**box()["metadata"], "uid": "other"}}))
         world.custom[BOX.key].put(successor)
-        controller._evict(seen)
+        controller._evict(observed)
         assert world.resource(KEY) is successor
 
 
-async def test_who_waited_for_a_name_is_looked_at_when_its_holder_is_found_to_be_gone() -> None:
-    """The event of the deletion comes later, and is no news by then."""
+async def test_eviction_enqueues_resources_that_wait_for_the_name() -> None:
+    """The deletion event arrives after the eviction and is ignored."""
     api = ApiServer()
-    async with working(api) as (controller, world):
+    async with running_controller(api) as (controller, world):
         holder = decode(BOX, json.dumps(await api.put("boxes", box())).encode())
         world.custom[BOX.key].put(holder)
         younger = box() | {"metadata": box()["metadata"] | {"creationTimestamp": "2026-01-02T00:00:00Z"}}
         world.custom[OLD_BOX.key].put(decode(OLD_BOX, json.dumps(await api.put("boxes", younger)).encode()))
         controller._evict(holder)
-        await until(lambda: made(api) == ["x-contents"])
+        await until(lambda: config_maps(api) == ["x-contents"])
         assert api.objects["configmaps"]["a", "x-contents"]["metadata"]["labels"]["triad.dev/kind"] == OLD_BOX.key
 
 
-async def test_a_resource_whose_type_has_no_status_is_looked_after_all_the_same() -> None:
-    """As with the types that the operators of 2017 installed: nothing can be written there, and nothing is repeated."""
+async def test_a_resource_without_a_status_subresource_is_reconciled() -> None:
+    """The CRDs that legacy operators installed have none. The status write is not repeated."""
     api = ApiServer()
     api.without_status = {"boxes"}
-    async with working(api) as (controller, world):
+    async with running_controller(api) as (controller, world):
         world.custom[BOX.key].put(decode(BOX, json.dumps(await api.put("boxes", box())).encode()))
         controller.queue.add(KEY)
         await until(lambda: ("PATCH", "/apis/toy.triad.dev/v1/namespaces/a/boxes/x/status") in api.requests)
         await api.remove("configmaps", "a", "x-contents")
         world.store(CONFIG_MAP).discard("a", "x-contents")
         controller.queue.add(KEY)
-        await until(lambda: made(api) == ["x-contents"])
+        await until(lambda: config_maps(api) == ["x-contents"])
         await until(lambda: len(controller.queue) == 0 and not controller.queue._active)
         resource = world.resource(KEY)
         assert resource is not None
@@ -284,16 +287,16 @@ async def _add_boxes(api: ApiServer, controller: Controller, world: World, spec:
         controller.queue.add(Key(BOX.key, "a", name))
 
 
-async def test_no_more_plans_are_made_than_are_carried_out() -> None:
-    """A plan holds all objects of its cluster: a thousand of them that wait for the API server are no small thing."""
+async def test_concurrent_plans_are_limited() -> None:
+    """A plan holds all objects of its cluster, so plans that wait for the API server would use too much memory."""
     api, planned = ApiServer(), []
 
-    def analyze(seen: Any) -> Plan:
-        planned.append(seen)
-        return OPERATOR.analyze(seen)
+    def analyze(observed: Any) -> Plan:
+        planned.append(observed)
+        return OPERATOR.analyze(observed)
 
     api.hung = {"configmaps"}
-    async with working(api, replace(OPERATOR, analyze=analyze)) as (controller, world):
+    async with running_controller(api, replace(OPERATOR, analyze=analyze)) as (controller, world):
         await _add_boxes(api, controller, world, {})
         await until(lambda: len(planned) >= MAX_CONCURRENT_PLANS)
         for _ in range(100):
@@ -301,13 +304,13 @@ async def test_no_more_plans_are_made_than_are_carried_out() -> None:
         assert len(planned) == MAX_CONCURRENT_PLANS
 
 
-async def test_a_call_that_takes_long_holds_no_other_cluster_up() -> None:
+async def test_a_slow_call_does_not_block_other_clusters() -> None:
     api, called, never = ApiServer(), [], asyncio.Event()
 
     async def act(call: Call, key: Key, world: World, client: Client) -> None:
         called.append(key)
         await never.wait()
 
-    async with working(api, replace(OPERATOR, act=act)) as (controller, world):
+    async with running_controller(api, replace(OPERATOR, act=act)) as (controller, world):
         await _add_boxes(api, controller, world, {"ring": True})
         await until(lambda: len(called) == MAX_CONCURRENT_PLANS + 20)

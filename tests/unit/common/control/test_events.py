@@ -9,21 +9,21 @@ from common.resources.kind import CustomResource
 from tests.toy.operator import BOX
 
 
-class Notebook:
-    """Writes down what would become an event."""
+class FakeRecorder:
+    """Collects events instead of writing them."""
 
     def __init__(self) -> None:
-        self.told: list[tuple[str, str, str]] = []
+        self.recorded: list[tuple[str, str, str]] = []
 
     def record(self, about: CustomResource, level: str, reason: str, action: str, note: str) -> None:
-        self.told.append((level, reason, note))
+        self.recorded.append((level, reason, note))
 
 
 def events(before: list[dict[str, Any]], *conditions: Condition) -> list[tuple[str, str, str]]:
-    notebook = Notebook()
+    recorder = FakeRecorder()
     box = CustomResource(kind=BOX, metadata=ObjectMeta(name="b"), spec=None, status={"conditions": before})
-    record_conditions(cast(EventRecorder, notebook), box, Plan(conditions=conditions))
-    return notebook.told
+    record_conditions(cast(EventRecorder, recorder), box, Plan(conditions=conditions))
+    return recorder.recorded
 
 
 UP = {"type": "Available", "status": "True", "reason": "Ready"}
@@ -31,13 +31,13 @@ FINE = {"type": "Degraded", "status": "False", "reason": "Healthy"}
 DOWN = Condition("Available", "False", "QuorumLost", "1 of 3 members answers")
 
 
-def test_service_that_stops_is_a_warning_and_service_that_has_not_begun_is_none():
+def test_unavailability_is_a_warning_only_after_being_available():
     assert events([UP], DOWN) == [("Warning", "QuorumLost", "Available is False: 1 of 3 members answers")]
     assert events([], DOWN) == []
     assert [level for level, _, _ in events([FINE], DOWN)] == ["Normal"]
 
 
-def test_recovery_is_told_as_normal():
+def test_recovery_is_a_normal_event():
     down = {"type": "Available", "status": "False", "reason": "QuorumLost"}
     assert events([down], Condition("Available", "True", "Ready")) == [("Normal", "Ready", "Available is True")]
 
@@ -51,30 +51,30 @@ def test_recovery_is_told_as_normal():
         (Condition("Progressing", "False", "Settled"), "Normal"),
     ],
 )
-def test_what_is_bad_depends_on_the_condition(condition, level):
-    assert [told[0] for told in events([UP], condition)] == [level]
+def test_event_level_depends_on_the_condition_type(condition, level):
+    assert [event[0] for event in events([UP], condition)] == [level]
 
 
-def test_what_was_told_before_is_not_told_again():
+def test_an_unchanged_condition_emits_no_event():
     assert events([UP], Condition("Available", "True", "Ready", "other words")) == []
 
 
 @pytest.mark.parametrize("note", ["a" * 1025, "ä" * 600, "a" + "語" * 400])
-def test_a_long_note_is_cut_to_what_the_api_server_takes_which_counts_bytes(note: str) -> None:
-    told = event_manifest(
+def test_a_long_note_is_truncated_to_1024_bytes(note: str) -> None:
+    recorded = event_manifest(
         "toy", BOX.resource, ObjectMeta(name="b", namespace="a"), "Normal", "Filled", "Fill", note, 0.0
     )["note"]
-    assert 1000 < len(told.encode()) <= 1024
-    assert told.endswith("…")
-    assert note.startswith(told[:-1])
+    assert 1000 < len(recorded.encode()) <= 1024
+    assert recorded.endswith("…")
+    assert note.startswith(recorded[:-1])
 
 
 def test_an_outage_is_one_warning():
-    told = events([UP, FINE], DOWN, Condition("Degraded", "True", "MembersDown"))
-    assert [(level, reason) for level, reason, _ in told] == [("Warning", "QuorumLost"), ("Normal", "MembersDown")]
+    recorded = events([UP, FINE], DOWN, Condition("Degraded", "True", "MembersDown"))
+    assert [(level, reason) for level, reason, _ in recorded] == [("Warning", "QuorumLost"), ("Normal", "MembersDown")]
 
 
 def test_an_incident_is_a_warning_again_only_if_it_gets_worse():
     degraded = {"type": "Degraded", "status": "True", "reason": "MembersDown"}
-    told = events([degraded], Condition("Degraded", "True", "Replacing"), Condition("DataLost", "True", "NoData"))
-    assert [level for level, _, _ in told] == ["Normal", "Warning"]
+    recorded = events([degraded], Condition("Degraded", "True", "Replacing"), Condition("DataLost", "True", "NoData"))
+    assert [level for level, _, _ in recorded] == ["Normal", "Warning"]

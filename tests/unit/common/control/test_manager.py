@@ -1,4 +1,4 @@
-"""The daemon's tasks, with kopf as it is."""
+"""The tasks of an operator process, with the real kopf."""
 
 from __future__ import annotations
 
@@ -11,7 +11,6 @@ from typing import Any
 from unittest.mock import AsyncMock
 
 import pytest
-from aiohttp import web
 
 from common.control import manager
 from common.control.controller import Controller
@@ -24,42 +23,20 @@ from common.kube.apply import Applier
 from common.kube.lease import LeaderElection
 from common.resources.kind import CustomResource
 from tests.support.kube.api_server import ApiServer, until
+from tests.support.kube.discovery import Discoverable
 from tests.toy.operator import BOX, OPERATOR
 from tests.unit.common.control.test_controller import KEY, box
-
-VERSION = {"groupVersion": "toy.triad.dev/v1", "version": "v1"}
-
-
-def resource(kind: str, plural: str, *, namespaced: bool) -> dict[str, Any]:
-    verbs = ["create", "delete", "get", "list", "patch", "update", "watch"]
-    return {"name": plural, "singularName": kind.lower(), "kind": kind, "namespaced": namespaced, "verbs": verbs}
-
-
-SERVED: dict[str, Any] = {
-    "/api": {"versions": ["v1"]},
-    "/api/v1": {"resources": [resource("Namespace", "namespaces", namespaced=False)]},
-    "/apis": {"groups": [{"name": "toy.triad.dev", "versions": [VERSION], "preferredVersion": VERSION}]},
-    "/apis/toy.triad.dev/v1": {"resources": [resource("Box", "boxes", namespaced=True)]},
-}
-
-
-class Discoverable(ApiServer):
-    """Says what it serves, which kopf wants to know."""
-
-    async def _serve(self, request: web.Request) -> web.StreamResponse:
-        said = SERVED.get(request.path)
-        return await super()._serve(request) if said is None else web.json_response(said)
 
 
 @asynccontextmanager
 async def leading(api: ApiServer, operator: Operator) -> AsyncIterator[tuple[Controller, asyncio.Task[int]]]:
-    """An operator at work, which holds its Lease, and whose kopf watches."""
+    """Run an operator with leader election, and yield once kopf is watching."""
     async with api.client() as client:
         world = live_world(operator, client)
         recorder = EventRecorder(client, operator.name)
         controller = Controller(operator, world, client, Applier(client, operator.name, world.stores), recorder)
-        daemon = _Manager(operator, world, client, controller, ["a"])
-        running = asyncio.create_task(daemon.run(client.access, LeaderElection(client, "a", "toy", "one")))
+        process = _Manager(operator, world, client, controller, ["a"])
+        running = asyncio.create_task(process.run(client.access, LeaderElection(client, "a", "toy", "one")))
         await until(lambda: any(method == "WATCH" and "/boxes" in path for method, path in api.requests))
         yield controller, running
         running.cancel()
@@ -69,27 +46,27 @@ async def leading(api: ApiServer, operator: Operator) -> AsyncIterator[tuple[Con
 
 async def break_kopf(api: ApiServer, caplog: pytest.LogCaptureFixture) -> None:
     await api.put("boxes", box() | {"code": 500, "message": "unable to decode an event"}, "ERROR")
-    await until(lambda: "kopf ended" in caplog.text, 20)
+    await until(lambda: "kopf exited" in caplog.text, 20)
 
 
-async def test_a_leader_goes_on_when_kopf_broke(caplog: pytest.LogCaptureFixture) -> None:
-    """kopf, ending, also ends every task that is younger than itself."""
-    api, looked = Discoverable(), list[Key]()
+async def test_the_leader_keeps_reconciling_after_kopf_fails(caplog: pytest.LogCaptureFixture) -> None:
+    """On exit, kopf cancels every task that was created after it started."""
+    api, reconciled = Discoverable(), list[Key]()
 
     async def observe(key: Key, resource: CustomResource, world: World) -> Any:
-        looked.append(key)
+        reconciled.append(key)
         return await OPERATOR.observe(key, resource, world)
 
     async with leading(api, replace(OPERATOR, kinds=(BOX,), observe=observe)) as (controller, _):
         await api.put("boxes", box())
-        await until(lambda: looked)
+        await until(lambda: reconciled)
         await break_kopf(api, caplog)
-        looked.clear()
+        reconciled.clear()
         controller.queue.add(KEY)
-        await until(lambda: looked)
+        await until(lambda: reconciled)
 
 
-async def test_a_leader_that_is_told_to_end_hands_over_at_once_also_while_kopf_is_down(
+async def test_sigterm_releases_the_lease_while_kopf_is_down(
     caplog: pytest.LogCaptureFixture,
 ) -> None:
     api = Discoverable()

@@ -8,8 +8,8 @@ from common.kube.resource import CONFIG_MAP
 from etcd_operator.operator import OPERATOR
 
 
-def test_a_resource_without_a_uid_has_the_one_that_its_objects_name(tmp_path: Path) -> None:
-    """`plan` of an edit in a repository, with what `kubectl get -o yaml` says of the running cluster."""
+def test_a_missing_uid_is_taken_from_owner_references(tmp_path: Path) -> None:
+    """The resource comes from Git, and its objects from `kubectl get -o yaml`."""
     resource = {"apiVersion": "data.triad.dev/v1", "kind": "EtcdCluster", "metadata": {"name": "db"}, "spec": {}}
     owner = {"apiVersion": "data.triad.dev/v1", "kind": "EtcdCluster", "name": "db", "uid": "live"}
     owned = {"name": "db-members", "namespace": "default", "ownerReferences": [owner]}
@@ -22,7 +22,7 @@ def test_a_resource_without_a_uid_has_the_one_that_its_objects_name(tmp_path: Pa
     assert found.metadata.uid == "live"
 
 
-def test_what_is_null_in_metadata_is_absent(tmp_path: Path) -> None:
+def test_null_metadata_fields_are_dropped(tmp_path: Path) -> None:
     """`kubectl create --dry-run=client -o yaml` writes a creationTimestamp of null, charts write empty annotations."""
     file = tmp_path / "world.yaml"
     metadata = "{name: a, namespace: null, creationTimestamp: null, labels: null, annotations: null}"

@@ -10,7 +10,7 @@ from tests.support.vault.operator import LEGACY_RESTORE, RESTORE, SNAPSHOT, VAUL
 
 
 def exported(kind, status, spec=None, **annotations):
-    """The annotations of an earlier resource with this status."""
+    """Return the annotations of an exported resource with this status."""
     earlier = resource(kind, spec, uid="old", annotations=annotations)
     return {**annotations, one_shot.ANNOTATION: one_shot.annotation(earlier, status)}
 
@@ -39,19 +39,19 @@ async def test_a_restore_exported_while_running_is_blocked_until_confirmed():
     assert await outcome(resource(RESTORE, annotations={**annotations, one_shot.RUN: "2"})) == "runs"
 
 
-async def test_an_imported_confirmation_confirms_nothing():
+async def test_an_imported_confirmation_is_ignored():
     annotations = exported(RESTORE, {"phase": "Running"}, **{one_shot.RUN: "2"})
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Imported"
 
 
-async def test_a_confirmation_added_after_the_run_is_used_up():
+async def test_a_confirmation_added_after_the_run_does_not_repeat_it():
     finished = {"phase": "Succeeded"}
     earlier = resource(RESTORE, uid="old", annotations={**exported(RESTORE, finished), one_shot.RUN: "2"})
     annotations = {one_shot.RUN: "2", one_shot.ANNOTATION: one_shot.annotation(earlier, finished)}
     assert await outcome(resource(RESTORE, annotations=annotations)) == "Succeeded"
 
 
-async def test_an_edited_copy_does_not_claim_the_old_result_and_a_renamed_one_runs():
+async def test_an_edited_copy_is_blocked_and_a_renamed_one_runs():
     annotations = exported(RESTORE, {"phase": "Succeeded"})
     assert await outcome(resource(RESTORE, {"source": "other"}, annotations=annotations)) == "Imported"
     assert await outcome(resource(RESTORE, name="again", annotations=annotations)) == "runs"

@@ -29,7 +29,7 @@ def box(**spec: object) -> dict[str, object]:
     return {**BOX, "spec": spec}
 
 
-def test_a_new_resource_shows_its_objects_whole_with_status_and_reasons(planned):
+def test_a_new_resource_prints_its_objects_status_and_reasons(planned):
     code, out, err = planned(BOX)
     plan = json.loads(out)
     assert (code, err) == (0, "")
@@ -43,14 +43,14 @@ def test_a_new_resource_shows_its_objects_whole_with_status_and_reasons(planned)
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_a_file_is_read_as_an_editor_or_a_shell_of_windows_writes_it(encoding, tmp_path, capsys):
+def test_windows_encodings_and_line_endings_are_accepted(encoding, tmp_path, capsys):
     file = tmp_path / "world.yaml"
     file.write_bytes(yaml.safe_dump(box(label="Küche"), allow_unicode=True).replace("\n", "\r\n").encode(encoding))
     assert main(OPERATOR, ["plan", "-f", str(file), "-o", "json"]) == 0
     assert "Küche" in json.loads(capsys.readouterr().out)["steps"][0]["object"]["data"]["label"]
 
 
-def test_yaml_says_the_same_as_json(planned):
+def test_yaml_and_json_output_are_equivalent(planned):
     _, as_json, _ = planned(BOX)
     _, as_yaml, _ = planned(BOX, output="yaml")
     plan, other = json.loads(as_json), yaml.safe_load(as_yaml)
@@ -60,7 +60,7 @@ def test_yaml_says_the_same_as_json(planned):
     assert plan == other
 
 
-def test_what_is_there_already_is_not_done_again(planned):
+def test_an_up_to_date_object_needs_no_step(planned):
     _, out, _ = planned(BOX)
     code, again, _ = planned(BOX, json.loads(out)["steps"][0]["object"])
     plan = json.loads(again)
@@ -69,7 +69,7 @@ def test_what_is_there_already_is_not_done_again(planned):
     assert plan["status"]["size"] == 2
 
 
-def test_calls_are_shown_with_their_arguments_and_not_made(planned):
+def test_calls_are_printed_with_their_arguments(planned):
     _, out, _ = planned(box(size=3, ring=True))
     assert json.loads(out)["steps"][1] == {
         "action": "call", "object": {"call": "Ring", "times": 3}, "why": "the bell is to ring",
@@ -77,34 +77,34 @@ def test_calls_are_shown_with_their_arguments_and_not_made(planned):
 
 
 @pytest.mark.parametrize(
-    ("document", "says"),
+    ("document", "expected"),
     [
         (box(size=0), "spec.size"),
         (box(size="many"), "spec.size"),
         (box(label="x" * 301), "spec.label"),
         (box(label="fragile"), "Fragile"),
         ({"kind": "Box"}, "apiVersion"),
-        ("- just\n- a list", "no Kubernetes object"),
-        ("a: [", "not YAML"),
-        ("{{ not a template }}", "not YAML"),
+        ("- just\n- a list", "not a Kubernetes object"),
+        ("a: [", "not valid YAML"),
+        ("{{ not a template }}", "not valid YAML"),
         ({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "p"}}, "NothingToPlan"),
         ({**BOX, "metadata": {"name": "b", "labels": 7}}, "metadata.labels"),
     ],
 )
-def test_a_refusal_is_one_line_on_stderr_and_exit_1(planned, document, says):
+def test_an_error_is_one_line_on_stderr_and_exit_code_1(planned, document, expected):
     code, out, err = planned(document)
     assert code == 1
     assert out == "" or json.loads(out)["steps"] == []
     assert err.count("\n") == 1
-    assert says in err
+    assert expected in err
 
 
-def test_a_file_that_is_not_there(capsys):
+def test_a_missing_file_is_named_in_the_error(capsys):
     assert main(OPERATOR, ["plan", "-f", "/nowhere/at/all.yaml"]) == 1
     assert "/nowhere/at/all.yaml" in capsys.readouterr().err
 
 
-def test_the_younger_of_two_with_one_name_is_refused(planned):
+def test_the_newer_of_two_resources_with_the_same_name_is_rejected(planned):
     old = {**BOX, "metadata": {"name": "b", "creationTimestamp": "2020-01-01T00:00:00Z"}}
     young = {**BOX, "apiVersion": "old.toy.triad.dev/v1", "metadata": {"name": "b"}}
     code, out, err = planned(young, old)
@@ -114,10 +114,10 @@ def test_the_younger_of_two_with_one_name_is_refused(planned):
     assert len(json.loads(out)["steps"]) == 1
 
 
-def test_whoever_reads_what_is_shown_may_stop_early() -> None:
-    """As `… crds | head` does."""
-    asked = [sys.executable, "-m", "etcd_operator", "crds"]
-    with subprocess.Popen(asked, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
+def test_a_closed_stdout_exits_without_an_error_message() -> None:
+    """For example, `crds | head`."""
+    command = [sys.executable, "-m", "etcd_operator", "crds"]
+    with subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
         assert process.stdout is not None and process.stderr is not None
         process.stdout.read(1)
         process.stdout.close()

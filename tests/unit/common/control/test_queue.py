@@ -16,7 +16,7 @@ async def taken(queue: WorkQueue[str]) -> str:
     return await asyncio.wait_for(queue.get(), 1)
 
 
-async def test_a_key_stands_on_the_queue_once(queue):
+async def test_a_key_is_queued_only_once(queue):
     queue.add("a")
     queue.add("b")
     queue.add("a")
@@ -24,7 +24,7 @@ async def test_a_key_stands_on_the_queue_once(queue):
     assert len(queue) == 0
 
 
-async def test_a_key_that_changes_while_it_is_looked_at_is_looked_at_once_more_but_not_at_the_same_time(queue):
+async def test_a_key_added_during_processing_is_requeued_once_afterwards(queue):
     queue.add("a")
     await taken(queue)
     queue.add("a")
@@ -43,7 +43,7 @@ async def test_the_earlier_due_time_wins(queue):
     assert await taken(queue) == "a"
 
 
-async def test_a_look_serves_what_was_due_later(queue):
+async def test_get_cancels_the_pending_timer(queue):
     queue.add_after("a", 0.01)
     queue.add("a")
     await taken(queue)
@@ -52,7 +52,7 @@ async def test_a_look_serves_what_was_due_later(queue):
     assert len(queue) == 0
 
 
-async def test_the_backoff_doubles_up_to_its_limit_and_is_forgotten_after_success(queue):
+async def test_the_backoff_doubles_up_to_its_limit_and_can_be_reset(queue):
     backoffs = [queue.add_rate_limited("a") for _ in range(40)]
     assert backoffs[:4] == [
         INITIAL_BACKOFF_SECONDS,
@@ -65,7 +65,7 @@ async def test_the_backoff_doubles_up_to_its_limit_and_is_forgotten_after_succes
     assert queue.add_rate_limited("a") == INITIAL_BACKOFF_SECONDS
 
 
-async def test_a_waiting_taker_is_woken(queue):
+async def test_add_wakes_a_waiting_get(queue):
     waiting = asyncio.create_task(queue.get())
     await asyncio.sleep(0)
     queue.add("a")

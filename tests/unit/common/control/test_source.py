@@ -1,4 +1,4 @@
-"""The sweep finds what the watches of custom resources did not tell."""
+"""The resync finds changes to custom resources that the watches missed."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from tests.toy.operator import BOX, OLD_BOX
 from tests.unit.common.control.test_controller import box
 
 
-async def test_a_type_that_somebody_deleted_keeps_nothing_of_the_others_from_being_seen() -> None:
+async def test_a_deleted_crd_does_not_stop_the_resync_of_other_kinds() -> None:
     api, events = ApiServer(), list[Key]()
     world = World((BOX, OLD_BOX), (), clock=lambda: 1e9)
     gone = decode(OLD_BOX, json.dumps(box() | {"metadata": box()["metadata"] | {"uid": "u"}}).encode())
@@ -29,8 +29,8 @@ async def test_a_type_that_somebody_deleted_keeps_nothing_of_the_others_from_bei
     assert not world.custom[OLD_BOX.key].all()
 
 
-async def test_an_edit_that_no_watch_told_of_is_found() -> None:
-    """Where a type was not served yet when the watches began, nobody watches it."""
+async def test_resync_finds_an_edit_that_no_watch_reported() -> None:
+    """A kind that was not yet served when the watches started is not watched."""
     api, events = ApiServer(), list[Key]()
     world = World((BOX,), (), clock=lambda: 1e9)
     async with api.client() as client:

@@ -13,7 +13,7 @@ objects = st.dictionaries(st.sampled_from("abcd"), values, max_size=4)
 
 
 def apply(target: Any, patch: Any) -> Any:
-    """RFC 7396, section 2, as it stands there."""
+    """Apply a merge patch as specified in RFC 7396, section 2."""
     if not isinstance(patch, dict):
         return patch
     result = dict(target) if isinstance(target, dict) else {}
@@ -26,16 +26,16 @@ def apply(target: Any, patch: Any) -> Any:
 
 
 @given(objects, objects)
-def test_the_patch_turns_the_one_into_the_other(before, after):
+def test_the_patch_turns_before_into_after(before, after):
     assert apply(before, merge_patch(before, after)) == after
 
 
 @given(objects)
-def test_no_difference_is_no_patch(same):
+def test_equal_objects_give_an_empty_patch(same):
     assert merge_patch(same, dict(same)) == {}
 
 
-def test_only_what_differs_is_sent():
+def test_the_patch_contains_only_the_differences():
     assert merge_patch({"size": 3, "phase": "Running"}, {"size": 3, "phase": "Scaling"}) == {"phase": "Scaling"}
     assert merge_patch({"gone": 1}, {}) == {"gone": None}
     assert merge_patch({}, {"absent": None}) == merge_patch({"absent": None}, {"absent": None}) == {}

@@ -11,7 +11,7 @@ from common.workload.manifests import owner_reference
 from common.workload.names import MAX_NAME_LENGTH, check_name, labels, selector
 
 
-def test_a_cluster_can_be_found_by_its_objects_labels() -> None:
+def test_labels_identify_the_cluster() -> None:
     assert labels("etcd-operator", "etcd", "EtcdCluster.data.triad.dev", "main") == {
         "app.kubernetes.io/managed-by": "etcd-operator",
         "app.kubernetes.io/name": "etcd",
@@ -25,7 +25,7 @@ def test_selectors_are_part_of_the_labels() -> None:
 
 
 @pytest.mark.parametrize("name", ["a", "etcd-1", "a" * MAX_NAME_LENGTH])
-def test_names_that_pods_and_services_can_carry(name: str) -> None:
+def test_valid_names_are_accepted(name: str) -> None:
     check_name(name)
 
 
@@ -39,11 +39,11 @@ def test_names_that_pods_and_services_can_carry(name: str) -> None:
         ("a\n", "NameNotUsable"),
     ],
 )
-def test_names_that_they_cannot(name: str, code: str) -> None:
+def test_invalid_names_are_rejected(name: str, code: str) -> None:
     with pytest.raises(InvalidResource) as refused:
         check_name(name)
     assert refused.value.problem.code == code
-    assert "create it anew" in refused.value.problem.message
+    assert "Recreate the resource with a" in refused.value.problem.message
 
 
 def test_objects_named_with_a_suffix_need_a_shorter_name() -> None:
@@ -52,7 +52,7 @@ def test_objects_named_with_a_suffix_need_a_shorter_name() -> None:
 
 
 @given(st.from_regex(r"[a-z0-9]([-a-z0-9.]*[a-z0-9])?", fullmatch=True))
-def test_a_name_that_passes_leaves_room_for_the_revision_in_a_label(name: str) -> None:
+def test_an_accepted_name_fits_in_the_revision_label(name: str) -> None:
     try:
         check_name(name)
     except InvalidResource:
@@ -60,7 +60,7 @@ def test_a_name_that_passes_leaves_room_for_the_revision_in_a_label(name: str) -
     assert len(f"{name}-0123456789") <= MAX_LABEL_LENGTH
 
 
-def test_an_owner_is_a_controller() -> None:
+def test_the_owner_reference_is_a_controller_reference() -> None:
     assert owner_reference(
         Resource("data.triad.dev", "v1", "EtcdCluster", "etcdclusters"), ObjectMeta(name="a", uid="u")
     ) == {

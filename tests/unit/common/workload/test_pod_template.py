@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from common.workload.pod_template import merge_pod_template
 
-OURS: dict[str, Any] = {
+GENERATED: dict[str, Any] = {
     "metadata": {"labels": {"app": "etcd"}, "annotations": {"a": "ours"}},
     "spec": {
         "securityContext": {"runAsNonRoot": True, "fsGroup": 1000},
@@ -34,7 +34,7 @@ OURS: dict[str, Any] = {
 
 
 def pod(**spec: Any) -> dict[str, Any]:
-    return dict(merge_pod_template(OURS, {"spec": spec})["spec"])
+    return dict(merge_pod_template(GENERATED, {"spec": spec})["spec"])
 
 
 def container(**fields: Any) -> dict[str, Any]:
@@ -45,8 +45,8 @@ def container(**fields: Any) -> dict[str, Any]:
     "nothing",
     [None, {}, {"spec": {}}, {"metadata": {}}, {"spec": {"containers": []}}, {"spec": None}, {"metadata": None}],
 )
-def test_nothing_changes_nothing(nothing: dict[str, Any] | None) -> None:
-    assert merge_pod_template(OURS, nothing) == OURS
+def test_an_empty_template_changes_nothing(nothing: dict[str, Any] | None) -> None:
+    assert merge_pod_template(GENERATED, nothing) == GENERATED
 
 
 def test_maps_are_merged() -> None:
@@ -54,14 +54,14 @@ def test_maps_are_merged() -> None:
     assert container(resources={"requests": {"cpu": "2"}})["resources"] == {"requests": {"cpu": "2", "memory": "1Gi"}}
 
 
-def test_a_container_is_found_by_its_name() -> None:
+def test_containers_are_merged_by_name() -> None:
     containers = pod(containers=[{"name": "sidecar", "image": "s"}, {"name": "etcd", "image": "etcd:2"}])["containers"]
     assert [c["name"] for c in containers] == ["etcd", "sidecar"]
     assert containers[0]["image"] == "etcd:2"
     assert containers[0]["args"] == ["--a", "--b"]
 
 
-def test_null_takes_a_field_away() -> None:
+def test_null_removes_a_field() -> None:
     assert "image" not in container(image=None)
     assert "terminationGracePeriodSeconds" not in pod(terminationGracePeriodSeconds=None)
     assert "securityContext" not in pod(securityContext={"$patch": "delete"})
@@ -69,7 +69,7 @@ def test_null_takes_a_field_away() -> None:
 
 
 @pytest.mark.parametrize(
-    ("field", "theirs", "outcome"),
+    ("field", "theirs", "merged"),
     [
         ("args", ["--c"], ["--c"]),
         ("env", [{"name": "B", "value": "3"}, {"name": "C"}],
@@ -87,12 +87,12 @@ def test_null_takes_a_field_away() -> None:
         ("readinessProbe", {"$patch": "replace", "exec": {}}, {"exec": {}}),
     ],
 )  # fmt: skip
-def test_within_a_container(field: str, theirs: Any, outcome: Any) -> None:
-    assert container(**{field: theirs})[field] == outcome
+def test_container_fields_are_merged(field: str, theirs: Any, merged: Any) -> None:
+    assert container(**{field: theirs})[field] == merged
 
 
 @pytest.mark.parametrize(
-    ("field", "theirs", "outcome"),
+    ("field", "theirs", "merged"),
     [
         ("tolerations", [{"key": "theirs"}], [{"key": "theirs"}]),
         ("volumes", [{"name": "config", "emptyDir": {}}], [{"name": "config", "emptyDir": {}}]),
@@ -110,23 +110,23 @@ def test_within_a_container(field: str, theirs: Any, outcome: Any) -> None:
           {"topologyKey": "zone", "whenUnsatisfiable": "ScheduleAnyway"}]),
     ],
 )  # fmt: skip
-def test_within_a_pod(field: str, theirs: Any, outcome: Any) -> None:
-    assert pod(**{field: theirs})[field] == outcome
+def test_pod_fields_are_merged(field: str, theirs: Any, merged: Any) -> None:
+    assert pod(**{field: theirs})[field] == merged
 
 
 @pytest.mark.parametrize("labels", [{"app": "mine", "b": "c"}, {"app": None, "b": "c"}])
-def test_labels_that_selectors_rest_on_stay(labels: dict[str, Any]) -> None:
-    outcome = merge_pod_template(OURS, {"metadata": {"labels": labels, "annotations": {"a": "theirs"}}})
-    assert outcome["metadata"] == {"labels": {"app": "etcd", "b": "c"}, "annotations": {"a": "theirs"}}
+def test_selector_labels_cannot_be_overridden(labels: dict[str, Any]) -> None:
+    merged = merge_pod_template(GENERATED, {"metadata": {"labels": labels, "annotations": {"a": "theirs"}}})
+    assert merged["metadata"] == {"labels": {"app": "etcd", "b": "c"}, "annotations": {"a": "theirs"}}
 
 
 @pytest.mark.parametrize("metadata", [None, "x", [], {"labels": None}, {"labels": "x"}])
-def test_labels_stay_whatever_is_written_there(metadata: Any) -> None:
-    assert merge_pod_template(OURS, {"metadata": metadata})["metadata"]["labels"] == {"app": "etcd"}
+def test_labels_survive_malformed_metadata(metadata: Any) -> None:
+    assert merge_pod_template(GENERATED, {"metadata": metadata})["metadata"]["labels"] == {"app": "etcd"}
 
 
 @pytest.mark.parametrize("containers", ["x", [5], [{"image": "i"}], [{"name": {"a": 1}}], [None]])
-def test_what_makes_no_sense_is_left_to_the_api_server(containers: Any) -> None:
+def test_malformed_containers_are_left_to_the_api_server(containers: Any) -> None:
     written = pod(containers=containers)["containers"]
     assert written == containers or written[-1] == containers[-1]
 
@@ -146,8 +146,8 @@ json_values = st.recursive(
 
 
 @given(st.dictionaries(st.sampled_from(["spec", "metadata"]), json_values))
-def test_nothing_that_a_user_writes_raises_or_is_shared(user: dict[str, Any]) -> None:
-    ours, theirs = copy.deepcopy(OURS), copy.deepcopy(user)
-    once = merge_pod_template(OURS, user)
-    assert (ours, theirs) == (OURS, user)
-    assert once["metadata"]["labels"].items() >= OURS["metadata"]["labels"].items()
+def test_no_input_raises_or_is_modified(user: dict[str, Any]) -> None:
+    ours, theirs = copy.deepcopy(GENERATED), copy.deepcopy(user)
+    once = merge_pod_template(GENERATED, user)
+    assert (ours, theirs) == (GENERATED, user)
+    assert once["metadata"]["labels"].items() >= GENERATED["metadata"]["labels"].items()

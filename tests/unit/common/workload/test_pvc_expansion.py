@@ -1,4 +1,4 @@
-"""Asking for larger volumes."""
+"""Expanding a PVC."""
 
 from __future__ import annotations
 
@@ -12,15 +12,15 @@ from common.workload.pvc_expansion import expand_pvc
 
 
 class Kubernetes:
-    """An API server that grants it."""
+    """A fake client that accepts every patch."""
 
     async def merge_patch(self, _resource: Any, namespace: str, name: str, patch: Any) -> bytes:
         meta = {"name": name, "namespace": namespace, "resourceVersion": "2", **patch["metadata"]}
         return msgspec.json.encode({"metadata": meta, "spec": patch["spec"]})
 
 
-async def test_a_claim_that_asks_for_more_is_known_to_before_any_watch_tells() -> None:
-    """A look in between took another one of them for the first to grow."""
+async def test_an_expansion_is_cached_before_the_watch_event() -> None:
+    """Otherwise a reconcile in between would pick another PVC to expand first."""
     known: Store[PersistentVolumeClaim] = Store()
     known.put(PersistentVolumeClaim(metadata=ObjectMeta(name="data-0", namespace="ns", uid="u", resource_version="1")))
     kubernetes: Any = Kubernetes()

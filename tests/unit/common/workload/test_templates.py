@@ -61,7 +61,7 @@ def rendered(**values: Any) -> dict[str, Any]:
     return TEMPLATES.render("everything", **{**given_, **values})
 
 
-def test_a_template_reads_like_the_object() -> None:
+def test_values_are_inserted_in_every_position() -> None:
     assert rendered(name="etcd", labels={"app": "etcd"}, words=["x", "y"], extra=[1]) == {
         "apiVersion": "v1",
         "kind": "ConfigMap",
@@ -80,12 +80,12 @@ def test_a_template_reads_like_the_object() -> None:
 
 
 @pytest.mark.parametrize("hostile", HOSTILE)
-def test_no_value_gets_out_of_its_place(hostile: str) -> None:
+def test_yaml_and_jinja_syntax_in_a_value_is_inert(hostile: str) -> None:
     check_hostile(hostile)
 
 
 @given(st.text())
-def test_no_text_at_all_gets_out_of_its_place(hostile: str) -> None:
+def test_arbitrary_text_in_a_value_is_inert(hostile: str) -> None:
     check_hostile(hostile)
 
 
@@ -110,7 +110,7 @@ json_values = st.recursive(
 
 
 @given(json_values)
-def test_a_whole_value_stays_what_it_is(value: Any) -> None:
+def test_a_whole_value_keeps_its_type(value: Any) -> None:
     assert rendered(number="3")["data"]["number"] == "3"
     found = rendered(labels=value)["metadata"]["labels"]
     assert found == value
@@ -132,23 +132,23 @@ def test_structs_enums_and_tuples_become_json() -> None:
     assert found["data"]["extra"] == [{"1": "Red"}]
 
 
-def test_a_value_that_is_missing_is_an_error_that_names_it() -> None:
+def test_a_missing_value_is_named_in_the_error() -> None:
     with pytest.raises(jinja2.UndefinedError, match="'name' is undefined"):
         TEMPLATES.render("two", nam="a")
 
 
 @pytest.mark.parametrize("value", [["a"], {"a": 1}, True, None])
-def test_what_has_no_spelling_inside_a_string_is_an_error(value: Any) -> None:
+def test_only_strings_and_numbers_can_be_interpolated(value: Any) -> None:
     with pytest.raises(TemplateError, match=r"everything.*inside a string"):
         rendered(name=value)
 
 
-def test_a_key_is_a_string() -> None:
-    with pytest.raises(TemplateError, match="a key is a string"):
+def test_a_key_must_be_a_string() -> None:
+    with pytest.raises(TemplateError, match="a key must be a string"):
         rendered(key=3)
 
 
-def test_several_documents() -> None:
+def test_a_template_can_have_several_documents() -> None:
     both = TEMPLATES.render_all("two", name="x")
     assert [(o["kind"], o["name"]) for o in both] == [("One", "x"), ("Two", "x")]
     with pytest.raises(TemplateError, match="2 objects"):
@@ -156,14 +156,14 @@ def test_several_documents() -> None:
 
 
 @pytest.mark.parametrize(
-    ("name", "message"), [("twice", "twice: a"), ("list", "a mapping"), ("none", "no template none")]
+    ("name", "message"), [("twice", "duplicate key: a"), ("list", "must be a mapping"), ("none", "no template none")]
 )
-def test_mistakes_in_templates_are_named(name: str, message: str) -> None:
+def test_template_errors_are_described(name: str, message: str) -> None:
     with pytest.raises(TemplateError, match=message):
         TEMPLATES.render(name, name="x")
 
 
-def test_yaml_is_parsed_once_for_each_way_through_a_template() -> None:
+def test_yaml_is_parsed_once_for_each_combination_of_branches() -> None:
     for extra in (None, 1):
         rendered(extra=extra)
     before = templates._skeletons.cache_info().misses

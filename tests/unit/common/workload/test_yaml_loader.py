@@ -1,4 +1,4 @@
-"""Files are read as `kubectl` reads them."""
+"""YAML is parsed as `kubectl` parses it."""
 
 from __future__ import annotations
 
@@ -17,5 +17,5 @@ from common.workload.yaml_loader import Loader
         ("15", 15), ("0644", 0o644), ("0x1F", 31), ("-1.5", -1.5), (".5", 0.5), ("1_000", 1000), ("yes", True),
     ],
 )  # fmt: skip
-def test_words_without_quotes(written: str, read: Any) -> None:
+def test_unquoted_scalars_resolve_as_in_go(written: str, read: Any) -> None:
     assert yaml.load(f"a: {written}", Loader) == {"a": read}

@@ -88,9 +88,7 @@ class Registry(Struct, frozen=True, kw_only=True):
         return {**value, path[0]: self._rewrite_at(value[path[0]], path[1:])}
 
     def _provides(self, image: str) -> bool:
-        """Whether the image is mirrored or is the operator's. Any tag counts, because pods outlive
-        operator upgrades.
-        """
+        """Whether the image is mirrored or the operator's, with any tag: pod templates outlive operator upgrades."""
         mirrored = bool(self.mirror) and image.startswith(f"{self.mirror}/")
         return mirrored or _repository(image) == _repository(self.operator_image)
 

@@ -1,12 +1,12 @@
-"""`python -m prom_operator run | plan | crds`, and what its Jobs run."""
+"""`python -m prom_operator run | plan | crds`, and the Job commands."""
 
 from __future__ import annotations
 
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    JobCommand("snapshot", "take one snapshot into S3 (what the Jobs run)", "prom_operator.jobs.backup"),
-    JobCommand("restore", "put a snapshot onto an empty volume (what the Jobs run)", "prom_operator.jobs.restore"),
+    JobCommand("snapshot", "take a snapshot and store it in S3 (run by Jobs)", "prom_operator.jobs.backup"),
+    JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.jobs.restore"),
 )
 
 if __name__ == "__main__":

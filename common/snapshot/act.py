@@ -11,7 +11,7 @@ from common.snapshot.restore import CreateCluster
 
 
 async def create_restored_cluster(call: CreateCluster, resource: Resource, client: Client) -> None:
-    """Make it; one that is there by now is left as it is."""
+    """Create the cluster, unless it already exists."""
     try:
         await client.create(json.loads(call.manifest), resource)
     except Conflict:

@@ -17,13 +17,13 @@ from common.snapshot.retention import expired
 from common.snapshot.s3 import Bucket, StoredObject
 
 OWNER_MARKER = ".owner.json"
-"""Beside the snapshots: whose prefix it is."""
+"""The object that records which cluster owns a prefix."""
 
 
 def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
-    """Make the prefix this cluster's. Raises Failure where it is another's; nothing of that one is touched then.
+    """Record the owner of a prefix. Raise Failure, without changing anything, if another cluster owns it.
 
-    Two that come at one moment are told apart by the server, which writes a new object once (`If-None-Match`).
+    A conditional write (`If-None-Match`) decides between concurrent attempts.
     """
     key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     written = msgspec.json.encode(owner)
@@ -36,15 +36,12 @@ def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
             return
         found = msgspec.json.decode(bucket.read(key), type=Owner)
     except msgspec.MsgspecError:
-        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not what it should be; look at it") from None
+        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not a valid owner record; inspect it") from None
     if found == owner:
         return
     if not owner.is_same(found):
-        raise Failure(
-            failure.PREFIX_TAKEN,
-            f"{bucket.name}/{prefix} holds the snapshots of cluster {found} ({found.uid}); give this one "
-            f"another prefix, or delete {key} to hand the prefix over",
-        )
+        problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
+        raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
     bucket.write(key, written)
 
 
@@ -59,8 +56,8 @@ def read_manifest_at(bucket: Bucket, key: str) -> Manifest | None:
         return _DECODER.decode(bucket.read(key))
     except msgspec.MsgspecError:
         return None
-    except Failure as gone:
-        if gone.reason != failure.OBJECT_MISSING:
+    except Failure as error:
+        if error.reason != failure.OBJECT_MISSING:
             raise
         return None
 
@@ -68,59 +65,55 @@ def read_manifest_at(bucket: Bucket, key: str) -> Manifest | None:
 def verify_size(bucket: Bucket, key: str, size: int) -> None:
     """Raise Failure unless the uploaded object has this size."""
     if bucket.size(key) != size:
-        raise Failure(failure.CHECKSUM_MISMATCH, f"{key} is not of the {size} bytes that were sent")
+        raise Failure(failure.CHECKSUM_MISMATCH, f"{key} does not have the {size} bytes that were uploaded")
 
 
 class Catalog:
-    """The snapshots under one prefix, as they are listed now."""
+    """The snapshots under one prefix, listed once at construction."""
 
     def __init__(self, bucket: Bucket, prefix: str, ours: Callable[[str], bool] = lambda _: True) -> None:
-        """Of all keys that begin with the prefix those that are `ours`."""
+        """List the prefix, and keep only the keys that `ours` accepts."""
         self._bucket = bucket
-        self._index: BucketIndex = index_objects(
-            [o for o in bucket.list_(prefix) if ours(o.key.removesuffix(MANIFEST_SUFFIX))]
-        )
+        self._index = index_objects([o for o in bucket.list_(prefix) if ours(o.key.removesuffix(MANIFEST_SUFFIX))])
 
     def good(self) -> Iterator[Manifest]:
-        """Snapshots that are whole by their size, newest first; what is corrupt or half-made is never among them."""
+        """Yield the snapshots whose object has the size in its manifest, newest first."""
         for key, manifest in read_manifests(self._bucket, self._index.manifests):
             if self._index.is_complete(manifest, key):
                 yield manifest
 
     def spoiled(self) -> Iterator[Manifest]:
-        """Snapshots whose object is of another size than it was written with: somebody cut it, newest first."""
+        """Yield the snapshots whose object exists but does not match its manifest, newest first."""
         for key, manifest in read_manifests(self._bucket, self._index.manifests):
             if manifest.key in self._index.objects and not self._index.is_complete(manifest, key):
                 yield manifest
 
     def newest(self, owner: Owner, schedule: str, limit: int) -> list[Manifest]:
-        """The newest good ones of one schedule."""
+        """Return the newest complete snapshots of one schedule."""
         return list(islice((m for m in self.good() if _belongs_to(m, owner, schedule)), limit))
 
     def prune(self, owner: Owner, schedule: str, count: int | None, max_age: float | None, now: float) -> int:
-        """Delete what may go of one schedule's own, and is not just put back; returns how many snapshots.
+        """Delete a schedule's expired snapshots, except those on hold for a restore, and return their number.
 
-        The object goes first: a run that is cut off between the two leaves a manifest without its object, which
-        counts for nothing and is taken away here at the next run.
+        The object is deleted first, so an interruption leaves only a manifest, which the next run removes.
         """
         if count is None and max_age is None:
             return 0
-        own = [
-            (k, m) for k, m in read_manifests(self._bucket, self._index.manifests) if _belongs_to(m, owner, schedule)
-        ]
+        manifests = read_manifests(self._bucket, self._index.manifests)
+        own = [(key, m) for key, m in manifests if _belongs_to(m, owner, schedule)]
         good = [m for key, m in own if self._index.is_complete(m, key)]
-        gone = 0
+        deleted = 0
         for manifest in expired(good, count, max_age, now):
             held_since = hold_time(self._bucket, manifest.key)
             if held_since is not None and now - held_since < HOLD_SECONDS:
                 continue
             for suffix in ("", MANIFEST_SUFFIX) if held_since is None else ("", MANIFEST_SUFFIX, HOLD_SUFFIX):
                 self._bucket.delete(manifest.key + suffix)
-            gone += 1
+            deleted += 1
         for key, manifest in own:
             if key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects:
                 self._bucket.delete(key)
-        return gone
+        return deleted
 
 
 def _belongs_to(manifest: Manifest, owner: Owner, schedule: str) -> bool:
@@ -131,34 +124,32 @@ MAX_CONCURRENT_READS = 8  # requests
 
 
 class BucketIndex(Struct, frozen=True, kw_only=True):
-    """The objects under one prefix, each with the manifest that goes with it."""
+    """The objects and manifests under one prefix."""
 
     objects: dict[str, StoredObject]
     manifests: tuple[StoredObject, ...]
     """Newest first."""
 
     def is_complete(self, manifest: Manifest, at: str) -> bool:
-        """The object is there in the size that it was written with, and this is its manifest."""
+        """Whether the manifest stored under the key `at` belongs to an object of the recorded size."""
         stored = self.objects.get(manifest.key)
         return stored is not None and stored.size == manifest.size and at == manifest.key + MANIFEST_SUFFIX
 
 
 def index_objects(listed: Sequence[StoredObject]) -> BucketIndex:
-    """Sort out what is listed."""
+    """Index a bucket listing."""
     objects = {o.key: o for o in listed}
     manifests = [o for o in listed if o.key.endswith(MANIFEST_SUFFIX) and not o.key.rpartition("/")[2].startswith(".")]
-    return BucketIndex(
-        objects=objects, manifests=tuple(sorted(manifests, key=lambda o: (o.modified, o.key), reverse=True))
-    )
+    manifests.sort(key=lambda o: (o.modified, o.key), reverse=True)
+    return BucketIndex(objects=objects, manifests=tuple(manifests))
 
 
-# Made before any thread reads: msgspec studies a type at its first use, and a second thread that comes meanwhile
-# crashes the interpreter on what is half made.
+# Built at import: msgspec analyzes a type on first use, and the interpreter crashes if two threads do so at once.
 _DECODER = msgspec.json.Decoder(Manifest)
 
 
 def read_manifests(bucket: Bucket, stored: Sequence[StoredObject]) -> Iterator[tuple[str, Manifest]]:
-    """Key and content of each that can be read, in the order given; read only as far as somebody asks."""
+    """Lazily yield the key and content of each readable manifest, in the given order."""
     with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
         for group in _batches(stored):
             for one, manifest in zip(group, readers.map(lambda s: _read_manifest(bucket, s), group), strict=True):
@@ -172,33 +163,31 @@ def _batches(stored: Sequence[StoredObject]) -> Iterator[Sequence[StoredObject]]
 
 
 def _read_manifest(bucket: Bucket, stored: StoredObject) -> Manifest | None:
-    """None for what is no manifest of ours, or has gone since it was listed."""
     return None if stored.size > 1 << 16 else read_manifest_at(bucket, stored.key)
 
 
 HOLD_SUFFIX = ".held"
-"""Beside the snapshot. Its age counts, so that nobody has to take it away."""
+"""Suffix of the object that protects a snapshot from retention. It expires by age, so it needs no cleanup."""
 HOLD_SECONDS = 7 * 86400.0
-"""A restore can take long where a member hangs on a dead node."""
+"""Generous, because a restore can stall on a member whose node is down."""
 log = logging.getLogger(__name__)
 
 
 def hold_snapshot(bucket: Bucket, key: str) -> None:
-    """Keep the runs of every schedule from deleting it. Raises Failure where one was quicker.
+    """Protect a snapshot from the retention of all schedules. Raise Failure if it was already deleted.
 
-    Members have all stopped by the time at which they fetch it: what is gone then is gone for good. Where
-    nothing can be written, by right or for lack of room, it is restored all the same.
+    All members are stopped by the time they download it, so losing it then would be unrecoverable. The restore still
+    proceeds if the bucket is read-only or full.
     """
     try:
         bucket.write(key + HOLD_SUFFIX, b"{}")
     except Failure as refused:
-        log.warning("The snapshot is not held", extra={"key": key, "error": refused.message})
+        log.warning("Cannot protect the snapshot from retention", extra={"key": key, "error": refused.message})
     if bucket.size(key) is None:
-        raise Failure(OBJECT_MISSING, f"{bucket.name}/{key} was deleted while it was chosen")
+        raise Failure(OBJECT_MISSING, f"{bucket.name}/{key} was deleted while it was being selected")
 
 
 def hold_time(bucket: Bucket, key: str) -> float | None:
-    """When it was held the last time, in seconds since the epoch; None where it never was."""
-    return next(
-        (stored.modified for stored in bucket.list_(key + HOLD_SUFFIX) if stored.key == key + HOLD_SUFFIX), None
-    )
+    """Return when the snapshot was last put on hold, in seconds since the epoch, or None."""
+    hold_key = key + HOLD_SUFFIX
+    return next((stored.modified for stored in bucket.list_(hold_key) if stored.key == hold_key), None)

@@ -1,4 +1,4 @@
-"""What the programs of Jobs have in common: how they end, what they say then, and how they are told of a bucket."""
+"""Shared parts of Job entry points: exit codes, termination messages and command-line options."""
 
 from __future__ import annotations
 
@@ -23,16 +23,15 @@ from common.snapshot.s3 import BucketConfig
 log = logging.getLogger(__name__)
 
 EXIT_RETRYABLE = 1
-"""Exit code after a failure that another try may not meet."""
 EXIT_PERMANENT = 2
-"""Exit code where only a person can help: the Job gives up at once."""
+"""The Job's pod failure policy does not retry after this exit code."""
 MAX_MESSAGE_LENGTH = 1500  # characters
 S = TypeVar("S", bound=Struct)
 V = TypeVar("V")
 
 
 class _Interrupted(BaseException):
-    """The pod is to end."""
+    """The pod received SIGTERM."""
 
 
 def run_job(
@@ -41,27 +40,27 @@ def run_job(
     permanent_reasons: Collection[str],
     termination_log: str,
 ) -> int:
-    """Do the work, and leave what came of it as the container's termination message. Returns the exit code.
+    """Run `work`, write its result as the termination message, and return the exit code.
 
-    `work` returns the message of a success, `failed` that of a reason and a sentence.
+    `failed` encodes the termination message for a failure's reason and message.
     """
     configure_logging("json", "info")
-    faulthandler.enable()  # a crash of the interpreter leaves no message; the log then says where it was
+    faulthandler.enable()  # an interpreter crash leaves no termination message, so log a traceback
     signal.signal(signal.SIGTERM, _interrupt)
     try:
         message, code = work(), 0
     except Failure as failure:
-        log.error("It failed", extra={"reason": failure.reason, "error": failure.message})
+        log.error("Job failed", extra={"reason": failure.reason, "error": failure.message})
         message = failed(failure.reason, failure.message[:MAX_MESSAGE_LENGTH])
         code = EXIT_PERMANENT if failure.reason in permanent_reasons else EXIT_RETRYABLE
     except _Interrupted:
-        message, code = failed("Interrupted", "the pod was told to end"), EXIT_RETRYABLE
+        message, code = failed("Interrupted", "The pod was terminated"), EXIT_RETRYABLE
     except Exception as error:
-        log.exception("It failed")
+        log.exception("Job failed with an unexpected error")
         message, code = failed("Unexpected", f"{type(error).__name__}: {error}"[:MAX_MESSAGE_LENGTH]), EXIT_RETRYABLE
     if termination_log:
         Path(termination_log).write_bytes(message)
-    log.info("Done", extra={"outcome": message.decode()})
+    log.info("Job finished", extra={"outcome": message.decode()})
     return code
 
 
@@ -110,13 +109,13 @@ class BaseSnapshotRequest(Struct, frozen=True, kw_only=True):
 
 def snapshot_parser(operator: str, startup_timeout: float) -> argparse.ArgumentParser:
     """Return a parser with the options that every snapshot Job has."""
-    command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take one snapshot into S3.")
+    command = argparse.ArgumentParser(prog=f"{operator} snapshot", description="Take a snapshot and store it in S3.")
     add_bucket_options(command)
-    command.add_argument("--owner-uid", required=True)
-    command.add_argument("--owner", required=True, metavar="NAMESPACE/NAME")
-    command.add_argument("--schedule", default="", help="name of the schedule that this run belongs to")
-    command.add_argument("--keep", dest="count", type=int)
-    command.add_argument("--max-age", type=float, metavar="SECONDS")
+    command.add_argument("--owner-uid", required=True, help="UID of the cluster's custom resource")
+    command.add_argument("--owner", required=True, metavar="NAMESPACE/NAME", help="the cluster's custom resource")
+    command.add_argument("--schedule", default="", help="name of the schedule that started this Job")
+    command.add_argument("--keep", dest="count", type=int, help="maximum number of the schedule's snapshots to keep")
+    command.add_argument("--max-age", type=float, metavar="SECONDS", help="delete older snapshots of the schedule")
     command.add_argument(
         "--patience", type=float, default=startup_timeout, metavar="SECONDS", help="how long to wait for the server"
     )
@@ -138,21 +137,21 @@ def request_from(request_type: type[S], options: argparse.Namespace, **fields: A
 
 
 def add_termination_log_option(command: argparse.ArgumentParser) -> None:
-    """Where the message goes."""
-    command.add_argument("--termination-log", default="/dev/termination-log", metavar="FILE")
+    """Add `--termination-log`."""
+    command.add_argument("--termination-log", default="/dev/termination-log", metavar="FILE", help="JSON result file")
 
 
 def add_bucket_options(command: argparse.ArgumentParser) -> None:
-    """Which bucket."""
-    command.add_argument("--bucket", required=True)
-    command.add_argument("--s3-endpoint", default="", metavar="URL")
-    command.add_argument("--region", default="")
-    command.add_argument("--path-style", action="store_true")
-    command.add_argument("--credentials", default="", metavar="FOLDER", help="the files of the destination's Secret")
+    """Add the options that identify a bucket and its credentials."""
+    command.add_argument("--bucket", required=True, help="name of the S3 bucket")
+    command.add_argument("--s3-endpoint", default="", metavar="URL", help="URL of the S3 server, if not AWS")
+    command.add_argument("--region", default="", help="region of the bucket")
+    command.add_argument("--path-style", action="store_true", help="use path-style S3 URLs")
+    command.add_argument("--credentials", default="", metavar="FOLDER", help="directory with the S3 credentials")
 
 
 def bucket_config_from(options: argparse.Namespace) -> BucketConfig:
-    """The bucket that the options name."""
+    """Return the bucket configuration from parsed options."""
     return BucketConfig(
         bucket=options.bucket,
         endpoint=options.s3_endpoint,

@@ -1,4 +1,4 @@
-"""Why a snapshot was not taken, or could not be read: one word for machines, a sentence for people."""
+"""The exception and reasons for failed snapshots and restores."""
 
 from __future__ import annotations
 
@@ -13,11 +13,11 @@ PREFIX_TAKEN = "PrefixTaken"
 CHECKSUM_MISMATCH = "ChecksumMismatch"
 
 PERMANENT_REASONS = frozenset({BUCKET_MISSING, ACCESS_DENIED, CREDENTIALS_MISSING, PREFIX_TAKEN})
-"""Trying again changes nothing about these."""
+"""Reasons for which a retry cannot help."""
 
 
 class Failure(Exception):
-    """A snapshot failed; nothing that looks like one was left behind."""
+    """A failed snapshot or restore, with a machine-readable reason and a message for the user."""
 
     def __init__(self, reason: str, message: str) -> None:
         super().__init__(f"{reason}: {message}")

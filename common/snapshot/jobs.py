@@ -1,4 +1,4 @@
-"""Jobs and CronJobs that run a program of the operators' image: their names and manifests. Pure."""
+"""Names and manifests of the Jobs and CronJobs that run the operator image. Pure."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from common.workload.templates import Templates
 
 JOB_USER_ID = 65532
 SECRETS_DIRECTORY = "/var/run/triad"
-"""Where a program finds its Secrets, each in a folder of its own."""
+"""Each Secret is mounted in its own subdirectory."""
 MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
 _SNAPSHOT, _DRILL = "-snapshot-", "-drill"
@@ -24,53 +24,53 @@ Manifest = dict[str, Any]
 
 
 class SecretMount(Struct, frozen=True):
-    """A Secret, and which of its keys the program sees; all if none is named."""
+    """A Secret and the keys to mount, by default all."""
 
     secret: str
     keys: tuple[str, ...] = ()
 
 
 class JobTemplate(Struct, frozen=True, kw_only=True):
-    """What one run is to do, and what its pod needs."""
+    """The command and pod settings of a Job."""
 
     program: str
-    """The command of `python -m <operator>`; also the container's name."""
+    """The subcommand of `python -m <operator>`, and the container's name."""
     namespace: str
     labels: Mapping[str, str]
     owner: Mapping[str, Any]
-    """Owner reference: what the Job goes with."""
+    """The owner reference."""
     image: str
     arguments: list[str]
-    """All of them, the operator's module first. Secrets are files: never here, where everybody may see them."""
+    """Starts with the operator's module. Must not contain secrets: anyone who can read the Job sees it."""
     secrets: Mapping[str, SecretMount] = {}
-    """Secrets by the folder that they are mounted as, below SECRETS."""
+    """By subdirectory of `SECRETS_DIRECTORY`."""
     longest: float
-    """Seconds after which it is ended."""
+    """The Job's `activeDeadlineSeconds`."""
     pod_template: Mapping[str, Any] = {}
-    """The application's: the Job's pods tolerate and pull what its pods do."""
+    """The application's pod template, from which the Job inherits tolerations and image pull Secrets."""
     more: Mapping[str, Any] = {}
-    """Merged over its pod template: volumes of the application, and where it has to run to reach them."""
+    """A patch for the Job's pod template, such as the application's volumes and the affinity to reach them."""
 
 
 def build_job(name: str, job_template: JobTemplate) -> Manifest:
-    """One run, now."""
+    """Return the manifest of a Job."""
     return _TEMPLATES.render("job", **_metadata(name, job_template), job=_spec(job_template))
 
 
 def build_cron_job(name: str, job_template: JobTemplate, schedule: str, *, suspend: bool = False) -> Manifest:
-    """A run at each of its times, whether an operator is there or not."""
+    """Return the manifest of a CronJob, which runs even while the operator is down."""
     return _TEMPLATES.render(
         "cron_job", **_metadata(name, job_template), schedule=schedule, suspend=suspend, job=_spec(job_template)
     )
 
 
 def cron_job_name(cluster: str, schedule: str) -> str:
-    """Where two clusters' names could run together, or there is no room, a hash tells them apart."""
+    """Return the name of a schedule's CronJob, with a hash if it would be ambiguous or too long."""
     return _schedule_name(cluster, schedule, f"{cluster} {schedule}", alone=not cluster.endswith(_DRILL))
 
 
 def drill_name(cluster: str, schedule: str) -> str:
-    """The CronJob that proves that a schedule's snapshots restore."""
+    """Return the name of the CronJob that runs a schedule's restore drills."""
     return _schedule_name(cluster + _DRILL, schedule, f"{cluster} drill {schedule}")
 
 
@@ -82,12 +82,12 @@ def _schedule_name(cluster: str, schedule: str, exact: str, *, alone: bool = Tru
 
 
 def on_demand_job_name(meta: ObjectMeta, suffix: str) -> str:
-    """The Job of a resource by hand: of this one, never of an earlier one of its name, whose Job may still be there."""
+    """Return a Job name with the resource's UID, since the Job of a deleted namesake may still exist."""
     return job_name(meta.name, f"{suffix}-{meta.uid[:8].strip('-')}")
 
 
 def job_name(resource: str, suffix: str) -> str:
-    """A name for the Job of a resource."""
+    """Return a valid Job name for a resource."""
     readable = f"{resource}-{suffix}"
     plain = len(readable) <= MAX_JOB_NAME_LENGTH and "." not in readable
     return readable if plain else _hashed_name(readable.replace(".", "-"), readable, MAX_JOB_NAME_LENGTH)

@@ -1,4 +1,4 @@
-"""The file beside a snapshot that says what it is. It is written last: an object without one is no snapshot."""
+"""The metadata file next to a snapshot. It is written last, so an object without one is incomplete."""
 
 from __future__ import annotations
 
@@ -11,17 +11,17 @@ MANIFEST_SUFFIX = ".json"
 
 
 class Owner(Struct, frozen=True, rename="camel", kw_only=True):
-    """Whose snapshots they are."""
+    """The cluster that snapshots belong to."""
 
     uid: str
-    """Of the resource that asks for them."""
+    """The UID of the cluster's custom resource."""
     namespace: str = ""
     name: str = ""
     cluster_id: str = ""
-    """Of the data itself, in hexadecimal, as etcdctl prints it."""
+    """Identifies the data. For etcd it is hexadecimal, as etcdctl prints it."""
 
     def is_same(self, other: Owner) -> bool:
-        """The same resource, whatever was restored into it; or the same data, found again by a resource made anew."""
+        """Whether both are the same resource (even after a restore), or have the same data (a recreated resource)."""
         return self.uid == other.uid or (self.cluster_id == other.cluster_id != "")
 
     def __str__(self) -> str:
@@ -29,29 +29,28 @@ class Owner(Struct, frozen=True, rename="camel", kw_only=True):
 
 
 class Manifest(Struct, frozen=True, rename="camel", kw_only=True):
-    """What is known of one snapshot."""
+    """The metadata of one snapshot."""
 
     key: str
     time: Annotated[str, Meta(pattern=r"^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$")]
     size: int
-    """Bytes, with the checksum that etcd appends."""
+    """Bytes, including the checksum that etcd appends."""
     sha256: str
-    """Of the whole object."""
     owner: Owner
     schedule: str = ""
     revision: int = 0
     version: str = ""
-    """Of the application."""
+    """The version of the application."""
     hash_kv: int = 0
-    """Hash of all keys and values at this revision, as etcd's HashKV gives it; 0 where it could not be asked."""
+    """The result of etcd's HashKV at this revision; 0 if it was unavailable."""
     compact_revision: int = 0
-    """The revision that hash_kv counts from: the hashes of two members can be compared where this is the same."""
+    """The revision at which `hash_kv` starts. Two hashes are comparable only if this is equal."""
     min_time: int = 0
-    """Of its samples, in milliseconds since the epoch; 0 for what has none."""
+    """The time of the oldest sample, in milliseconds since the epoch; 0 without samples."""
     max_time: int = 0
-    """The first millisecond after its samples."""
+    """The exclusive end of the samples' time range."""
 
     @property
     def taken(self) -> float:
-        """Seconds since the epoch."""
+        """The snapshot's time in seconds since the epoch."""
         return datetime.fromisoformat(self.time).timestamp()

@@ -14,21 +14,21 @@ from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult
 
 SCHEDULE_LABEL = "triad.dev/schedule"
 ON_DEMAND_LABEL = "triad.dev/snapshot"
-"""Labels: the schedule, or the resource by hand, that a run belongs to."""
+"""These labels name the schedule or the on-demand resource that a Job belongs to."""
 SNAPSHOTS_CONDITION = "SnapshotsSucceed"
-"""The condition that tells how schedules fare, and names the runs that failed."""
+"""Its message names the failed Jobs, which records that their events were emitted."""
 
 
 class SnapshotEntry(Protocol):
-    """One snapshot, as a status shows it."""
+    """A snapshot as listed in a status."""
 
     @property
     def key(self) -> str:
-        """Names it in its bucket or repository."""
+        """Its name in the bucket or repository."""
 
     @property
     def schedule(self) -> str:
-        """The schedule that it belongs to; empty for one by hand."""
+        """The name of its schedule; empty for an on-demand snapshot."""
 
     @property
     def time(self) -> str:
@@ -43,45 +43,44 @@ T = TypeVar("T", bound=SnapshotEntry)
 
 
 class SnapshotOutcome(Struct, Generic[T], frozen=True, kw_only=True):
-    """What a Job said at its end."""
+    """The result in a snapshot Job's termination message."""
 
     reason: str = ""
-    """Why it failed; empty where it succeeded."""
+    """Empty on success."""
     message: str = ""
     bucket: str = ""
     taken: T | None = None
     warning: str = ""
-    """What went wrong after the snapshot was safe."""
+    """A failure that occurred after the snapshot was stored."""
     newest: tuple[T, ...] = ()
-    """Good ones of the same schedule that are there, newest first, as many as had room."""
+    """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
 class ObservedRun(Struct, Generic[T], frozen=True, kw_only=True):
-    """One Job that takes a snapshot."""
+    """A snapshot Job."""
 
     name: str
     uid: str = ""
     schedule: str = ""
-    """The schedule that it belongs to; empty for one by hand."""
+    """Empty for an on-demand snapshot."""
     by_hand: str = ""
-    """The resource by hand that it belongs to."""
+    """The name of the on-demand resource that it belongs to."""
     started: float = 0.0
     """Seconds since the epoch."""
     ended: float = 0.0
     """0 while it runs."""
     succeeded: bool = False
     reason: str = ""
-    """Why it failed, as one word."""
     message: str = ""
     complaint: str = ""
-    """Why its pod does not run, in the kubelet's words."""
+    """Why its pod does not start, according to the kubelet or the scheduler."""
     said: SnapshotOutcome[T] | None = None
-    """None where its pod was taken away before that was read."""
+    """The result that the Job reported; None if its pod was deleted first."""
     taken: T | None = None
 
     @property
     def running(self) -> bool:
-        """It has not ended."""
+        """Whether the Job has not finished yet."""
         return not self.ended
 
 
@@ -100,85 +99,81 @@ class ObservedJob(Struct, Generic[R], frozen=True, kw_only=True):
 
 
 class ObservedCronJob(Struct, frozen=True):
-    """A CronJob."""
+    """A CronJob and the name of its schedule."""
 
     name: str
     uid: str
     schedule: str
-    """Name of the schedule that it was made for."""
 
 
 class ObservedSnapshots(Struct, Generic[T], frozen=True, kw_only=True):
-    """All that is known of one cluster's snapshots."""
+    """The snapshots, snapshot Jobs and CronJobs of one cluster."""
 
     catalogue: tuple[T, ...] = ()
-    """Good ones, newest first."""
+    """Complete snapshots, newest first."""
     runs: tuple[ObservedRun[T], ...] = ()
-    """Jobs that are there, newest first: of schedules, by hand, and before an upgrade."""
+    """Scheduled, on-demand and pre-upgrade Jobs, newest first."""
     schedules: tuple[ObservedCronJob, ...] = ()
     told: tuple[T, ...] = ()
-    """What the status said before this look."""
+    """The snapshots in the previous status."""
     told_failures: frozenset[str] = frozenset()
-    """Jobs whose failure it told."""
+    """The words of the previous condition message, which include the names of the failed Jobs already reported."""
     missing_secrets: tuple[str, ...] = ()
-    """Secrets of destinations that are not there."""
     image: str = ""
-    """What the Jobs run."""
+    """The image that the Jobs run."""
 
     def last_reported_time(self, schedule: str) -> str:
-        """The time of the newest snapshot of a schedule that the status told of; empty for none.
+        """Return the time of the schedule's newest snapshot in the previous status, or an empty string.
 
-        Where others have pushed them all out of a full status, that of its oldest: what is older was told.
+        If other schedules fill the list, return its oldest time, because everything older was already reported.
         """
         oldest = min(s.time for s in self.told) if len(self.told) >= MAX_LISTED_SNAPSHOTS else ""
         return max((s.time for s in self.told if s.schedule == schedule), default=oldest)
 
     @property
     def last(self) -> T | None:
-        """The newest good one."""
+        """The newest complete snapshot."""
         return next(iter(self.catalogue), None)
 
     @property
     def last_failure(self) -> ObservedRun[T] | None:
-        """The newest run that has ended, where it failed."""
+        """The newest finished Job, if it failed."""
         ended = next((run for run in self.runs if not run.running), None)
         return ended if ended is not None and not ended.succeeded else None
 
     def run(self, name: str) -> ObservedRun[T] | None:
-        """A Job by its name."""
+        """Return the Job with this name."""
         return next((run for run in self.runs if run.name == name), None)
 
     def last_finished_run(self, schedule: str) -> ObservedRun[T] | None:
-        """The newest run of a schedule that has ended."""
+        """Return the newest finished Job of a schedule."""
         return next((run for run in self.runs if run.schedule == schedule and not run.running), None)
 
 
 class ObservedDrill(Struct, frozen=True, kw_only=True):
-    """One drill that has ended."""
+    """A finished restore drill Job."""
 
     name: str
-    """Its Job's."""
     ended: float
     """Seconds since the epoch."""
     succeeded: bool = False
     key: str = ""
-    """The snapshot that was tried."""
+    """The snapshot that was tested."""
     reason: str = ""
-    """Why it failed, as one word."""
     message: str = ""
 
 
 class ObservedDrills(Struct, frozen=True, kw_only=True):
-    """All that is known of one cluster's drills."""
+    """The restore drills of one cluster."""
 
     cron_jobs: tuple[ObservedCronJob, ...] = ()
     ended: tuple[ObservedDrill, ...] = ()
     told: dict[str, Any] | None = None
-    """What the status said of the last one."""
+    """The last drill in the previous status."""
 
     @property
     def last(self) -> dict[str, Any]:
-        """The last drill, as a status has it; it stays there when its Job is gone. Empty where there was none."""
+        """The status of the last drill, which outlives its Job; empty if there was none."""
         reported = self.told or {}
         if not self.ended:
             return reported

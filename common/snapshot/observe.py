@@ -39,13 +39,13 @@ RESULT_LOST = "ResultLost"
 
 
 class SnapshotJobFormat(Struct, Generic[T], frozen=True):
-    """How an application's Jobs speak."""
+    """How to find an application's snapshot Jobs and decode their results."""
 
     application: str
-    """The label of their pods."""
+    """The application label of the Jobs and their pods."""
     taken: type[T]
     read: Callable[[str, str], SnapshotOutcome[T] | None]
-    """A termination message, and the schedule's name; None for one that was killed before it could say anything."""
+    """Decodes a termination message, given the schedule's name. Returns None if it holds no result."""
 
 
 S_co = TypeVar("S_co", covariant=True)
@@ -99,7 +99,7 @@ def observe_snapshot_run(
 def observe_snapshot_jobs(
     key: Key, resource: CustomResource, world: World, secrets: Iterable[str], job_format: SnapshotJobFormat[T]
 ) -> ObservedSnapshots[T]:
-    """All that is known of the snapshots of one resource."""
+    """Observe the snapshots, snapshot Jobs and CronJobs of a resource."""
     runs = observe_runs(key, world, job_format)
     reported = _reported_snapshots(resource, job_format)
     return ObservedSnapshots(
@@ -114,7 +114,7 @@ def observe_snapshot_jobs(
 
 
 def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[ObservedCronJob, ...]:
-    """The CronJobs of a resource that run an application."""
+    """Return the resource's CronJobs with this application label."""
     return tuple(
         ObservedCronJob(c.metadata.name, c.metadata.uid, c.metadata.labels.get(SCHEDULE_LABEL, ""))
         for c in world.owned(key, CRON_JOB)
@@ -123,14 +123,14 @@ def observe_cron_jobs(key: Key, world: World, application: str) -> tuple[Observe
 
 
 def find_missing_secrets(key: Key, world: World, secrets: Iterable[str]) -> tuple[str, ...]:
-    """Of these Secrets those that are not there."""
+    """Return the names of the given Secrets that do not exist."""
     if world.offline:
         return ()
     return tuple(s for s in dict.fromkeys(secrets) if world.store(SECRET).get(key.namespace, s) is None)
 
 
 def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -> list[Key]:
-    """What is asked for by hand and has not begun: a Secret that comes or changes may be what it waits for."""
+    """Return the keys of Pending on-demand resources, which may be waiting for a Secret."""
     return [
         Key(kind.key, namespace, resource.metadata.name)
         for kind in kinds
@@ -140,21 +140,18 @@ def pending_resource_keys(world: World, kinds: Iterable[Kind], namespace: str) -
 
 
 def observe_runs(key: Key, world: World, job_format: SnapshotJobFormat[T]) -> tuple[ObservedRun[T], ...]:
-    """The Jobs, newest first."""
+    """Return the resource's snapshot Jobs, newest first."""
     runs = [_observe_run(job, pods, job_format) for job, pods in jobs_with_pods(key, world, job_format.application)]
     return tuple(sorted(runs, key=lambda r: (r.started, r.name), reverse=True))
 
 
 def merge_catalog(reported: Sequence[T], runs: Sequence[ObservedRun[T]]) -> tuple[T, ...]:
-    """What is there as far as is known: each schedule's newest run listed its own; the rest stays as told.
-
-    So the status is no more than a memory: where a run listed what there is, that counts.
-    """
+    """Return the known snapshots. A schedule's newest listing replaces its entries from the previous status."""
     listed: dict[str, tuple[T, ...]] = {}
     single: list[T] = []
     for run in runs:
         if run.running:
-            continue  # its pod has said what it did, and its Job not yet that it is over; told once, and whole
+            continue  # the pod reports before its Job finishes; wait, so that the result is reported once
         if not run.schedule and run.taken is not None:
             single.append(run.taken)
         elif run.schedule and run.said is not None and run.said.newest:
@@ -200,7 +197,7 @@ def _reported_snapshots(resource: CustomResource, job_format: SnapshotJobFormat[
     try:
         return tuple(msgspec.convert(s, job_format.taken) for s in resource.status.get("snapshots") or [])
     except msgspec.ValidationError:
-        return ()  # somebody else's words
+        return ()  # not written by this operator
 
 
 def _reported_failures(resource: CustomResource) -> frozenset[str]:
@@ -218,7 +215,7 @@ X = TypeVar("X")
 
 
 def jobs_with_pods(key: Key, world: World, application: str) -> Iterator[tuple[Job, list[Pod]]]:
-    """The Jobs of a resource that run an application, each with its pods."""
+    """Yield the resource's Jobs with this application label, each with its pods."""
     pods: dict[str, list[Pod]] = {}
     for pod in world.owned(key, POD):
         if pod.metadata.labels.get(names.APPLICATION) == application:
@@ -249,7 +246,7 @@ def read_result(pods: Sequence[Pod], result_type: type[R]) -> R:
 
 
 def termination_result(pods: Sequence[Pod], read: Callable[[str], X | None]) -> X | None:
-    """The termination message of the newest pod that left one."""
+    """Return the decoded termination message of the newest pod that has one."""
     for pod in sorted(pods, key=lambda p: (p.metadata.creation_timestamp, p.metadata.name), reverse=True):
         for container in (*pod.status.container_statuses, *pod.status.init_container_statuses):
             ended = container.state.terminated
@@ -259,7 +256,7 @@ def termination_result(pods: Sequence[Pod], read: Callable[[str], X | None]) -> 
 
 
 def pod_start_error(pods: Sequence[Pod]) -> str:
-    """Why a pod does not start, in the kubelet's or the scheduler's words."""
+    """Return why a pod does not start, according to the kubelet or the scheduler."""
     for pod in pods:
         for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
             waiting = container.state.waiting
@@ -272,5 +269,5 @@ def pod_start_error(pods: Sequence[Pod]) -> str:
 
 
 def job_image() -> str:
-    """The image that this process runs from, as its Deployment says. Read where the world is read, not in a rule."""
+    """Return the operator's own image. This reads the environment, so rules must not call it."""
     return os.environ.get(IMAGE_VARIABLE) or DEFAULT_OPERATOR_IMAGE

@@ -1,4 +1,4 @@
-"""A resource that asks for something once, a snapshot or a restore, and what became of it. Pure."""
+"""Plans and status of one-time resources: on-demand snapshots and restores. Pure."""
 
 from __future__ import annotations
 
@@ -14,17 +14,16 @@ from common.snapshot.jobs import JobTemplate, build_job
 from common.snapshot.observation import C, ObservedRun, OnDemandObservation, OnDemandSnapshot, SnapshotOutcome, T
 
 FINAL_PHASES = frozenset({"Succeeded", "Failed"})
-"""Phases of one that is over: that stands for ever."""
-POLL_SECONDS = 30.0  # seconds between looks at what no watch tells of: whether the cluster is there by now
+POLL_SECONDS = 30.0  # for changes that no watch reports, such as the creation of the cluster
 
 
 def pending_plan(code: str, message: str, *steps: Step) -> Plan:
-    """It has not begun yet."""
+    """Return the plan of a resource that has not started yet."""
     return in_progress_plan(code, {"phase": "Pending", "message": message}, steps, POLL_SECONDS)
 
 
 def in_progress_plan(code: str, status: dict[str, Any], steps: tuple[Step, ...], requeue_after: float) -> Plan:
-    """It is not over; the status has the words. `look_again` is in seconds."""
+    """Return the plan of an unfinished resource, with the message from `status`. `requeue_after` is in seconds."""
     message = status["message"]
     return Plan(
         steps=steps,
@@ -36,7 +35,7 @@ def in_progress_plan(code: str, status: dict[str, Any], steps: tuple[Step, ...],
 
 
 def status_with_start_time(before: Mapping[str, Any], now: float, phase: str, message: str) -> dict[str, Any]:
-    """The status of one that no single Job stands for: it began when its status was first written."""
+    """Return a status whose `startTime` is when it was first written, for work that spans several Jobs."""
     return {"phase": phase, "message": message, "startTime": before.get("startTime") or timestamp(now)}
 
 
@@ -49,13 +48,13 @@ def final_status(observed: OnDemandObservation, failure: Reason | None) -> dict[
 
 def name_too_long(key: Key) -> Reason | None:
     """Return the failure of a resource whose name does not fit in the labels of its Jobs."""
-    message = f"metadata.name is a label's value: {MAX_LABEL_LENGTH} characters at most"
+    message = f"metadata.name must have at most {MAX_LABEL_LENGTH} characters, because it is used as a label value"
     return Reason("NameTooLong", message) if len(key.name) > MAX_LABEL_LENGTH else None
 
 
 def missing_secret_message(name: str | None) -> str:
     """Return the message for a Secret that does not exist."""
-    return f"the Secret {name} is not there; create it"
+    return f"Secret {name} does not exist; create it"
 
 
 def analyze_on_demand_snapshot(
@@ -73,23 +72,23 @@ def analyze_on_demand_snapshot(
     if (problem := name_too_long(observed.key)) is not None:
         raise Refused(problem.code, problem.message)
     if observed.cluster_invalid:
-        return pending_plan("ClusterInvalid", f"the cluster {cluster} cannot be read; see its own conditions")
+        return pending_plan("ClusterInvalid", f"Cluster {cluster} has an invalid spec; see its conditions")
     if observed.source is None:
-        return pending_plan("ClusterMissing", f"there is no {product} cluster {cluster} in this namespace")
+        return pending_plan("ClusterMissing", f"There is no {product} cluster {cluster} in this namespace")
     if observed.destination is None:
-        return pending_plan("NoDestination", f"say where to: in spec.destination, or in {cluster}'s schedules")
+        return pending_plan("NoDestination", f"Set spec.destination, or add a snapshot schedule to {cluster}")
     if observed.missing_secrets:
         return pending_plan("SecretMissing", missing_secret_message(observed.missing_secrets[0]))
     template = job_template(observed.source, observed.destination)
     if isinstance(template, Plan):
         return template
-    step = Step(Apply(build_job(observed.job_name, template)), "a snapshot is taken")
-    return pending_plan("Starting", "its Job is made", step)
+    step = Step(Apply(build_job(observed.job_name, template)), "Taking an on-demand snapshot")
+    return pending_plan("Starting", "Creating the snapshot Job", step)
 
 
 def running_plan(run: ObservedRun[T], started: float) -> Plan:
     """Report a snapshot Job that is running, or whose pod does not start."""
-    code, message = ("DoesNotStart", run.complaint) if run.complaint else ("Running", f"{run.name} is at it")
+    code, message = ("DoesNotStart", run.complaint) if run.complaint else ("Running", f"Job {run.name} is running")
     return Plan(
         conditions=(Condition("Succeeded", "Unknown", code, message),),
         status={"phase": "Running", "startTime": timestamp(started), "message": run.complaint},
@@ -98,7 +97,7 @@ def running_plan(run: ObservedRun[T], started: float) -> Plan:
 
 
 def snapshot_job_plan(run: ObservedRun[T], extra_status: Callable[[SnapshotOutcome[T], T], Mapping[str, Any]]) -> Plan:
-    """What its Job does or did; `shown` is the part of the status that only this application has."""
+    """Report the progress or result of a snapshot Job. `extra_status` adds the application's own fields."""
     if run.running:
         return running_plan(run, run.started)
     status: dict[str, Any] = {"startTime": timestamp(run.started), "completionTime": timestamp(run.ended)}
@@ -106,20 +105,20 @@ def snapshot_job_plan(run: ObservedRun[T], extra_status: Callable[[SnapshotOutco
         status |= {"phase": "Failed", "message": f"{run.reason}: {run.message}"}
         return Plan(status=status, conditions=(Condition("Succeeded", "False", run.reason, run.message),))
     taken = run.taken
-    status |= {"phase": "Succeeded", "message": "" if taken else "its pod is gone, and what it said with it"}
+    status |= {"phase": "Succeeded", "message": "" if taken else "The Job's pod was deleted before its result was read"}
     if taken is not None and run.said is not None:
         status |= {"bucket": run.said.bucket, "key": taken.key, "size": taken.size, **extra_status(run.said, taken)}
     return Plan(status=status, conditions=(snapshot_result_condition(status),))
 
 
 def snapshot_result_condition(status: Mapping[str, Any]) -> Condition:
-    """The condition of one that is over, from its status."""
+    """Return the Succeeded condition of a finished snapshot."""
     key = status.get("key", "")
     return final_condition(status, "Verified", f"{key}, {status.get('size', 0)} bytes" if key else "")
 
 
 def final_condition(status: Mapping[str, Any], reason: str, message: str) -> Condition:
-    """The condition of one that is over: these words where it succeeded, else those that its status begins with."""
+    """Return the Succeeded condition: the given reason and message on success, otherwise those in the status."""
     if status["phase"] == "Succeeded":
         return Condition("Succeeded", "True", reason, message)
     reason, _, message = str(status.get("message", "")).partition(": ")

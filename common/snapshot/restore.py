@@ -10,19 +10,19 @@ from common.kube.resource import Resource
 from common.workload.manifests import to_unstructured
 
 CREATED_BY_RESTORE = "triad.dev/restore-uid"
-"""Annotation of a cluster: the UID of the restore that made it."""
+"""The annotation that holds the UID of the restore that created a cluster."""
 
 
 class CreateCluster(Call, frozen=True):
-    """Make the cluster that the template describes. It is no part of the restore, and outlives it."""
+    """Create a cluster from a restore's template. The restore does not own it."""
 
     name: str
     manifest: str
-    """As JSON."""
+    """Encoded as JSON."""
 
 
 def create_cluster_call(resource: Resource, namespace: str, name: str, restore_uid: str, spec: Any) -> CreateCluster:
-    """The call for a spec, as Structs or as plain values."""
+    """Return the call that creates a cluster with this spec, given as Structs or plain values."""
     manifest = {
         "apiVersion": resource.api_version,
         "kind": resource.kind,
@@ -33,7 +33,7 @@ def create_cluster_call(resource: Resource, namespace: str, name: str, restore_u
 
 
 def without_nulls(value: Any) -> Any:
-    """The same without what is not said: a schema may refuse null."""
+    """Recursively drop null fields, which a schema may reject."""
     if isinstance(value, dict):
         return {k: without_nulls(v) for k, v in value.items() if v is not None}
     return [without_nulls(v) for v in value] if isinstance(value, list) else value

@@ -1,4 +1,4 @@
-"""What a Job tells the operator: the termination message of its container, of which Kubernetes keeps 4,096 bytes."""
+"""Encodes a Job's result as its container's termination message, which Kubernetes limits to 4,096 bytes."""
 
 from __future__ import annotations
 
@@ -10,15 +10,14 @@ from msgspec import Struct
 
 MAX_MESSAGE_BYTES = 4096
 MAX_LISTED_SNAPSHOTS = 20
-"""Snapshots in a status."""
 T = TypeVar("T")
 
 
 class BaseResult(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
-    """What every program says."""
+    """The fields that every Job reports."""
 
     reason: str = ""
-    """Why it failed; empty where it succeeded."""
+    """Empty on success."""
     message: str = ""
 
 
@@ -26,7 +25,7 @@ E = TypeVar("E", bound=BaseResult)
 
 
 def decode_result(message: str, kind: type[T]) -> T | None:
-    """The message of a container that has ended; None for one that was killed before it could say anything."""
+    """Decode a termination message. Return None if it holds no result, as when the container was killed."""
     try:
         return msgspec.json.decode(message, type=kind)
     except msgspec.MsgspecError:
@@ -34,7 +33,7 @@ def decode_result(message: str, kind: type[T]) -> T | None:
 
 
 def encode_with_newest(result: E, newest: Sequence[Struct]) -> bytes:
-    """The message of a snapshot's program; as many of the newest snapshots go in as fit."""
+    """Encode a snapshot Job's result with as many of the newest snapshots as fit."""
     listed = tuple(newest)
     message = fit_message(
         lambda n: msgspec.json.encode(msgspec.structs.replace(result, newest=listed[:n])), len(listed)
@@ -45,7 +44,7 @@ def encode_with_newest(result: E, newest: Sequence[Struct]) -> bytes:
 
 
 def fit_message(write: Callable[[int], bytes], listed: int) -> bytes | None:
-    """The message with as many of the listed snapshots as have room; None where it is too long without any."""
+    """Return `write(n)` for the largest n that fits, or None if even `write(0)` is too long."""
     for count in range(min(listed, MAX_LISTED_SNAPSHOTS), -1, -1):
         message = write(count)
         if len(message) <= MAX_MESSAGE_BYTES:

@@ -1,4 +1,4 @@
-"""Which snapshots may go. Pure."""
+"""Selects the snapshots that a retention policy deletes. Pure."""
 
 from __future__ import annotations
 
@@ -7,7 +7,7 @@ from typing import Protocol, TypeVar
 
 
 class Timestamped(Protocol):
-    """Anything that was taken at a time."""
+    """Anything with the time at which it was taken."""
 
     @property
     def taken(self) -> float:
@@ -18,9 +18,9 @@ T = TypeVar("T", bound=Timestamped)
 
 
 def expired(good: Sequence[T], count: int | None, max_age: float | None, now: float) -> list[T]:
-    """Of one schedule's good snapshots those that are beyond `count` or older than `max_age` seconds; oldest first.
+    """Return a schedule's snapshots beyond `count` or older than `max_age` seconds, oldest first.
 
-    Never the newest: however old it is, it is all that there is to restore from.
+    The newest one never expires, so that there is always something to restore.
     """
     by_age = sorted(good, key=lambda s: s.taken, reverse=True)
     deleted = [

@@ -1,6 +1,6 @@
 """An S3 bucket client with streaming uploads. Every S3 error becomes a Failure that says what to do.
 
-boto3 is imported when a bucket is opened: operators read this package for its types, and need no S3.
+boto3 is imported lazily, because the operators import this package only for its types.
 """
 
 from __future__ import annotations
@@ -34,28 +34,27 @@ _FULL = frozenset({"InsufficientStorage", "QuotaExceeded", "XMinioStorageFull", 
 
 
 class BucketConfig(Struct, frozen=True, kw_only=True):
-    """Where a bucket is, and the folder with the files that give access to it."""
+    """The location of a bucket and of its credentials."""
 
     bucket: str
     endpoint: str = ""
     region: str = ""
     path_style: bool = False
     credentials: str = ""
-    """Folder with access-key and secret-key, or the AWS files credentials and config; ca.crt beside them."""
+    """A directory with access-key and secret-key, or the AWS files credentials and config; optionally ca.crt."""
 
 
 class StoredObject(Struct, frozen=True):
-    """An object as the bucket lists it."""
+    """An entry of a bucket listing."""
 
     key: str
     size: int
-    """Bytes."""
     modified: float
     """Seconds since the epoch."""
 
 
 class Bucket:
-    """An open bucket. Raises Failure, and nothing of boto3's."""
+    """A client for one bucket. It raises Failure instead of boto3's exceptions."""
 
     def __init__(self, config: BucketConfig) -> None:
         self.name = config.bucket
@@ -65,7 +64,7 @@ class Bucket:
 
     @contextmanager
     def translate_errors(self, what: str = "") -> Iterator[None]:
-        """Turn what boto3 raises into a Failure."""
+        """Convert boto3's exceptions to Failure. `what` names the object in the message."""
         from botocore import exceptions as boto
 
         try:
@@ -75,28 +74,26 @@ class Bucket:
         except (boto.NoCredentialsError, boto.PartialCredentialsError, boto.ProfileNotFound) as error:
             raise Failure(failure.CREDENTIALS_MISSING, f"{error}; check the destination's Secret") from None
         except (boto.HTTPClientError, boto.ConnectionError) as error:
-            raise Failure(failure.ENDPOINT_UNREACHABLE, f"{self._where} does not answer: {_summarize(error)}") from None
+            raise Failure(failure.ENDPOINT_UNREACHABLE, f"Cannot reach {self._where}: {_summarize(error)}") from None
         except (boto.BotoCoreError, ValueError) as error:
             raise Failure(failure.STORAGE_ERROR, f"{self._where}: {_summarize(error)}") from None
 
     def _to_failure(self, error: Any, what: str) -> Failure:
         code = str(error.response.get("Error", {}).get("Code", ""))
         status = str(error.response.get("ResponseMetadata", {}).get("HTTPStatusCode", ""))
-        about = f"bucket {self.name} of {self._where}"
+        about = f"Bucket {self.name} at {self._where}"
         if code == "NoSuchBucket":
-            return Failure(failure.BUCKET_MISSING, f"there is no {about}; it is never created, so create it")
+            return Failure(failure.BUCKET_MISSING, f"{about} does not exist; create it")
         if code in _DENIED or status in ("401", "403"):
-            return Failure(
-                failure.ACCESS_DENIED, f"{about} refuses these keys ({code}); check the destination's Secret"
-            )
+            return Failure(failure.ACCESS_DENIED, f"{about} denied access ({code}); check the destination's Secret")
         if code in _FULL or status == "507":
-            return Failure(failure.STORAGE_FULL, f"{about} takes no more: {_summarize(error)}")
+            return Failure(failure.STORAGE_FULL, f"{about} is full: {_summarize(error)}")
         if code in ("NoSuchKey", "404"):
-            return Failure(failure.OBJECT_MISSING, f"there is no {what or 'such object'} in {about}")
+            return Failure(failure.OBJECT_MISSING, f"{about} does not contain {what or 'the object'}")
         return Failure(failure.STORAGE_ERROR, f"{about}: {_summarize(error)}")
 
     def list_(self, prefix: str) -> list[StoredObject]:
-        """All objects whose keys begin with the prefix, by key."""
+        """Return all objects whose keys start with the prefix, sorted by key."""
         found: list[StoredObject] = []
         with self.translate_errors():
             pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
@@ -107,7 +104,7 @@ class Bucket:
         return found
 
     def folders(self, prefix: str) -> list[str]:
-        """What lies right below a prefix that ends with a slash, each with its own slash."""
+        """Return the common prefixes under a prefix, each with its trailing slash."""
         with self.translate_errors():
             pages = self._client.get_paginator("list_objects_v2").paginate(
                 Bucket=self.name, Prefix=prefix, Delimiter="/"
@@ -115,7 +112,7 @@ class Bucket:
             return [str(f["Prefix"]) for page in pages for f in page.get("CommonPrefixes", ())]
 
     def size(self, key: str) -> int | None:
-        """Bytes of an object; None where it is not there."""
+        """Return an object's size in bytes, or None if it does not exist."""
         try:
             with self.translate_errors(key):
                 return int(self._client.head_object(Bucket=self.name, Key=key)["ContentLength"])
@@ -125,19 +122,19 @@ class Bucket:
             return None
 
     def read(self, key: str, first: int | None = None, length: int = 0) -> bytes:
-        """The whole of an object, or a part of it."""
+        """Return an object, or `length` bytes of it from offset `first`."""
         extent = {} if first is None else {"Range": f"bytes={first}-{first + length - 1}"}
         with self.translate_errors(key):
             body: bytes = self._client.get_object(Bucket=self.name, Key=key, **extent)["Body"].read()
         return body
 
     def stream(self, key: str, chunk: int = 1 << 20) -> Iterator[bytes]:
-        """An object piece by piece."""
+        """Yield an object in chunks."""
         with self.translate_errors(key):
             yield from self._client.get_object(Bucket=self.name, Key=key)["Body"].iter_chunks(chunk)
 
     def write(self, key: str, body: bytes, *, only_new: bool = False) -> bool:
-        """Write a small object. With `only_new`, False where there is one already."""
+        """Write a small object. With `only_new`, return False if it already exists."""
         condition = {"IfNoneMatch": "*"} if only_new else {}
         try:
             with self.translate_errors(key):
@@ -148,22 +145,22 @@ class Bucket:
             if only_new and "PreconditionFailed" in refused.message:
                 return False
             if only_new and "NotImplemented" in refused.message:
-                return self.write(key, body)  # many servers know no such condition; whoever asks has looked before
+                return self.write(key, body)  # many servers lack conditional writes; the caller has checked first
             raise
         return True
 
     def delete(self, key: str) -> None:
-        """Delete an object; one that is gone already is no failure."""
+        """Delete an object if it exists."""
         with self.translate_errors(key):
             self._client.delete_object(Bucket=self.name, Key=key)
 
     def begin(self, key: str) -> str:
-        """Begin an upload in parts; nothing shows under the key before it is completed."""
+        """Start a multipart upload and return its ID. The object appears only on completion."""
         with self.translate_errors(key):
             return str(self._client.create_multipart_upload(Bucket=self.name, Key=key)["UploadId"])
 
     def put_part(self, key: str, upload: str, number: int, body: bytes | bytearray, md5: str) -> dict[str, Any]:
-        """Send one part; the server compares its MD5. Returns what `complete` needs of it."""
+        """Upload one part, which the server checks against its MD5. Return its entry for `complete`."""
         with self.translate_errors(key):
             response = self._client.upload_part(
                 Bucket=self.name, Key=key, UploadId=upload, PartNumber=number, Body=body, ContentMD5=md5
@@ -171,19 +168,19 @@ class Bucket:
         return {"PartNumber": number, "ETag": response["ETag"]}
 
     def complete(self, key: str, upload: str, parts: list[dict[str, Any]]) -> None:
-        """Make the parts an object, all at once."""
+        """Complete a multipart upload atomically."""
         with self.translate_errors(key):
             self._client.complete_multipart_upload(
                 Bucket=self.name, Key=key, UploadId=upload, MultipartUpload={"Parts": parts}
             )
 
     def abort(self, key: str, upload: str) -> None:
-        """Forget an upload and its parts."""
+        """Abort a multipart upload and discard its parts."""
         with self.translate_errors(key):
             self._client.abort_multipart_upload(Bucket=self.name, Key=key, UploadId=upload)
 
     def unfinished(self, prefix: str, before: float) -> list[tuple[str, str]]:
-        """Uploads under the prefix that were begun before a time and never ended, as key and ID."""
+        """Return the key and ID of each incomplete upload under the prefix that started before a time."""
         moment = datetime.fromtimestamp(before, UTC)
         with self.translate_errors():
             pages = self._client.get_paginator("list_multipart_uploads").paginate(Bucket=self.name, Prefix=prefix)
@@ -191,17 +188,17 @@ class Bucket:
         return [(u["Key"], u["UploadId"]) for u in found if u["Initiated"] < moment]
 
 
-def _client(place: BucketConfig) -> Any:
+def _client(bucket: BucketConfig) -> Any:
     import boto3
     from botocore.config import Config
 
-    folder = Path(place.credentials) if place.credentials else None
+    folder = Path(bucket.credentials) if bucket.credentials else None
     config = Config(
         connect_timeout=CONNECT_SECONDS,
         read_timeout=READ_SECONDS,
         retries={"mode": "standard", "total_max_attempts": MAX_ATTEMPTS},
-        s3={"addressing_style": "path" if place.path_style else "auto"},
-        # Many servers know no other checksums than MD5, which is sent with every part.
+        s3={"addressing_style": "path" if bucket.path_style else "auto"},
+        # Many servers support only MD5 checksums, which are sent with every part.
         request_checksum_calculation="when_required",
         response_checksum_validation="when_required",
         max_pool_connections=8,
@@ -211,15 +208,15 @@ def _client(place: BucketConfig) -> Any:
     session = boto3.session.Session(**_access_keys(folder))
     return session.client(
         "s3",
-        endpoint_url=place.endpoint or None,
-        region_name=place.region or session.region_name or "us-east-1",
+        endpoint_url=bucket.endpoint or None,
+        region_name=bucket.region or session.region_name or "us-east-1",
         verify=str(ca) if ca is not None and ca.exists() else None,
         config=config,
     )
 
 
 def _use_credential_files(folder: Path | None) -> None:
-    """The AWS files of the Secret, and never those of some home folder."""
+    """Make boto3 use the AWS files from the Secret instead of those in a home directory."""
     for variable, name in (("AWS_SHARED_CREDENTIALS_FILE", "credentials"), ("AWS_CONFIG_FILE", "config")):
         if folder is not None:
             os.environ[variable] = str(folder / name)
@@ -243,14 +240,13 @@ def _summarize(error: BaseException) -> str:
 
 
 PART_BYTES = 8 << 20
-"""S3 takes 10,000 parts at most, of at least 5 MiB: this allows for 78 GiB, ten times what etcd is made for."""
+"""S3 allows 10,000 parts of at least 5 MiB. This permits 78 GiB, about ten times etcd's recommended maximum."""
 
 
 def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = PART_BYTES) -> int:
-    """Write what comes under the key; returns its bytes.
+    """Upload a stream and return its size in bytes.
 
-    While one part is sent the next one is read. Whatever goes wrong, also a signal, the upload is given up: the object
-    is there wholly, or what stood there before is left as it was.
+    The next part is read while one is sent. Any error or signal aborts the upload and leaves the key unchanged.
     """
     number = bucket.begin(key)
     try:
@@ -274,7 +270,7 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
 
 
 def _split_parts(chunks: Iterable[bytes], buffers: tuple[bytearray, bytearray]) -> Iterator[bytes | bytearray]:
-    """The two buffers, filled in turn: each is filled anew only after its part was sent."""
+    """Fill the two buffers in turn. Each is reused only after its part was sent."""
     turn = filled = 0
     for chunk in chunks:
         rest = memoryview(chunk)
@@ -296,7 +292,7 @@ def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: bytes 
 
 
 def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
-    """What cannot be given up now (the server is gone) is found by a later run, by its age."""
+    """Abort if possible. Otherwise a later run finds the upload by its age."""
     try:
         bucket.abort(key, number)
     except Failure:
@@ -304,20 +300,20 @@ def _abort_upload(bucket: Bucket, key: str, number: str) -> None:
 
 
 class HashingStream:
-    """A stream of which size and SHA-256 are known at its end."""
+    """A stream that tracks the size and SHA-256 of the chunks it has yielded."""
 
     def __init__(self, chunks: Iterable[bytes]) -> None:
-        self._pieces = chunks
+        self._chunks = chunks
         self._digest = hashlib.sha256()
         self.size = 0
 
     def __iter__(self) -> Iterator[bytes]:
-        for chunk in self._pieces:
+        for chunk in self._chunks:
             self._digest.update(chunk)
             self.size += len(chunk)
             yield chunk
 
     @property
     def sha256(self) -> str:
-        """Of all that has come."""
+        """The hexadecimal digest of the chunks so far."""
         return self._digest.hexdigest()

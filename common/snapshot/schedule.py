@@ -1,8 +1,7 @@
 """Validates CronJob schedules, and computes when they are due. Pure.
 
-The API server parses them with robfig/cron (ParseStandard). Libraries for Python speak other dialects: most take 7 for
-Sunday, `L` or `#`, or a sixth field, all of which it refuses, and none takes `@every`. So its grammar is spelled out
-here; it has not changed since 2018.
+The API server uses robfig/cron (ParseStandard), whose grammar is implemented here. Python libraries use other dialects:
+most accept 7 for Sunday, `L`, `#` or a sixth field, which it rejects, and none accepts `@every`.
 """
 
 from __future__ import annotations
@@ -13,8 +12,8 @@ from typing import NamedTuple
 
 from common.resources.fields import duration_seconds
 
-_MAX_INT64 = 2**63 - 1  # Go's largest number
-_MAX_PERIOD_SECONDS = _MAX_INT64 / 1e9  # seconds; Go counts durations in nanoseconds
+_MAX_INT64 = 2**63 - 1
+_MAX_PERIOD_SECONDS = _MAX_INT64 / 1e9  # Go counts durations in nanoseconds
 _NAMED = frozenset({"@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly"})
 _MONTHS = {
     "jan": 1, "feb": 2, "mar": 3, "apr": 4, "may": 5, "jun": 6,
@@ -24,7 +23,7 @@ _DAYS = {"sun": 0, "mon": 1, "tue": 2, "wed": 3, "thu": 4, "fri": 5, "sat": 6}
 
 
 class CronField(NamedTuple):
-    """One of the five, and what may stand in it."""
+    """The name and allowed values of a cron field."""
 
     what: str
     least: int
@@ -43,17 +42,14 @@ RANGE = re.compile(r"(?P<first>\*|\?|\w+)(?:-(?P<last>\w+))?(?:/(?P<step>\w+))?"
 
 
 def schedule_error(schedule: str) -> str:
-    """What is wrong with a schedule, to follow its name; empty for a good one."""
+    """Return why a schedule is invalid, as a fragment of a message; empty if it is valid."""
     if schedule.startswith("@"):
         return _descriptor_error(schedule)
     if "TZ=" in schedule:
-        return "a time zone cannot be given; schedules are in UTC"
+        return "time zones are not supported; schedules are in UTC"
     fields = schedule.split()
     if len(fields) != len(CRON_FIELDS):
-        return (
-            f"{len(fields)} fields instead of {len(CRON_FIELDS)}: minute, hour, day of the month, month, "
-            "day of the week; or write @daily, or @every 2m"
-        )
+        return f"expected {len(CRON_FIELDS)} fields, found {len(fields)}; examples are '30 2 * * *', @daily, @every 2m"
     for text, field in zip(fields, CRON_FIELDS, strict=True):
         for part in text.split(","):
             if problem := _range_error(part, field):
@@ -62,7 +58,7 @@ def schedule_error(schedule: str) -> str:
 
 
 def every_seconds(schedule: str) -> float | None:
-    """The period of `@every 2m`; None for any other schedule."""
+    """Return the period of a schedule such as `@every 2m`, or None for any other form."""
     return duration_seconds(schedule.removeprefix("@every ")) if schedule.startswith("@every ") else None
 
 
@@ -72,22 +68,22 @@ def _descriptor_error(schedule: str) -> str:
     period = every_seconds(schedule)
     if schedule.startswith("@every "):
         if period is None:
-            return f"{schedule.removeprefix('@every ')!r} is no duration such as 2m or 1h30m"
+            return f"{schedule.removeprefix('@every ')!r} is not a duration such as 2m or 1h30m"
         if period > _MAX_PERIOD_SECONDS:
-            return "longer than 292 years"
-        return "" if period >= 1 else "less than a second"
-    return f"{schedule.split()[0]} is none of {', '.join(sorted(_NAMED))} and @every"
+            return "the period is longer than 292 years"
+        return "" if period >= 1 else "the period is less than a second"
+    return f"{schedule.split()[0]} is not one of {', '.join(sorted(_NAMED))} or @every <duration>"
 
 
 def _range_error(part: str, field: CronField) -> str:
     found = RANGE.fullmatch(part)
     if found is None:
-        return f"{part!r} is no number, range or list of them"
+        return f"{part!r} is not a number or range such as 5 or 1-5"
     step = found["step"]
     if step is not None and not (step.isascii() and step.isdecimal() and 0 < int(step) <= _MAX_INT64):
-        return f"the step of {part!r} is no number above 0"
+        return f"the step of {part!r} is not a positive number"
     if found["first"] in ("*", "?"):
-        return f"{part!r} is no range" if found["last"] is not None else ""
+        return f"{part!r} is not a range such as 1-5" if found["last"] is not None else ""
     first = parse_field_value(found["first"], field)
     last = first if found["last"] is None else parse_field_value(found["last"], field)
     for text, number in ((found["first"], first), (found["last"], last)):
@@ -98,7 +94,7 @@ def _range_error(part: str, field: CronField) -> str:
 
 
 def parse_field_value(text: str, field: CronField) -> int | None:
-    """The number that a word stands for; None where it may not stand there."""
+    """Return the value of a number or name, or None if the field does not allow it."""
     number = field.names.get(text.lower())
     if number is None and text.isascii() and text.isdecimal():
         number = int(text)
@@ -113,10 +109,9 @@ _DESCRIPTORS = {
 
 
 def is_due(schedule: str, now: float, last: float, within: float) -> bool:
-    """Whether it was due after `last` (seconds since the epoch), and no longer ago than `within` seconds.
+    """Whether a valid schedule was due after `last` (seconds since the epoch) and in the past `within` seconds.
 
-    What was missed for longer is left out, as a CronJob does with its startingDeadlineSeconds. The schedule is a good
-    one (see schedule.complaint).
+    Older runs are skipped, as with a CronJob's `startingDeadlineSeconds`.
     """
     period = every_seconds(schedule)
     if period is not None:
@@ -133,12 +128,12 @@ def is_due(schedule: str, now: float, last: float, within: float) -> bool:
 
 
 def _is_any(days: str) -> bool:
-    """Says nothing of the day. `*/2` does, to the CronJob controller (robfig/cron v3), unlike to cron itself."""
+    """Whether a day field is unrestricted. Unlike cron, robfig/cron v3 treats `*/2` as a restriction."""
     return any(part in ("*", "?", "*/1", "?/1") for part in days.split(","))
 
 
 def _matches(sets: list[frozenset[int]], at: float, *, either_day: bool) -> bool:
-    """Cron's oldest rule: where both days are given, one of them is enough."""
+    """As in cron, either day field may match if both are restricted."""
     when = datetime.fromtimestamp(at, UTC)
     minutes, hours, days, months, weekdays = sets
     if when.minute not in minutes or when.hour not in hours or when.month not in months:

@@ -1,7 +1,6 @@
-"""The few calls that a snapshot needs of a Prometheus: to one pod, past proxies.
+"""The Prometheus API calls that a snapshot needs, sent directly to one pod without a proxy.
 
-Nothing secret is said, and the data comes from the volume: so any certificate will do. Those of Prometheuses are made
-for the names that people use, not for a pod's.
+Certificates are not verified: they rarely include pod names, no secret is sent, and the data is read from the volume.
 """
 
 from __future__ import annotations
@@ -20,7 +19,7 @@ TIMEOUT_SECONDS = 10.0
 
 
 class PrometheusClient:
-    """One replica, by its URL."""
+    """A client for one replica."""
 
     def __init__(self, url: str) -> None:
         parts = urlsplit(url)
@@ -29,26 +28,26 @@ class PrometheusClient:
         self._host, self._port, self._route = parts.hostname or "", parts.port or 9090, parts.path.rstrip("/")
 
     def version(self) -> str:
-        """Of the program. Raises Failure while it does not answer."""
+        """Return the Prometheus version. Raise Failure if the server is unavailable."""
         status, answer = self._request("GET", "/api/v1/status/buildinfo", TIMEOUT_SECONDS)
         if status != 200:
-            raise Failure(UNREACHABLE, f"{self.url} answers {status}: {_error_text(answer)}")
+            raise Failure(UNREACHABLE, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
         return str(answer["data"].get("version", ""))
 
     def is_healthy(self) -> bool:
-        """Whether it is there at all; it need not be ready."""
+        """Whether the server is running, even if it is not ready."""
         try:
             return self._request("GET", "/-/healthy", TIMEOUT_SECONDS)[0] < 500
         except Failure:
             return False
 
     def snapshot(self, timeout: float) -> str:
-        """Have it write a snapshot, with what it still has in memory; returns the folder's name below snapshots/."""
+        """Take a TSDB snapshot that includes the head block, and return its directory name under snapshots/."""
         status, answer = self._request("POST", "/api/v1/admin/tsdb/snapshot?skip_head=false", timeout)
         if "admin APIs disabled" in _error_text(answer):
-            raise Failure(ADMIN_API_OFF, f"{self.url} takes no snapshots: set spec.enableAdminAPI of the Prometheus")
+            raise Failure(ADMIN_API_OFF, f"The admin API of {self.url} is disabled; set spec.enableAdminAPI to true")
         if status != 200:
-            raise Failure(REFUSED, f"{self.url} answers {status}: {_error_text(answer)}")
+            raise Failure(REFUSED, f"{self.url} returned HTTP {status}: {_error_text(answer)}")
         return str(answer["data"]["name"])
 
     def _request(self, method: str, path: str, timeout: float) -> tuple[int, Any]:
@@ -61,7 +60,7 @@ class PrometheusClient:
             response = connection.getresponse()
             body = response.read()
         except (OSError, HTTPException) as error:
-            raise Failure(UNREACHABLE, f"{self.url} does not answer: {type(error).__name__}: {error}") from None
+            raise Failure(UNREACHABLE, f"Cannot reach {self.url}: {type(error).__name__}: {error}") from None
         finally:
             connection.close()
         try:

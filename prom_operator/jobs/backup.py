@@ -34,41 +34,38 @@ from prom_operator.server.observation.job_results import SnapshotResult, summari
 
 log = logging.getLogger(__name__)
 
-STARTUP_TIMEOUT_SECONDS = 60.0  # for a server that starts
-MAX_PARTS = 9000  # S3 takes 10,000
+STARTUP_TIMEOUT_SECONDS = 60.0
+MAX_PARTS = 9000  # S3 allows 10,000
 NO_SAMPLES, VOLUME_RELEASED = "NoSamplesYet", "GaveWay"
 HEALTH_INTERVAL_SECONDS = 10.0
-"""Between looks at whether the server is still there."""
 MAX_DOWN_SECONDS = 60.0
-"""Without an answer, after which its volume is given free."""
+"""How long the server may be unreachable before the Job releases its volume."""
 PERMANENT_FAILURES = PERMANENT_REASONS | {ADMIN_API_OFF, WRONG_VOLUME}
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
-    """All that a run needs to know."""
+    """The inputs of a snapshot Job."""
 
     url: str
     data: Path
-    """Folder of the server's database."""
+    """The TSDB directory."""
     prefix: str
     shard: int = 0
     label: str = ""
-    """What the key ends with."""
+    """The suffix of the object key."""
     run: str = ""
-    """The Job."""
+    """The name of the Job."""
     longest: float = 3600.0
-    """Seconds after which a run is over for certain."""
+    """The Job's deadline in seconds."""
 
 
 def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = STARTUP_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
-    """Take it, and let those go that retention does not keep. Raises Failure; then nothing that counts was written."""
+    """Take a snapshot and apply retention. On Failure, no complete snapshot was written."""
     remove_leftovers(request.data, request.run, clock() - request.longest)
     bucket = Bucket(request.place)
-    claim_prefix(
-        bucket, request.prefix, request.owner
-    )  # before Prometheus is troubled: it says what is wrong with the bucket
+    claim_prefix(bucket, request.prefix, request.owner)  # first, so that a bad bucket costs Prometheus no snapshot
     _abort_stale_uploads(bucket, request.prefix, clock() - request.longest)
     server = PrometheusClient(request.url)
     version = retry_failures(server.version, timeout)
@@ -78,7 +75,7 @@ def take_snapshot(
     manifest = msgspec.structs.replace(manifest, version=version)
     verify_size(bucket, manifest.key, manifest.size)
     write_manifest(bucket, manifest)
-    log.info("The snapshot is written", extra={"key": manifest.key, "bytes": manifest.size})
+    log.info("Snapshot uploaded", extra={"key": manifest.key, "bytes": manifest.size})
     deleted, newest, warning = _apply_retention(bucket, request, clock())
     done = SnapshotResult(
         bucket=bucket.name, shard=request.shard, taken=summarize(manifest), deleted=deleted, warning=warning
@@ -91,10 +88,10 @@ def _upload(
 ) -> Manifest:
     found = read_blocks(directory)
     if not found:
-        raise Failure(NO_SAMPLES, f"{server.url} has no samples yet")
+        raise Failure(NO_SAMPLES, f"{server.url} has no samples yet; try again after it has scraped a target")
     key = f"{request.prefix}/{datetime.fromtimestamp(moment, UTC):%Y%m%dT%H%M%SZ}-{request.label}.tar"
     size = sum(path.stat().st_size for path in block_files(directory))
-    log.info("The snapshot begins", extra={"key": key, "blocks": len(found), "bytes": size})
+    log.info("Uploading snapshot", extra={"key": key, "blocks": len(found), "bytes": size})
     stream = HashingStream(pack(directory))
     upload(bucket, key, while_healthy(stream, server.is_healthy), max(PART_BYTES, size // MAX_PARTS))
     return Manifest(
@@ -112,11 +109,10 @@ def _upload(
 def while_healthy(
     chunks: Iterable[bytes], is_healthy: Callable[[], bool], clock: Callable[[], float] = time.monotonic
 ) -> Iterator[bytes]:
-    """The same pieces while the server is there.
+    """Pass chunks through, and fail if the server stays down.
 
-    Its pod may have to go to another node, and waits there for as long as this one holds the volume: a server that is
-    down for the hours of an upload is too much to pay for a snapshot.
-    Source: Kubernetes, "Multi-Attach error for volume" of a ReadWriteOnce volume.
+    Its pod may have moved to another node, where it cannot start while this Job holds the ReadWriteOnce volume
+    ("Multi-Attach error"). A snapshot is not worth an outage that lasts as long as the upload.
     """
     last_check = last_healthy = clock()
     for chunk in chunks:
@@ -127,32 +123,29 @@ def while_healthy(
             last_healthy = clock()
         last_check = clock()
         if last_check - last_healthy > MAX_DOWN_SECONDS:
-            raise Failure(VOLUME_RELEASED, "Prometheus is down, and may need its volume on another node")
+            raise Failure(VOLUME_RELEASED, "Upload stopped: Prometheus is down and may need its volume on another node")
 
 
 def _abort_stale_uploads(bucket: Bucket, prefix: str, before: float) -> None:
-    """Parts of uploads that were killed are paid for, and show nowhere."""
-    with suppress(Failure):  # not every server lists them
+    """Abort the uploads of killed Jobs, whose parts are billed but not listed as objects."""
+    with suppress(Failure):  # not every server can list uploads
         for key, upload_ in bucket.unfinished(f"{prefix}/", before):
             bucket.abort(key, upload_)
 
 
 def _apply_retention(bucket: Bucket, request: SnapshotRequest, now: float) -> tuple[int, list[Manifest], str]:
-    """Retention and the list of what there is. The snapshot is safe by now: what fails here is told, and no more."""
+    """Prune and list the snapshots. The new one is already stored, so a failure here is only a warning."""
     series = f"{request.prefix}/"
+    owner, schedule = request.owner, request.schedule
     try:
-        deleted = 0
-        if request.schedule:
-            deleted = Catalog(bucket, series).prune(
-                request.owner, request.schedule, request.count, request.max_age, now
-            )
-        return deleted, Catalog(bucket, series).newest(request.owner, request.schedule, MAX_LISTED_SNAPSHOTS), ""
+        deleted = Catalog(bucket, series).prune(owner, schedule, request.count, request.max_age, now) if schedule else 0
+        return deleted, Catalog(bucket, series).newest(owner, schedule, MAX_LISTED_SNAPSHOTS), ""
     except Failure as failed:
         return 0, [], f"{failed.reason}: {failed.message}"
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
+    """Run the snapshot command and return its exit code."""
     options = parser().parse_args(arguments)
 
     def work() -> bytes:
@@ -164,15 +157,15 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def parser() -> argparse.ArgumentParser:
-    """The options; jobs.py writes them."""
-    parser_ = snapshot_parser("prom-operator", STARTUP_TIMEOUT_SECONDS)
-    parser_.add_argument("--url", required=True, help="of the replica whose data is mounted here")
-    parser_.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="of its database")
-    parser_.add_argument("--prefix", required=True, help="what keys begin with")
-    parser_.add_argument("--shard", type=int, default=0, metavar="NUMBER")
-    parser_.add_argument("--volume-uid", default="", help="of the claim: whoever has the same data may go on here")
-    parser_.add_argument("--label", required=True, help="what the key ends with")
-    # A Job's pods are named after it.
-    parser_.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
-    parser_.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS")
-    return parser_
+    """Return the parser for the options that controllers/snapshot/objects.py builds."""
+    command = snapshot_parser("prom-operator", STARTUP_TIMEOUT_SECONDS)
+    command.add_argument("--url", required=True, help="URL of the replica whose volume is mounted")
+    command.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="TSDB directory of the replica")
+    command.add_argument("--prefix", required=True, help="key prefix of the shard's snapshots")
+    command.add_argument("--shard", type=int, default=0, metavar="NUMBER", help="shard of the replica")
+    command.add_argument("--volume-uid", default="", help="UID of the PVC, which identifies the prefix's owner")
+    command.add_argument("--label", required=True, help="suffix of the object key")
+    # A pod's name is its Job's name plus a suffix.
+    command.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
+    command.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS", help="deadline of the Job")
+    return command

@@ -23,16 +23,14 @@ from prom_operator.server.observation.job_results import RestoreResult
 
 log = logging.getLogger(__name__)
 
-SNAPSHOT_MISSING, NOT_EMPTY, SHARD_MISMATCH, VOLUME_TOO_SMALL = (
-    "SnapshotMissing",
-    "VolumeNotEmpty",
-    "OtherShards",
-    "VolumeTooSmall",
-)
+SNAPSHOT_MISSING = "SnapshotMissing"
+NOT_EMPTY = "VolumeNotEmpty"
+SHARD_MISMATCH = "OtherShards"
+VOLUME_TOO_SMALL = "VolumeTooSmall"
 IN_PROGRESS_FILE = ".restoring"
-"""Its presence says: all that is here is half a restore of ours."""
+"""Marks the directory's contents as an incomplete restore, which is safe to delete."""
 DONE_FILE = "restored.json"
-"""What was put here. Prometheus leaves it alone."""
+"""The manifest of the restored snapshot. Prometheus ignores it."""
 FILESYSTEM_ENTRIES = frozenset({"lost+found"})
 PERMANENT_FAILURES = PERMANENT_REASONS | {
     SNAPSHOT_MISSING,
@@ -45,46 +43,44 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):
-    """All that a run needs to know."""
+    """The inputs of a restore Job."""
 
     data: Path
     place: BucketConfig
     prefix: str
-    """Of all shards."""
+    """The prefix that all shards share."""
     shard: int = 0
     shards: int = 1
-    """Of the new Prometheus."""
+    """The shard count of the new Prometheus."""
     key: str = ""
-    """This very snapshot; else the newest good one."""
+    """The snapshot to restore; by default the newest complete one."""
     schedule: str = ""
-    """Only of this one."""
+    """Restricts the selection to this schedule."""
     before: str = ""
 
 
 def restore_snapshot(request: RestoreRequest) -> RestoreResult:
-    """Fetch the blocks, once. Raises Failure; then the folder is empty, or was not touched."""
+    """Download the blocks unless that is already done. On Failure, the directory is empty or unchanged."""
     done = request.data / DONE_FILE
     if done.is_file() and not (request.data / "wal").exists():
         key = msgspec.json.decode(done.read_bytes(), type=Manifest).key
         if request.key in ("", key):
-            return RestoreResult(key=key)  # another pod of this Job was cut off right after its work
+            return RestoreResult(key=key)  # an earlier pod of this Job finished but could not report
     _require_empty(request.data)
-    _clear(request.data)  # what a run that was cut off has left would count against the room that is needed
+    _clear(request.data)  # the leftovers of an interrupted run would reduce the free space
     bucket = Bucket(request.place)
     _check_shard_count(bucket, request)
     chosen = choose_snapshot(bucket, request)
     if chosen.size > shutil.disk_usage(request.data).free:
-        raise Failure(
-            VOLUME_TOO_SMALL, f"{chosen.key} has {chosen.size} bytes, which is more than the volume has room for"
-        )
-    log.info("The snapshot is chosen", extra={"key": chosen.key, "bytes": chosen.size})
+        raise Failure(VOLUME_TOO_SMALL, f"{chosen.key} needs {chosen.size} bytes; restore to a larger volume")
+    log.info("Restoring snapshot", extra={"key": chosen.key, "bytes": chosen.size})
     flag = request.data / IN_PROGRESS_FILE
     flag.touch()
     stream = HashingStream(bucket.stream(chosen.key))
     try:
         unpack(stream, request.data)
         if stream.sha256 != chosen.sha256:
-            raise Failure(failure.CHECKSUM_MISMATCH, f"{chosen.key} is not what was written: it was changed or damaged")
+            raise Failure(failure.CHECKSUM_MISMATCH, f"{chosen.key} does not match its checksum; use another snapshot")
     except BaseException:
         _clear(request.data)
         flag.unlink()
@@ -95,37 +91,34 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
 
 
 def choose_snapshot(bucket: Bucket, request: RestoreRequest) -> Manifest:
-    """The one that is named, else the newest good one before the time."""
+    """Return the requested snapshot, or else the newest complete one before the requested time."""
     below = f"{request.prefix}/shard-{request.shard}/"
     before = datetime.fromisoformat(request.before).timestamp() if request.before else float("inf")
     for manifest in Catalog(bucket, below).good():
         fits = manifest.taken < before and request.schedule in ("", manifest.schedule)
         if request.key == manifest.key or (not request.key and fits):
             return manifest
-    what = f"{request.key} is not there, or not whole" if request.key else "there is no good snapshot"
-    raise Failure(
-        SNAPSHOT_MISSING, f"{what} in {bucket.name}/{below}" + (f" before {request.before}" if request.before else "")
-    )
+    what = f"Snapshot {request.key} is missing or incomplete" if request.key else "There is no complete snapshot"
+    cutoff = f" from before {request.before}" if request.before else ""
+    raise Failure(SNAPSHOT_MISSING, f"{what} in {bucket.name}/{below}{cutoff}")
 
 
 def _require_empty(data: Path) -> None:
-    """Only an empty folder is written to: whatever else is there may be all that somebody has."""
+    """Refuse to overwrite existing data, which may be the only copy."""
     found = sorted(p.name for p in data.iterdir() if p.name not in FILESYSTEM_ENTRIES)
     ours = IN_PROGRESS_FILE in found and all(
         name in (IN_PROGRESS_FILE, DONE_FILE) or BLOCK_NAME.fullmatch(name) for name in found
     )
     if found and not ours:
-        raise Failure(
-            NOT_EMPTY,
-            f"the volume holds data already ({', '.join(found[:3])}): restore under another name, or delete its claim",
-        )
+        message = f"The volume already has data ({', '.join(found[:3])}); restore under another name, or delete its PVC"
+        raise Failure(NOT_EMPTY, message)
 
 
 def _check_shard_count(bucket: Bucket, request: RestoreRequest) -> None:
-    """Each shard has a part of the targets: fewer would leave data out, unsaid."""
+    """Require the same shard count, because restoring fewer shards would silently omit data."""
     existing = len(bucket.folders(f"{request.prefix}/shard-"))
     if existing not in (0, request.shards):
-        raise Failure(SHARD_MISMATCH, f"the snapshots are of {existing} shards: set template.shards to {existing}")
+        raise Failure(SHARD_MISMATCH, f"Shard count mismatch: set spec.template.shards to {existing}, as in the bucket")
 
 
 def _clear(data: Path) -> None:
@@ -139,7 +132,7 @@ def _clear(data: Path) -> None:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Restore, and say in the termination message what became of it. Returns the exit code."""
+    """Run the restore command and return its exit code."""
     options = parser().parse_args(arguments)
 
     def work() -> RestoreResult:
@@ -149,15 +142,15 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def parser() -> argparse.ArgumentParser:
-    """The options; jobs.py writes them."""
-    parser_ = argparse.ArgumentParser(prog="prom-operator restore", description="Put a snapshot onto an empty volume.")
-    parser_.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="of the new database")
-    add_bucket_options(parser_)
-    parser_.add_argument("--prefix", required=True, help="what the keys of all shards begin with")
-    parser_.add_argument("--shard", type=int, default=0, metavar="NUMBER")
-    parser_.add_argument("--shards", type=int, default=1, metavar="COUNT", help="of the new Prometheus")
-    parser_.add_argument("--key", default="")
-    parser_.add_argument("--schedule", default="", metavar="NAME", help="only snapshots of this one")
-    parser_.add_argument("--before", default="", metavar="TIME")
-    add_termination_log_option(parser_)
-    return parser_
+    """Return the parser for the options that controllers/restore/objects.py builds."""
+    command = argparse.ArgumentParser(prog="prom-operator restore", description="Restore to an empty volume from S3.")
+    command.add_argument("--data", required=True, type=Path, metavar="FOLDER", help="empty directory to restore to")
+    add_bucket_options(command)
+    command.add_argument("--prefix", required=True, help="key prefix that all shards share")
+    command.add_argument("--shard", type=int, default=0, metavar="NUMBER", help="shard to restore")
+    command.add_argument("--shards", type=int, default=1, metavar="COUNT", help="shard count of the new Prometheus")
+    command.add_argument("--key", default="", help="key of the snapshot to restore; by default the newest")
+    command.add_argument("--schedule", default="", metavar="NAME", help="select only snapshots of this schedule")
+    command.add_argument("--before", default="", metavar="TIME", help="select only snapshots before this RFC 3339 time")
+    add_termination_log_option(command)
+    return command

@@ -1,8 +1,7 @@
 """Files that the snapshot Job keeps on the data volume: the snapshot directory, run markers and the volume ID.
 
-Its blocks are hard links. One that is forgotten keeps all the data of its day on the volume, past every retention,
-until the disk is full. So each run leaves a note of what it began, and the next one cleans up after it. Snapshots that
-others have taken by the same API are theirs, and stay.
+A snapshot consists of hard links, so a leftover one keeps its blocks on disk regardless of retention. Each run
+therefore writes a marker that lets the next run clean up after it. Snapshots taken by other clients are never deleted.
 """
 
 from __future__ import annotations
@@ -24,23 +23,23 @@ log = logging.getLogger(__name__)
 SNAPSHOTS_DIR = "snapshots"
 MARKER_GLOB = ".triad-*.json"
 MAX_RESPONSE_SECONDS = 10.0
-"""Seconds from a request to the time in the snapshot's name. Both clocks are one: the Job runs on the server's node."""
+"""The maximum delay from a request to the time in the snapshot's name. The Job shares the server's node and clock."""
 WRONG_VOLUME = "NotItsVolume"
 VOLUME_ID_FILE = "triad-volume-id"
 """In the data directory. Prometheus ignores it, and it is not part of a snapshot."""
 
 
 class RunMarker(Struct, frozen=True):
-    """What a run began."""
+    """The record of a snapshot that a run requested."""
 
     run: str
     began: float
     """Seconds since the epoch, right before the request."""
     name: str = ""
-    """Of the snapshot; empty where the run was cut off before Prometheus had answered."""
+    """The snapshot's name; empty if the run was interrupted before Prometheus responded."""
 
     def matches(self, snapshot: str) -> bool:
-        """Whether this run had that snapshot taken."""
+        """Whether this run requested the snapshot."""
         if self.name:
             return snapshot == self.name
         taken = _snapshot_time(snapshot)
@@ -48,7 +47,7 @@ class RunMarker(Struct, frozen=True):
 
 
 def _snapshot_time(snapshot: str) -> float | None:
-    """The time in a name such as 20260102T030405Z-1f2e3d4c5b6a7988."""
+    """Parse the time in a name such as 20260102T030405Z-1f2e3d4c5b6a7988."""
     try:
         return datetime.strptime(snapshot.partition("-")[0], "%Y%m%dT%H%M%SZ").replace(tzinfo=UTC).timestamp()
     except ValueError:
@@ -57,7 +56,7 @@ def _snapshot_time(snapshot: str) -> float | None:
 
 @contextmanager
 def temporary_snapshot(data: Path, run: str, take: Callable[[], str], now: float) -> Iterator[Path]:
-    """The folder of a fresh snapshot. It is gone afterwards."""
+    """Take a snapshot, yield its directory, and delete it afterwards."""
     directory = data / SNAPSHOTS_DIR
     directory.mkdir(exist_ok=True)
     marker_file = directory / MARKER_GLOB.replace("*", run or "run")
@@ -67,14 +66,14 @@ def temporary_snapshot(data: Path, run: str, take: Callable[[], str], now: float
         marker_file.write_bytes(msgspec.json.encode(RunMarker(run, now, name)))
         taken = directory / Path(name).name
         if not taken.is_dir():
-            raise Failure(WRONG_VOLUME, f"Prometheus wrote snapshot {name}, and it is not on the volume mounted here")
+            raise Failure(WRONG_VOLUME, f"Prometheus wrote snapshot {name} to a volume that this Job has not mounted")
         yield taken
     finally:
         _remove_snapshot(directory, marker_file)
 
 
 def remove_leftovers(data: Path, run: str, before: float) -> None:
-    """Take away what earlier runs left: another pod of this very Job, and whoever began before a time."""
+    """Delete the snapshots left by earlier pods of this Job, and by runs that started before a time."""
     directory = data / SNAPSHOTS_DIR
     for marker_file in directory.glob(MARKER_GLOB):
         marker = _read_marker(marker_file)
@@ -83,12 +82,12 @@ def remove_leftovers(data: Path, run: str, before: float) -> None:
 
 
 def _remove_snapshot(directory: Path, marker_file: Path) -> None:
-    """The snapshot first: a run that is cut off in between leaves the note."""
+    """Delete the marker last, so that an interrupted cleanup is retried."""
     marker = _read_marker(marker_file)
     for snapshot in directory.iterdir():
         if marker is not None and snapshot.is_dir() and marker.matches(snapshot.name):
             shutil.rmtree(snapshot)
-            log.info("The snapshot's folder is removed", extra={"folder": snapshot.name, "run": marker.run})
+            log.info("Removed the local snapshot directory", extra={"folder": snapshot.name, "run": marker.run})
     marker_file.unlink(missing_ok=True)
 
 
@@ -99,8 +98,8 @@ def _read_marker(marker_file: Path) -> RunMarker | None:
         return None
 
 
-def volume_id(data: Path, claim_uid: str) -> str:
-    """The UID that the PVC had at the first snapshot of this volume.
+def volume_id(data: Path, pvc_uid: str) -> str:
+    """Return the UID that the PVC had at the first snapshot of this volume.
 
     It is stored on the volume, because restoring a namespace changes the UIDs of both the resource and the PVC.
     """
@@ -108,10 +107,10 @@ def volume_id(data: Path, claim_uid: str) -> str:
     with suppress(FileNotFoundError):
         if stored := file.read_text().strip():
             return stored
-    if claim_uid:
+    if pvc_uid:
         # A full volume must not prevent the snapshot; the next run tries again.
         with suppress(OSError):
             partial = file.with_suffix(".new")
-            partial.write_text(claim_uid)
+            partial.write_text(pvc_uid)
             partial.replace(file)
-    return claim_uid
+    return pvc_uid

@@ -1,4 +1,4 @@
-"""Carry out the calls of a restore. Each can be cut off anywhere and made again."""
+"""Executes the calls of a PrometheusRestore. Each is idempotent."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from prom_operator.controllers.restore.observation import CreateClaim
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Make a claim, or the Prometheus."""
+    """Create a PVC or the Prometheus."""
     match call:
         case CreateClaim(claim=pvc):
             with suppress(Conflict):
@@ -24,4 +24,4 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         case CreateCluster():
             await create_restored_cluster(call, PROMETHEUS, client)
         case _:
-            raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+            raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")

@@ -1,4 +1,4 @@
-"""PrometheusRestore: fill the volumes first, and only then make the Prometheus that takes them."""
+"""Plans a PrometheusRestore: restore the volumes first, then create the Prometheus that uses them."""
 
 from __future__ import annotations
 
@@ -34,10 +34,9 @@ RETRY_SECONDS = 10.0  # for changes that no watch reports
 
 
 def analyze_restore(observed: RestoreObservation) -> Plan:
-    """The next steps for one PrometheusRestore.
+    """Return the plan for a PrometheusRestore.
 
-    The Prometheus knows nothing of the restore: no init container stays in its pods, which would need the bucket at
-    each start of a new volume, for ever.
+    Jobs restore the data, because an init container would stay in the pods and need the bucket for every new volume.
     """
     if observed.status.get("phase") in FINAL_PHASES:
         return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
@@ -54,60 +53,56 @@ def analyze_restore(observed: RestoreObservation) -> Plan:
 
 
 def _permanent_failure(observed: RestoreObservation) -> Reason | None:
-    """What no waiting mends."""
+    """Return a failure that waiting cannot resolve."""
     name, template = observed.spec.prometheus_name, observed.template
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
     if observed.created_by is not None:
-        return Reason("PrometheusExists", f"there is a Prometheus {name}; a restore makes a new one: name another")
+        return Reason("PrometheusExists", f"Prometheus {name} already exists; set spec.prometheusName to a new name")
     if isinstance(template, str):
         return Reason("InvalidTemplate", template.replace("spec", "spec.template", 1))
     if (reason := volume_blocker(name, template)) is not None:
         return reason
     if len(names.SERVER.stateful_set(name, max(1, template.shards) - 1)) > MAX_NAME_LENGTH:
-        return Reason("NameTooLong", f"spec.prometheusName: {name} leaves no room for a revision in its pods' labels")
+        return Reason("NameTooLong", f"spec.prometheusName: {name} is too long for its pods' revision label")
     if not observed.replicas:
-        return Reason("InvalidTemplate", f"spec.template: more than {MAX_VOLUMES} replicas in all shards")
+        return Reason("InvalidTemplate", f"spec.template: shards times replicas must not exceed {MAX_VOLUMES}")
     return next((Reason(r.result.reason, r.result.message) for r in observed.runs if r.ended and not r.succeeded), None)
 
 
 def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
-    """A claim and a Job for each replica; when all are filled, the Prometheus."""
+    """Create a PVC and a Job for each replica, and the Prometheus once all Jobs have succeeded."""
     runs = {run.name: run for run in observed.runs}
     desired = {on_demand_job_name(observed.meta, f"promrestore-{r.shard}-{r.number}"): r for r in observed.replicas}
-    filled = {name for name, run in runs.items() if run.succeeded}  # a claim without labels of ours is not seen
-    missing = (r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in filled)
-    steps = [Step(CreateClaim(restore_pvc(replica, observed.meta)), "a volume for the data") for replica in missing]
-    steps += [
-        Step(
-            Apply(build_job(name, restore_task(replica, location, observed.meta, observed.spec, observed.image))),
-            "a snapshot is put back",
-        )
-        for name, replica in desired.items()
-        if name not in runs
-    ]
+    restored = {name for name, run in runs.items() if run.succeeded}  # the cache omits PVCs without our labels
+    missing = (r for name, r in desired.items() if r.pvc_name not in observed.claims and name not in restored)
+    steps = [Step(CreateClaim(restore_pvc(r, observed.meta)), "Creating a PVC to restore to") for r in missing]
+    for name, replica in desired.items():
+        if name not in runs:
+            task = restore_task(replica, location, observed.meta, observed.spec, observed.image)
+            steps.append(Step(Apply(build_job(name, task)), "Restoring a snapshot to a PVC"))
     if steps:
-        return _in_progress(observed, Reason("Restoring", "volumes are filled"), *steps)
+        return _in_progress(observed, Reason("Restoring", "Restoring the volumes"), *steps)
     pending = [run for run in runs.values() if not run.ended]
     if pending:
         return _in_progress(observed, _waiting_for(pending))
     name = observed.spec.prometheus_name
     call = create_cluster_call(PROMETHEUS, observed.key.namespace, name, observed.meta.uid, observed.spec.template)
-    return _in_progress(observed, Reason("Restoring", f"{name} is made"), Step(call, "its data is there"))
+    step = Step(call, f"Creating Prometheus {name} on the restored volumes")
+    return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
 
 
 def _waiting_for(pending: list[RestoreRun]) -> Reason:
     stuck = next((run for run in pending if run.start_error), None)
     if stuck is not None:
-        return Reason("DoesNotStart", f"{stuck.name}: {stuck.start_error}")
-    return Reason("Restoring", f"volumes are filled: {len(pending)} to go")
+        return Reason("DoesNotStart", f"Job {stuck.name} cannot start: {stuck.start_error}")
+    return Reason("Restoring", f"Restoring the volumes: {len(pending)} remaining")
 
 
 def _in_progress(observed: RestoreObservation, reason: Reason, *steps: Step) -> Plan:
     started = bool(steps or observed.runs)
-    status = status_with_start_time(
-        observed.status, observed.now, "Restoring" if started else "Pending", reason.message
-    )
+    phase = "Restoring" if started else "Pending"
+    status = status_with_start_time(observed.status, observed.now, phase, reason.message)
     return in_progress_plan(reason.code, status, steps, POLL_SECONDS if started else RETRY_SECONDS)
 
 
@@ -118,5 +113,4 @@ def _finished(observed: RestoreObservation, problem: Reason | None = None) -> Pl
 
 
 def _final_condition(status: dict[str, Any]) -> Condition:
-    """The condition of one that is over, from its status."""
     return final_condition(status, "Restored", ", ".join(status.get("keys") or ())[:1000])

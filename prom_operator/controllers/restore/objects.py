@@ -1,4 +1,4 @@
-"""The claims of a Prometheus that is not there yet, and the Jobs that fill them. Pure."""
+"""The PVCs of a Prometheus that does not exist yet, and the Jobs that restore to them. Pure."""
 
 from __future__ import annotations
 
@@ -18,11 +18,11 @@ from prom_operator.controllers.snapshot.replica import Replica
 from prom_operator.server import names
 
 APPLICATION = "prometheus-restore"
-"""The label that keeps these pods out of the Service and the count of servers."""
+"""A separate application label keeps these pods out of the Service and the replica count."""
 
 
 def restore_pvc(replica: Replica, owner: ObjectMeta) -> dict[str, Any]:
-    """As the StatefulSet would make it: it takes the one that is there."""
+    """Return the PVC that the StatefulSet would create, so that it uses this one."""
     template = replica.pvc_template
     metadata = template["metadata"]
     return {
@@ -41,12 +41,12 @@ def restore_pvc(replica: Replica, owner: ObjectMeta) -> dict[str, Any]:
 def restore_task(
     replica: Replica, location: SnapshotLocation, owner: ObjectMeta, spec: PrometheusRestoreSpec, image: str
 ) -> JobTemplate:
-    """One run for one volume."""
+    """Return the template of the Job that restores one volume."""
     prometheus, secrets = replica.spec, s3_mounts(location.destination)
     labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
     placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": prometheus.node_selector}
     key = location.keys.get(replica.shard)
-    configured = {
+    options = {
         "data": DATA_DIR,
         **bucket_options(location.destination),
         "prefix": location.prefix,
@@ -54,7 +54,7 @@ def restore_task(
         "shards": max(1, prometheus.shards),
         "schedule": location.schedule or None,
         "key": key,
-        # All replicas take the same one, also where a snapshot is taken meanwhile.
+        # All replicas must select the same snapshot, even if a new one is taken in the meantime.
         "before": None if key else spec.source.before or owner.creation_timestamp,
         "path-style": location.destination.path_style,
     }
@@ -64,7 +64,7 @@ def restore_task(
         labels=labels,
         owner=owner_reference(KIND.resource, owner),
         image=image,
-        arguments=["prom_operator", "restore", *format_args(configured)],
+        arguments=["prom_operator", "restore", *format_args(options)],
         secrets=secrets,
         longest=DEADLINE_SECONDS,
         pod_template=replica.pod_template,
@@ -73,7 +73,7 @@ def restore_task(
 
 
 def _anti_affinity(affinity: dict[str, Any] | None, labels: dict[str, str]) -> dict[str, Any]:
-    """Where this pod runs, its volume may stay for ever: so not all replicas on one node, if there are others."""
+    """Spread the Jobs over nodes, because a volume may stay bound to the node where its Job ran."""
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": labels}}
     preferred = {"preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 100, "podAffinityTerm": term}]}
     return {**(affinity or {}), "podAntiAffinity": preferred}

@@ -15,43 +15,43 @@ from prom_operator.api.v1_restore import PrometheusRestoreSpec
 from prom_operator.controllers.snapshot.replica import Replica
 from prom_operator.server.observation.job_results import RestoreResult
 
-MAX_VOLUMES = 1000  # volumes that are filled
+MAX_VOLUMES = 1000
 
 
 class SnapshotLocation(Struct, frozen=True, kw_only=True):
-    """Where the snapshots are, and which of them."""
+    """The location of the snapshots, and which of them to restore."""
 
     destination: Destination
     prefix: str
     keys: Mapping[int, str] = {}
-    """Those of a single snapshot, by shard; else the newest is taken."""
+    """The keys of an on-demand snapshot, by shard. If empty, the newest snapshot is used."""
     schedule: str = ""
-    """Only those of this schedule."""
+    """Restricts the selection to this schedule."""
 
 
 RestoreRun = ObservedJob[RestoreResult]
 
 
 class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
-    """A PrometheusRestore at one moment."""
+    """The observed state of a PrometheusRestore."""
 
     spec: PrometheusRestoreSpec
     created_by: str | None = None
-    """UID of the restore that made the Prometheus of that name; None where there is no such Prometheus."""
+    """The UID of the restore that created the target Prometheus; empty if none did, None if it does not exist."""
     template: PrometheusSpec | str = ""
-    """Decoded, or what is wrong with it."""
+    """The decoded template, or the validation error."""
     location: SnapshotLocation | str = ""
-    """Where the snapshots are, or why that is not known."""
+    """The location, or why it cannot be resolved."""
     secret_missing: bool = False
     replicas: tuple[Replica, ...] = ()
-    """Of all shards, where their volumes can be filled."""
+    """The replicas of all shards; empty if their volumes cannot be restored."""
     claims: frozenset[str] = frozenset()
-    """Those that are there."""
+    """The names of the PVCs that exist."""
     runs: tuple[RestoreRun, ...] = ()
     image: str = ""
 
 
 class CreateClaim(Call, frozen=True):
-    """Make a claim. One that is there by now stays as it is: whether its volume is empty is found out on it."""
+    """Create a PVC unless it exists. The Job checks that the volume is empty."""
 
     claim: dict[str, Any]

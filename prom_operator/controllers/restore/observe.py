@@ -23,7 +23,7 @@ from prom_operator.server.observation.job_results import RestoreResult
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
-    """See how far it is."""
+    """Return the observed state of a PrometheusRestore."""
     spec: PrometheusRestoreSpec = resource.spec
     name, namespace = spec.prometheus_name, key.namespace
     found = world.custom[PROMETHEUS.key].get(namespace, name)
@@ -51,17 +51,17 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
 def _replicas(name: str, spec: PrometheusSpec) -> tuple[Replica, ...]:
     if volume_blocker(name, spec) is not None or spec.shards * spec.replicas > MAX_VOLUMES:
         return ()
-    each = range(max(1, spec.replicas))
-    return tuple(Replica(name, spec, shard, number) for shard in range(max(1, spec.shards)) for number in each)
+    ordinals = range(max(1, spec.replicas))
+    return tuple(Replica(name, spec, shard, number) for shard in range(max(1, spec.shards)) for number in ordinals)
 
 
 def resolve_location(spec: PrometheusRestoreSpec, namespace: str, world: World) -> SnapshotLocation | str:
-    """Where to look, or what has to be said for that to be known."""
+    """Return the location of the snapshots, or a message that says why it is unknown."""
     source = spec.source
     if source.snapshot_name is not None:
         return _location_of_snapshot(source.snapshot_name, namespace, world)
     if source.destination is None:
-        return "say which snapshot: in spec.source.snapshotName, or where it is in spec.source.destination"
+        return "Set spec.source.snapshotName or spec.source.destination"
     return SnapshotLocation(
         destination=source.destination, prefix=key_prefix(source.destination, namespace, spec.prometheus_name)
     )
@@ -70,13 +70,13 @@ def resolve_location(spec: PrometheusRestoreSpec, namespace: str, world: World) 
 def _location_of_snapshot(name: str, namespace: str, world: World) -> SnapshotLocation | str:
     found = world.custom[v1_snapshot.KIND.key].get(namespace, name)
     if found is None or found.spec is None:
-        return f"there is no PrometheusSnapshot {name} in this namespace"
+        return f"PrometheusSnapshot {name} does not exist in this namespace"
     spec: PrometheusSnapshotSpec = found.spec
     prefix = key_prefix(spec.destination, namespace, spec.prometheus_name)
     if spec.schedule is not None:
         return SnapshotLocation(destination=spec.destination, prefix=prefix, schedule=name)
-    used = found.status.get("snapshots") or ()
-    if found.status.get("phase") != "Succeeded" or not used:
+    snapshots = found.status.get("snapshots") or ()
+    if found.status.get("phase") != "Succeeded" or not snapshots:
         return f"PrometheusSnapshot {name} has not succeeded"
-    keys = {int(item.get("shard", 0)): str(item["key"]) for item in used}
+    keys = {int(item.get("shard", 0)): str(item["key"]) for item in snapshots}
     return SnapshotLocation(destination=spec.destination, prefix=prefix, keys=keys)

@@ -1,4 +1,4 @@
-"""PrometheusSnapshot: what stands in the way of it, its Jobs, and what is said of them."""
+"""Plans a PrometheusSnapshot: its preconditions, Jobs, CronJobs and status."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ from common.snapshot.on_demand import (
     name_too_long,
     running_plan,
 )
-from common.snapshot.on_demand import POLL_SECONDS as PATIENCE
+from common.snapshot.on_demand import POLL_SECONDS as RETRY_SECONDS
 from common.snapshot.rules import (
     delete_obsolete_cron_jobs,
     snapshot_condition,
@@ -34,39 +34,37 @@ from prom_operator.controllers.snapshot.observation import SnapshotObservation, 
 from prom_operator.controllers.snapshot.replica import volume_blocker
 
 POSSIBLE, SUCCEEDED = "Possible", "Succeeded"
-POLL_SECONDS = 3.0  # seconds between looks at pods, of which only their Prometheus hears
+POLL_SECONDS = 3.0  # pod events reconcile only the Prometheus, so readiness is polled
 
 
 def analyze_snapshot(observed: SnapshotObservation) -> Plan:
-    """The next steps for one PrometheusSnapshot."""
+    """Return the plan for a PrometheusSnapshot."""
     return _on_demand(observed) if observed.spec.schedule is None else _scheduled(observed)
 
 
 def blocker(observed: SnapshotObservation) -> Reason | None:
-    """What a person has to change first. Nothing is changed meanwhile, and a schedule that runs goes on."""
+    """Return a problem that the user must fix first. Existing CronJobs keep running in the meantime."""
     name, prometheus, schedule = observed.spec.prometheus_name, observed.prometheus, observed.spec.schedule
     if (too_long := name_too_long(observed.key)) is not None:
         return too_long
     if schedule is not None and (problem := schedule_error(schedule)):
-        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is none: {problem}")
+        return Reason("InvalidSchedule", f"spec.schedule {schedule!r} is invalid: {problem}")
     if prometheus is None:
-        return Reason("PrometheusMissing", f"there is no Prometheus {name} in this namespace, or it cannot be read")
-    if (no := volume_blocker(name, prometheus)) is not None:
-        return no
+        return Reason("PrometheusMissing", f"Prometheus {name} does not exist in this namespace or is invalid")
+    if (reason := volume_blocker(name, prometheus)) is not None:
+        return reason
     if not prometheus.enable_admin_api:
-        return Reason(
-            "AdminAPIOff",
-            f"Prometheus {name} takes no snapshots: set its spec.enableAdminAPI (its pods restart, one at a time)",
-        )
+        message = f"Set spec.enableAdminAPI of Prometheus {name} to true; its pods restart one at a time"
+        return Reason("AdminAPIOff", message)
     if prometheus.listen_local:
-        return Reason("ListensLocally", f"Prometheus {name} answers nobody outside of its pods: spec.listenLocal")
+        return Reason("ListensLocally", f"Jobs cannot reach Prometheus {name}; disable its spec.listenLocal")
     if observed.secret_missing:
         return Reason("SecretMissing", missing_secret_message(observed.spec.destination.secret_name))
     return None
 
 
 def _on_demand(observed: SnapshotObservation) -> Plan:
-    """One Job for each shard, made once."""
+    """Create one Job per shard, once."""
     if observed.status.get("phase") in FINAL_PHASES:
         return Plan(status=observed.status, conditions=_final_conditions(observed.status))
     runs = {run.name: run for run in observed.snapshots.runs if not run.schedule}
@@ -78,18 +76,14 @@ def _on_demand(observed: SnapshotObservation) -> Plan:
         blocked = _blocked(observed, reason, Condition(SUCCEEDED, "Unknown", reason.code, reason.message))
         return msgspec.structs.replace(blocked, steps=cleanup)
     if observed.not_ready:
-        return _pending(Reason("PodsNotReady", f"{', '.join(observed.not_ready[:5])} cannot be asked yet"), cleanup)
-    generated = (
-        build_job(name, snapshot_task(s, observed.meta, observed.spec))
-        for name, s in desired.items()
-        if name not in runs
-    )
-    steps = (Step(Apply(item), "a snapshot is taken") for item in generated)
-    return _pending(Reason("Starting", "its Jobs are made"), (*cleanup, *steps))
+        message = f"Waiting for {', '.join(observed.not_ready[:5])} to be ready with the admin API enabled"
+        return _pending(Reason("PodsNotReady", message), cleanup)
+    tasks = {name: snapshot_task(s, observed.meta, observed.spec) for name, s in desired.items() if name not in runs}
+    steps = (Step(Apply(build_job(name, task)), "Taking an on-demand snapshot") for name, task in tasks.items())
+    return _pending(Reason("Starting", "Creating the snapshot Jobs"), (*cleanup, *steps))
 
 
 def _pending(reason: Reason, steps: tuple[Step, ...]) -> Plan:
-    """Nothing is in its way but time."""
     status = {"phase": "Pending", "message": reason.message}
     return _with_possible(in_progress_plan(reason.code, status, steps, POLL_SECONDS))
 
@@ -99,19 +93,18 @@ def _with_possible(plan: Plan) -> Plan:
 
 
 def _scheduled(observed: SnapshotObservation) -> Plan:
-    """A CronJob for each shard, which needs no operator."""
+    """Apply one CronJob per shard."""
     reason = blocker(observed)
     schedules = [_schedule(observed, source) for source in observed.sources]
     condition = snapshot_condition(observed.snapshots, schedules, observed.now)
     if reason is not None:
-        return _blocked(
-            observed, reason, *([condition] if condition is not None and observed.snapshots.schedules else [])
-        )
+        conditions = [condition] if condition is not None and observed.snapshots.schedules else []
+        return _blocked(observed, reason, *conditions)
     names = {cron_job_name(observed.key.name, shard_name(s.replica.shard)): s for s in observed.sources}
     tasks = {name: snapshot_task(source, observed.meta, observed.spec) for name, source in names.items()}
     schedule, suspend = observed.spec.schedule or "", observed.spec.suspend
     cron_jobs = (build_cron_job(name, task, schedule, suspend=suspend) for name, task in tasks.items())
-    steps = tuple(Step(Apply(manifest), "as the schedule says") for manifest in cron_jobs)
+    steps = tuple(Step(Apply(manifest), "Applying the snapshot schedule") for manifest in cron_jobs)
     problem = condition.message if condition is not None and condition.status == "False" else ""
     return Plan(
         steps=(*steps, *delete_obsolete_cron_jobs(observed.snapshots, observed.key.namespace, set(names))),
@@ -124,7 +117,7 @@ def _scheduled(observed: SnapshotObservation) -> Plan:
         },
         events=_events(observed),
         metrics=snapshot_metrics(observed.snapshots),
-        requeue_after=PATIENCE,
+        requeue_after=RETRY_SECONDS,
     )
 
 
@@ -143,14 +136,14 @@ def _possible() -> Condition:
 
 
 def _blocked(observed: SnapshotObservation, reason: Reason, *more: Condition) -> Plan:
-    """The status keeps what there is; what holds it back may change without a word to this resource."""
+    """Keep listing the known snapshots, and poll, because no watch may report that the problem is fixed."""
     known = snapshot_status(observed.snapshots) if observed.snapshots.catalogue else {}
     return Plan(
         conditions=(Condition(POSSIBLE, "False", reason.code, reason.message), *more),
         status={"phase": "Pending", "message": reason.message, **known},
         reasons=(reason,),
         events=_events(observed),
-        requeue_after=PATIENCE,
+        requeue_after=RETRY_SECONDS,
     )
 
 
@@ -158,12 +151,12 @@ def _events(observed: SnapshotObservation) -> tuple[Event, ...]:
     return snapshot_events(observed.snapshots, _describe)
 
 
-def _describe(used: SnapshotInfo) -> str:
-    return f"samples from {used.samples_from} until {used.samples_until}, {used.size} bytes"
+def _describe(info: SnapshotInfo) -> str:
+    return f"samples from {info.samples_from} until {info.samples_until}, {info.size} bytes"
 
 
 def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> Plan:
-    """What the Jobs of a single snapshot do or did."""
+    """Report the progress or result of an on-demand snapshot's Jobs."""
     started = min(run.started for run in runs)
     if running := [run for run in runs if run.running]:
         return _with_possible(running_plan(next((run for run in running if run.complaint), running[0]), started))
@@ -178,6 +171,5 @@ def _report_runs(observed: SnapshotObservation, runs: Sequence[SnapshotRun]) -> 
 
 
 def _final_conditions(status: dict[str, Any]) -> tuple[Condition, ...]:
-    """The conditions of one that is over, from its status."""
     keys = ", ".join(s["key"] for s in status.get("snapshots") or ())
     return (_possible(), final_condition(status, "Taken", keys[:1000]))

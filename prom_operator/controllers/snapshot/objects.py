@@ -1,4 +1,4 @@
-"""The Jobs and CronJobs that take snapshots: one for each shard, beside its first replica. Pure."""
+"""The snapshot Jobs and CronJobs: one per shard, on the node of its first replica. Pure."""
 
 from __future__ import annotations
 
@@ -15,13 +15,13 @@ from prom_operator.server import names
 from prom_operator.server.objects.pod import route_prefix
 
 APPLICATION = "prometheus-snapshot"
-"""The label that keeps these pods out of the Service and the count of servers."""
+"""A separate application label keeps these pods out of the Service and the replica count."""
 DEADLINE_SECONDS = 21600.0
-"""After which a run is ended: a terabyte at 50 MB a second."""
+"""Enough to upload a terabyte at 50 MB/s."""
 
 
 def snapshot_task(source: SnapshotSource, owner: ObjectMeta, spec: PrometheusSnapshotSpec) -> JobTemplate:
-    """One run for one shard."""
+    """Return the template of the snapshot Job for one shard."""
     replica, secrets = source.replica, s3_mounts(spec.destination)
     labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
     labels |= {ON_DEMAND_LABEL: owner.name} if spec.schedule is None else {SCHEDULE_LABEL: shard_name(replica.shard)}

@@ -16,24 +16,24 @@ Snapshots = ObservedSnapshots[SnapshotInfo]
 
 
 class SnapshotSource(Struct, frozen=True, kw_only=True):
-    """The Prometheus that is snapshotted."""
+    """The replica to take a snapshot of, and the metadata of its Prometheus."""
 
     meta: ObjectMeta
     replica: Replica
     volume_uid: str = ""
-    """UID of the replica's claim."""
+    """The UID of the replica's PVC."""
     image: str
 
 
 class SnapshotObservation(OnDemandObservation, frozen=True, kw_only=True):
-    """A PrometheusSnapshot at one moment."""
+    """The observed state of a PrometheusSnapshot."""
 
     spec: PrometheusSnapshotSpec
     prometheus: PrometheusSpec | None = None
-    """None where there is none of that name, or where it cannot be read."""
+    """None if the Prometheus is missing or invalid."""
     sources: tuple[SnapshotSource, ...] = ()
-    """One for each shard, where its data can be reached."""
+    """One per shard; empty if a Job cannot mount the volumes."""
     snapshots: Snapshots = Snapshots()
     secret_missing: bool = False
     not_ready: tuple[str, ...] = ()
-    """Pods that would be asked and cannot answer yet, or not with the admin API that was just turned on."""
+    """Source pods that are not ready, or have not yet restarted with the admin API enabled."""

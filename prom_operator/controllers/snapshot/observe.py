@@ -28,7 +28,7 @@ ADMIN_API_FLAG = b"--web.enable-admin-api"
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
-    """See the Prometheus, and the Jobs where there are any."""
+    """Return the observed state of a PrometheusSnapshot."""
     spec: PrometheusSnapshotSpec = resource.spec
     request = SnapshotObservation(
         key=key,
@@ -61,22 +61,19 @@ def _sources(found: CustomResource, world: World) -> tuple[SnapshotSource, ...]:
 
 
 def _is_ready(source: SnapshotSource, world: World) -> bool:
-    """The pod is ready, and of a template with the admin API: a resource says so before its pods have restarted."""
+    """Whether the pod is ready and has the admin API, which the spec enables before the pods restart."""
     namespace, replica = source.meta.namespace, source.replica
-    generated: StatefulSet | None = world.store(STATEFUL_SET).get(
-        namespace, names.SERVER.stateful_set(replica.name, replica.shard)
-    )
+    name = names.SERVER.stateful_set(replica.name, replica.shard)
+    sts: StatefulSet | None = world.store(STATEFUL_SET).get(namespace, name)
     pod: Pod | None = world.store(POD).get(namespace, replica.pod)
-    if generated is None or pod is None or not isinstance(generated.spec, Raw):
+    if sts is None or pod is None or not isinstance(sts.spec, Raw):
         return False
-    current = generated.status.observed_generation >= generated.metadata.generation and ADMIN_API_FLAG in bytes(
-        generated.spec
-    )
-    return current and pod.ready and pod.revision == generated.status.update_revision
+    current = sts.status.observed_generation >= sts.metadata.generation and ADMIN_API_FLAG in bytes(sts.spec)
+    return current and pod.ready and pod.revision == sts.status.update_revision
 
 
 def secret_missing(namespace: str, destination: Destination, world: World) -> bool:
-    """Whether the Secret with a bucket's keys is not there."""
+    """Whether the destination names a Secret that does not exist."""
     name = destination.secret_name
     if name is None or world.offline:
         return False
@@ -88,13 +85,13 @@ def _parse_message(message: str, _: str) -> SnapshotOutcome[SnapshotInfo] | None
     if result is None:
         return None
 
-    def used(item: SnapshotSummary) -> SnapshotInfo:
+    def to_status(item: SnapshotSummary) -> SnapshotInfo:
         return SnapshotInfo(
             key=item.key, shard=result.shard, time=item.time, size=item.size, version=item.version,
             samples_from=timestamp(item.min_time / 1000), samples_until=timestamp((item.max_time - 1) / 1000),
         )  # fmt: skip
 
-    return snapshot_outcome(result, used)
+    return snapshot_outcome(result, to_status)
 
 
 RESULT_FORMAT = SnapshotJobFormat(APPLICATION, SnapshotInfo, _parse_message)

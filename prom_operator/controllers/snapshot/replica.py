@@ -1,4 +1,4 @@
-"""One replica as the Jobs of snapshots and restores need it: its pod, its volume, whose its files are. Pure."""
+"""The pod, volume and file ownership of a replica, as snapshot and restore Jobs need them. Pure."""
 
 from __future__ import annotations
 
@@ -17,33 +17,32 @@ from prom_operator.server.observation import workload
 
 DATA_VOLUME = "data"
 NOBODY_UID = 65534
-"""Whom upstream's image runs as, where a securityContext of the user's names nobody."""
+"""The user of the upstream image, which applies if a custom securityContext has no runAsUser."""
 
 
 class Replica(Struct, frozen=True):
-    """One server of a Prometheus."""
+    """One replica of the Prometheus called `name`."""
 
     name: str
-    """Of the Prometheus."""
     spec: PrometheusSpec
     shard: int = 0
     number: int = 0
 
     @property
     def pod(self) -> str:
-        """Its name."""
+        """The pod's name."""
         return f"{names.SERVER.stateful_set(self.name, self.shard)}-{self.number}"
 
     @property
     def pvc_template(self) -> Mapping[str, Any]:
-        """That of its claim. Only for one that has any."""
+        """The volume claim template. The Prometheus must have one."""
         found = workload.pvc_template(self.spec.storage, names.SERVER.database_volume(self.name))
-        assert found is not None  # noqa: S101 - see no_volume
+        assert found is not None  # noqa: S101 - see volume_blocker
         return found
 
     @property
     def pvc_name(self) -> str:
-        """The claim's name, as its StatefulSet forms it."""
+        """The name that the StatefulSet gives the PVC."""
         return f"{self.pvc_template['metadata']['name']}-{self.pod}"
 
     @property
@@ -52,13 +51,13 @@ class Replica(Struct, frozen=True):
         return {"spec": {"tolerations": self.spec.tolerations, "imagePullSecrets": self.spec.image_pull_secrets}}
 
     def pod_patch(self, program: str, secrets: Iterable[str], placement: Mapping[str, Any]) -> dict[str, Any]:
-        """What a Job's pod needs to work on its data: the volume, as the user that the files belong to."""
+        """Return the patch that mounts the data volume in a Job's pod and runs it as the owner of the files."""
         mount = data_mount(self.spec.storage, DATA_VOLUME, DATA_DIR, "prometheus-db") | {"name": DATA_VOLUME}
         configured = self.spec.security_context
         security = pod_security(USER, GROUP) if configured is None else {"runAsUser": NOBODY_UID, **configured}
         volumes: list[dict[str, Any]] = [{"name": DATA_VOLUME, "persistentVolumeClaim": {"claimName": self.pvc_name}}]
         if "fsGroup" not in security:
-            # Secrets belong to root then, and no group ties this user to them. Nobody else is in the pod.
+            # Without fsGroup, Secret files belong to root and must be world-readable. The pod has no other user.
             volumes += ({"name": name, "secret": {"defaultMode": 0o444}} for name in secrets)
         return {
             "spec": {
@@ -71,7 +70,7 @@ class Replica(Struct, frozen=True):
 
     @property
     def affinity(self) -> dict[str, Any]:
-        """Affinity of a pod that runs on this one's node: there a volume that one node may mount can be shared."""
+        """The affinity for this replica's node, where a second pod can mount its ReadWriteOnce volume."""
         term = {
             "topologyKey": "kubernetes.io/hostname",
             "labelSelector": {"matchLabels": {"statefulset.kubernetes.io/pod-name": self.pod}},
@@ -80,17 +79,12 @@ class Replica(Struct, frozen=True):
 
 
 def volume_blocker(name: str, spec: PrometheusSpec) -> Reason | None:
-    """Why a Job cannot get at the data; None where it can."""
+    """Return why a Job cannot mount the data volume, or None if it can."""
     template = workload.pvc_template(spec.storage, names.SERVER.database_volume(name))
     if template is None:
-        return Reason(
-            "NoVolume",
-            f"Prometheus {name} keeps its data in an emptyDir, which no other pod can read: "
-            "give it spec.storage.volumeClaimTemplate",
-        )
+        message = f"Jobs cannot mount the emptyDir of Prometheus {name}; set spec.storage.volumeClaimTemplate"
+        return Reason("NoVolume", message)
     if "ReadWriteOncePod" in (template["spec"].get("accessModes") or ()):
-        return Reason(
-            "VolumeNotShared",
-            f"the volumes of Prometheus {name} are ReadWriteOncePod: no second pod may mount them; use ReadWriteOnce",
-        )
+        message = f"Jobs cannot share the ReadWriteOncePod volumes of Prometheus {name}; use ReadWriteOnce"
+        return Reason("VolumeNotShared", message)
     return None

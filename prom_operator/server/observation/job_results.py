@@ -9,7 +9,7 @@ from common.snapshot.result import BaseResult
 
 
 class SnapshotSummary(Struct, frozen=True, array_like=True):
-    """A snapshot in as few bytes as can be."""
+    """A snapshot, encoded as an array to save space."""
 
     key: str
     time: str
@@ -20,27 +20,28 @@ class SnapshotSummary(Struct, frozen=True, array_like=True):
 
 
 class SnapshotResult(BaseResult, frozen=True, kw_only=True):
-    """One run."""
+    """The result of a snapshot Job."""
 
     bucket: str = ""
     shard: int = 0
     taken: SnapshotSummary | None = None
     deleted: int = 0
-    """Snapshots that retention took away."""
+    """The number of snapshots that retention deleted."""
     warning: str = ""
-    """What went wrong after the snapshot was safe."""
+    """A failure that occurred after the snapshot was stored."""
     newest: tuple[SnapshotSummary, ...] = ()
-    """Good ones of the same schedule in the bucket, newest first, as many as have room."""
+    """The schedule's complete snapshots, newest first, as many as fit in the message."""
 
 
 def summarize(manifest: Manifest) -> SnapshotSummary:
-    """A manifest in short."""
-    item = manifest
-    return SnapshotSummary(item.key, item.time, item.size, item.min_time, item.max_time, item.version)
+    """Return the summary of a manifest."""
+    return SnapshotSummary(
+        manifest.key, manifest.time, manifest.size, manifest.min_time, manifest.max_time, manifest.version
+    )
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
-    """One volume."""
+    """The result of restoring one volume."""
 
     key: str = ""
-    """The snapshot that was chosen."""
+    """The snapshot that was restored."""

@@ -1,4 +1,4 @@
-"""Manifests are read by several threads, in a program that has only just started."""
+"""Concurrent manifest reads in a newly started process."""
 
 from __future__ import annotations
 
@@ -6,7 +6,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-# No real bucket can be had to answer at the worst moment: when the first reader has just begun to study the type.
+# A real bucket cannot be made to respond exactly while the first reader is analyzing the type.
 PROGRAM = """
 import sys, threading, time, msgspec
 from common.snapshot.catalog import MAX_CONCURRENT_READS, read_manifests
@@ -39,5 +39,5 @@ assert len(list(read_manifests(Bucket(), objects))) == MAX_CONCURRENT_READS
 """
 
 
-def test_the_first_manifests_may_arrive_at_the_same_moment() -> None:
+def test_first_manifests_can_be_decoded_concurrently() -> None:
     subprocess.run([sys.executable, "-c", PROGRAM], cwd=Path(__file__).parents[4], check=True, timeout=60)

@@ -1,4 +1,4 @@
-"""What may go, by property: never the newest, never one that both limits keep."""
+"""Property tests of snapshot retention."""
 
 from __future__ import annotations
 
@@ -20,14 +20,14 @@ NOW = 10_000.0
 
 
 @given(SNAPSHOTS, COUNTS, AGES)
-def test_the_newest_stays_whatever_is_asked(all_: list[Snapshot], count: int | None, age: float | None) -> None:
+def test_newest_snapshot_never_expires(all_: list[Snapshot], count: int | None, age: float | None) -> None:
     gone = expired(all_, count, age, NOW)
     if all_:
         assert max(all_, key=lambda s: s.taken) not in gone
 
 
 @given(SNAPSHOTS, COUNTS, AGES)
-def test_what_stays_is_within_both_limits(all_: list[Snapshot], count: int | None, age: float | None) -> None:
+def test_kept_snapshots_are_within_both_limits(all_: list[Snapshot], count: int | None, age: float | None) -> None:
     gone = expired(all_, count, age, NOW)
     newest = max((s.taken for s in all_), default=0)
     stay = [s for s in all_ if s not in gone]
@@ -36,7 +36,7 @@ def test_what_stays_is_within_both_limits(all_: list[Snapshot], count: int | Non
 
 
 @given(SNAPSHOTS, COUNTS, AGES)
-def test_what_goes_is_older_than_all_that_stays(all_: list[Snapshot], count: int | None, age: float | None) -> None:
+def test_expired_snapshots_are_older_than_kept_ones(all_: list[Snapshot], count: int | None, age: float | None) -> None:
     gone = expired(all_, count, age, NOW)
     stay = [s for s in all_ if s not in gone]
     assert all(g.taken < s.taken for g in gone for s in stay)
@@ -44,7 +44,7 @@ def test_what_goes_is_older_than_all_that_stays(all_: list[Snapshot], count: int
 
 
 @given(SNAPSHOTS)
-def test_without_limits_nothing_goes(all_: list[Snapshot]) -> None:
+def test_nothing_expires_without_limits(all_: list[Snapshot]) -> None:
     assert expired(all_, None, None, NOW) == []
 
 

@@ -1,4 +1,4 @@
-"""A bucket on servers that know less than AWS."""
+"""The bucket client against servers that implement only part of S3."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ OBJECTS: dict[str, bytes] = {}
 
 
 class Plain(BaseHTTPRequestHandler):
-    """Objects, and no conditional writes."""
+    """An object store without conditional writes."""
 
     protocol_version = "HTTP/1.1"
 
@@ -56,7 +56,7 @@ def bucket(tmp_path: Path) -> Iterator[Bucket]:
         server.shutdown()
 
 
-def test_a_prefix_is_claimed_also_where_there_are_no_conditional_writes(bucket: Bucket) -> None:
+def test_prefix_ownership_works_without_conditional_writes(bucket: Bucket) -> None:
     claim_prefix(bucket, "a/db", Owner(uid="1", namespace="a", name="db"))
     claim_prefix(bucket, "a/db", Owner(uid="1", namespace="a", name="db"))
     with pytest.raises(Failure, match="PrefixTaken"):

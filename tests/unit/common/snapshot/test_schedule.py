@@ -1,4 +1,4 @@
-"""What a CronJob takes as its schedule, and what is said of anything else."""
+"""Validation of CronJob schedules."""
 
 from __future__ import annotations
 
@@ -15,44 +15,44 @@ from common.snapshot.schedule import every_seconds, schedule_error
         "@every 1.5s",
     ],
 )  # fmt: skip
-def test_schedules_that_a_cron_job_takes(schedule: str) -> None:
+def test_valid_schedule_is_accepted(schedule: str) -> None:
     assert schedule_error(schedule) == ""
 
 
 @pytest.mark.parametrize(
-    ("schedule", "says"),
+    ("schedule", "expected"),
     [
-        ("daily", "1 fields instead of 5"),
-        ("* * * * * *", "6 fields instead of 5"),
+        ("daily", "expected 5 fields, found 1"),
+        ("* * * * * *", "expected 5 fields, found 6"),
         ("60 * * * *", "minute: '60' is not between 0 and 59"),
         ("* 24 * * *", "hour: '24' is not between 0 and 23"),
         ("* * 0 * *", "day of the month: '0' is not between 1 and 31"),
         ("* * * 13 *", "month: '13' is not between 1 and 12"),
         ("* * * * 7", "day of the week: '7' is not between 0 and 6"),
         ("* * L * *", "day of the month: 'L' is not between"),
-        ("* * * * mon#1", "'mon#1' is no number"),
+        ("* * * * mon#1", "'mon#1' is not a number"),
         ("5-1 * * * *", "'5-1' ends before it begins"),
-        ("*/0 * * * *", "the step of '*/0' is no number above 0"),
-        ("1,, * * * *", "minute: '' is no number"),
-        ("-1 * * * *", "'-1' is no number"),
-        ("@often", "@often is none of"),
-        ("@every", "@every is none of"),
-        ("@every day", "'day' is no duration"),
+        ("*/0 * * * *", "the step of '*/0' is not a positive number"),
+        ("1,, * * * *", "minute: '' is not a number"),
+        ("-1 * * * *", "'-1' is not a number"),
+        ("@often", "@often is not one of"),
+        ("@every", "@every is not one of"),
+        ("@every day", "'day' is not a duration"),
         ("@every 0s", "less than a second"),
         ("@every 2600000h", "longer than 292 years"),
-        ("@every  5m", "' 5m' is no duration"),
-        ("@every 5m ", "'5m ' is no duration"),
-        ("*/٣ * * * *", "the step of '*/٣' is no number above 0"),
-        ("*/99999999999999999999 * * * *", "is no number above 0"),
+        ("@every  5m", "' 5m' is not a duration"),
+        ("@every 5m ", "'5m ' is not a duration"),
+        ("*/٣ * * * *", "the step of '*/٣' is not a positive number"),
+        ("*/99999999999999999999 * * * *", "is not a positive number"),
         ("TZ=Europe/Berlin 0 3 * * *", "schedules are in UTC"),
-        ("²3 * * * *", "'²3' is no"),
-        ("", "0 fields"),
+        ("²3 * * * *", "'²3' is not"),
+        ("", "expected 5 fields, found 0"),
     ],
 )
-def test_what_is_wrong_is_named(schedule: str, says: str) -> None:
-    assert says in schedule_error(schedule)
+def test_invalid_schedule_is_explained(schedule: str, expected: str) -> None:
+    assert expected in schedule_error(schedule)
 
 
-def test_the_period_of_every() -> None:
+def test_only_every_has_a_period() -> None:
     assert every_seconds("@every 1h30m") == 5400
     assert every_seconds("@hourly") is None

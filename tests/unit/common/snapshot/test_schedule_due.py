@@ -1,4 +1,4 @@
-"""When a schedule was due: as cron has always counted, in UTC."""
+"""When a cron schedule is due, in UTC."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def at(text: str) -> float:
         ("0 3 * * mon", "2026-03-02T03:00:00"),
         ("0 3 * mar 1-5", "2026-03-02T03:00:00"),
         ("0 3 1 * 1", "2026-03-02T03:00:00"),  # the first of the month, or a Monday
-        ("0 3 */2 * mon", "2026-03-02T03:00:00"),  # every other day, or a Monday, as Kubernetes counts
+        ("0 3 */2 * mon", "2026-03-02T03:00:00"),  # every other day, or a Monday, as in Kubernetes
         ("0 3 1 * */2", "2026-03-03T03:00:00"),
         ("0 3 ? * 1", "2026-03-02T03:00:00"),
         ("0 3 2,4 * *", "2026-03-02T03:00:00"),
@@ -37,7 +37,7 @@ def at(text: str) -> float:
         ("@hourly", "2026-03-02T07:59:00"),
     ],
 )
-def test_it_is_due_for_as_long_as_is_said_and_once(schedule: str, time: str) -> None:
+def test_schedule_is_due_once_within_the_deadline(schedule: str, time: str) -> None:
     now = at(time)
     assert is_due(schedule, now, 0, HOUR)
     assert not is_due(schedule, now, now, HOUR)
@@ -51,15 +51,15 @@ def test_it_is_due_for_as_long_as_is_said_and_once(schedule: str, time: str) -> 
         ("0 3 * * tue", "2026-03-02T03:00:00"),
         ("0 3 1 * *", "2026-03-02T03:00:00"),
         ("0 3 * apr *", "2026-03-02T03:00:00"),
-        ("0 3 */1 * tue", "2026-03-02T03:00:00"),  # every day is no day of its own: both must be
+        ("0 3 */1 * tue", "2026-03-02T03:00:00"),  # */1 is unrestricted, so the weekday must match
         ("@daily", "2026-03-02T01:00:00"),
         ("@yearly", "2026-03-02T00:00:00"),
     ],
 )
-def test_at_other_times_it_is_not(schedule: str, time: str) -> None:
+def test_schedule_is_not_due_at_other_times(schedule: str, time: str) -> None:
     assert not is_due(schedule, at(time), 0, HOUR)
 
 
-def test_a_period_counts_from_the_last_time() -> None:
+def test_period_counts_from_the_last_run() -> None:
     assert is_due("@every 90m", 5400, 0, HOUR)
     assert not is_due("@every 90m", 5399, 0, HOUR)

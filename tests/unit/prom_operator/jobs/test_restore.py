@@ -1,4 +1,4 @@
-"""Half a restore is no reason for the next try to give up."""
+"""Retrying an interrupted restore."""
 
 import shutil
 from pathlib import Path
@@ -15,7 +15,7 @@ VOLUME = 100  # bytes
 
 
 class Reached(Exception):
-    """The snapshot is fetched."""
+    """The download has started."""
 
 
 class Usage(NamedTuple):
@@ -23,12 +23,12 @@ class Usage(NamedTuple):
 
 
 class Reachable:
-    """A bucket with one snapshot, of more than half of the volume."""
+    """A bucket with one snapshot that needs more than half of the volume."""
 
     name = "b"
 
     def __init__(self, _: BucketConfig) -> None:
-        """It is there."""
+        """Ignore the configuration."""
 
     def folders(self, _: str) -> list[str]:
         return ["shard-0"]
@@ -37,8 +37,8 @@ class Reachable:
         raise Reached
 
 
-def test_what_was_left_of_a_run_that_was_cut_off_takes_no_room(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Its node was drained: the pod after it would find too little room, and the restore would have failed for ever."""
+def test_leftovers_do_not_count_against_free_space(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """Otherwise a node drain during the download would fail the restore permanently."""
     chosen = Manifest(key="k", time="2026-01-02T03:04:05Z", size=60, sha256="", owner=Owner(uid="u"))
     block = tmp_path / "01KDXXXXXXXXXXXXXXXXXXXXXX"
     block.mkdir()

@@ -1,4 +1,4 @@
-"""A snapshot's folder goes again whatever happens, and nobody else's does; and the volume is given free in time."""
+"""The snapshot Job deletes its own snapshot directories, and releases the volume if the server is down."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ OURS, THEIRS = "20260102T030305Z-1f2e3d4c5b6a7988", "20260102T020000Z-0000000000
 
 
 class Killed(BaseException):
-    """Nothing is done any more."""
+    """Simulates SIGKILL."""
 
 
 def taking(data: Path, name: str = OURS) -> Callable[[], str]:
@@ -37,7 +37,7 @@ def data(tmp_path: Path) -> Path:
     return tmp_path
 
 
-def test_it_is_gone_afterwards_also_when_that_goes_wrong(data: Path) -> None:
+def test_snapshot_directory_is_removed_on_success_and_failure(data: Path) -> None:
     with temporary_snapshot(data, "job", taking(data), NOW) as folder:
         assert folder.name == OURS
     assert left(data) == [THEIRS]
@@ -47,10 +47,10 @@ def test_it_is_gone_afterwards_also_when_that_goes_wrong(data: Path) -> None:
 
 
 @pytest.mark.parametrize("answered", [True, False])
-def test_what_a_killed_run_left_goes_with_the_next_one(
+def test_next_pod_removes_the_snapshot_of_a_killed_one(
     data: Path, answered: bool, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    """Prometheus goes on writing a snapshot when nobody waits for it any more: it is known by its time alone."""
+    """Prometheus finishes a snapshot after the client disconnects, so only its time identifies it."""
 
     def cut_off() -> str:
         name = taking(data)()
@@ -64,19 +64,19 @@ def test_what_a_killed_run_left_goes_with_the_next_one(
     monkeypatch.undo()
     assert left(data) == [".triad-job.json", THEIRS, OURS]
     remove_leftovers(data, "another", before=NOW - 100)
-    assert len(left(data)) == 3, "that one may still be at it"
+    assert len(left(data)) == 3, "the other Job may still be running"
     remove_leftovers(data, "job", before=NOW - 100)
     assert left(data) == [THEIRS]
 
 
-def test_one_that_is_older_than_any_run_goes_whoever_comes(data: Path) -> None:
+def test_any_job_removes_a_snapshot_older_than_the_deadline(data: Path) -> None:
     taking(data)()
     (data / SNAPSHOTS_DIR / ".triad-job.json").write_text(f'{{"run": "job", "began": {NOW}}}')
     remove_leftovers(data, "another", before=NOW + 1)
     assert left(data) == [THEIRS]
 
 
-def test_a_server_that_is_gone_gets_its_volume_back() -> None:
+def test_volume_is_released_when_the_server_stays_down() -> None:
     now, down_since = 0.0, 100.0
 
     def clock() -> float:

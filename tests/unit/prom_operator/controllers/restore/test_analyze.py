@@ -1,4 +1,4 @@
-"""PrometheusRestore: volumes are filled before there is a Prometheus, and nothing that is there is touched."""
+"""A PrometheusRestore restores the volumes before it creates the Prometheus, and overwrites nothing."""
 
 from __future__ import annotations
 
@@ -34,21 +34,21 @@ def reconcile(cluster: Cluster) -> Plan:
     return cluster.plan("r", kind="PrometheusRestore")
 
 
-def claims(plan: Plan) -> list[Manifest]:
+def created_pvcs(plan: Plan) -> list[Manifest]:
     return [s.action.claim for s in plan.steps if isinstance(s.action, CreateClaim)]
 
 
-def test_volumes_come_first_then_the_prometheus_then_it_is_over() -> None:
+def test_volumes_are_restored_before_the_prometheus_is_created() -> None:
     cluster = world(restore())
     plan = reconcile(cluster)
-    made = claims(plan)
-    assert [c["metadata"]["name"] for c in made] == [f"prometheus-q-db-prometheus-q-{n}" for n in (0, 1)]
-    assert made[0]["metadata"]["labels"]["prometheus"] == "q", "as the StatefulSet would label it"
+    created = created_pvcs(plan)
+    assert [c["metadata"]["name"] for c in created] == [f"prometheus-q-db-prometheus-q-{n}" for n in (0, 1)]
+    assert created[0]["metadata"]["labels"]["prometheus"] == "q", "as the StatefulSet would label it"
     jobs = applied(plan)
-    words = pod_of(jobs[0])["containers"][0]["args"]
-    assert {"--key=default/p/shard-0/x.tar", "--prefix=default/p", "--shards=1"} <= set(words)
-    for claim in made:
-        cluster.put({**claim, "metadata": {**claim["metadata"], "uid": "c", "resourceVersion": "1"}})
+    args = pod_of(jobs[0])["containers"][0]["args"]
+    assert {"--key=default/p/shard-0/x.tar", "--prefix=default/p", "--shards=1"} <= set(args)
+    for pvc in created:
+        cluster.put({**pvc, "metadata": {**pvc["metadata"], "uid": "c", "resourceVersion": "1"}})
     done = msgspec.json.encode(RestoreResult(key="default/p/shard-0/x.tar"))
     for number, item in enumerate(jobs):
         assert reconcile(cluster).status["phase"] == "Restoring"
@@ -74,7 +74,7 @@ def test_volumes_come_first_then_the_prometheus_then_it_is_over() -> None:
         ((restore("q" * 50),), "NameTooLong"),
     ],
 )
-def test_what_cannot_be_fails_at_once_and_makes_nothing(manifests: tuple[Manifest, ...], reason: str) -> None:
+def test_impossible_restore_fails_without_creating_anything(manifests: tuple[Manifest, ...], reason: str) -> None:
     plan = reconcile(world(*manifests))
     assert condition(plan, "Succeeded") == ("False", reason)
     assert (plan.steps, plan.status["phase"]) == ((), "Failed")
@@ -83,19 +83,19 @@ def test_what_cannot_be_fails_at_once_and_makes_nothing(manifests: tuple[Manifes
 @pytest.mark.parametrize(
     ("source", "message"),
     [
-        ({"snapshotName": "t"}, "there is no PrometheusSnapshot t in this namespace"),
-        ({"before": "2026-01-01T00:00:00Z"}, "say which snapshot"),
-        ({"destination": {**PLACE, "secretName": "other"}}, "the Secret other is not there"),
+        ({"snapshotName": "t"}, "PrometheusSnapshot t does not exist in this namespace"),
+        ({"before": "2026-01-01T00:00:00Z"}, "Set spec.source.snapshotName or spec.source.destination"),
+        ({"destination": {**PLACE, "secretName": "other"}}, "Secret other does not exist"),
     ],
 )
-def test_it_waits_for_its_source(source: Any, message: str) -> None:
+def test_restore_waits_for_its_source(source: Any, message: str) -> None:
     plan = reconcile(world(restore(source=source)))
     assert (plan.steps, plan.status["phase"]) == ((), "Pending")
     assert message in plan.status["message"]
 
 
-def test_a_claim_of_somebody_else_is_filled_like_any_other() -> None:
-    """Without the labels of ours it is never seen; its Job would not have ended without it."""
+def test_existing_unlabeled_pvc_is_restored_to() -> None:
+    """The cache omits a PVC without the operator's labels, but the Job's success proves that it exists."""
     cluster = world(restore(replicas=1))
     (item,) = applied(reconcile(cluster))
     for manifest in job(item, msgspec.json.encode(RestoreResult(key="default/p/shard-0/x.tar"))):
@@ -104,15 +104,13 @@ def test_a_claim_of_somebody_else_is_filled_like_any_other() -> None:
     assert isinstance(step.action, CreateCluster)
 
 
-def test_of_a_schedule_the_newest_is_taken_that_was_there_when_the_restore_was_asked_for() -> None:
-    """Or its replicas could come back with different data."""
-    words = pod_of(
-        applied(reconcile(world(snapshot("t", schedule="@daily"), restore(source={"snapshotName": "t"}))))[0]
-    )
-    assert {"--schedule=t", "--before=2026-01-01T00:00:00Z"} <= set(words["containers"][0]["args"])
+def test_restore_from_a_schedule_ignores_later_snapshots() -> None:
+    """Otherwise the replicas could restore different snapshots."""
+    args = pod_of(applied(reconcile(world(snapshot("t", schedule="@daily"), restore(source={"snapshotName": "t"}))))[0])
+    assert {"--schedule=t", "--before=2026-01-01T00:00:00Z"} <= set(args["containers"][0]["args"])
 
 
-def test_a_job_that_failed_ends_it_and_no_prometheus_is_made() -> None:
+def test_failed_job_fails_the_restore() -> None:
     cluster = world(restore(replicas=1))
     (item,) = applied(reconcile(cluster))
     for manifest in job(
@@ -122,7 +120,7 @@ def test_a_job_that_failed_ends_it_and_no_prometheus_is_made() -> None:
     assert condition(reconcile(cluster), "Succeeded") == ("False", "VolumeNotEmpty")
 
 
-def test_its_own_prometheus_is_known_by_its_uid() -> None:
+def test_restore_recognizes_its_prometheus_by_uid() -> None:
     server = prometheus("q")
     server["metadata"]["annotations"] = {CREATED_BY_RESTORE: "uid-r"}
     assert reconcile(world(restore(), server)).status["phase"] == "Succeeded"

@@ -26,7 +26,7 @@ def test_an_imported_resource_keeps_its_result(kind, manifest):
     assert (plan.steps, plan.status) == ((), DONE)
 
 
-def test_a_restore_that_velero_imports_without_a_record_creates_no_claims():
+def test_a_restore_that_velero_imports_without_a_record_creates_no_pvcs():
     plan = reconcile(world(with_metadata(restore(), labels={"velero.io/restore-name": "r"})))
     assert (plan.steps, plan.reasons[0].code) == ((), "Imported")
 

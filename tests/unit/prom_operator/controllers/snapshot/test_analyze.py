@@ -1,4 +1,4 @@
-"""PrometheusSnapshot: what stands in its way, what is made of it, and what is said of its Jobs."""
+"""The preconditions, Jobs and status of a PrometheusSnapshot."""
 
 from __future__ import annotations
 
@@ -23,13 +23,13 @@ def snapshot(name: str = "s", **spec: Any) -> Manifest:
 
 
 def world(server: Manifest | None, *others: Manifest) -> Cluster:
-    """With the pods of the server's first replicas, all of them ready."""
+    """Return a cluster in which the first replica of each shard is ready."""
     cluster = Cluster(*((server,) if server is not None else ()), *others)
     cluster.secret_there("s3")
     if server is not None:
-        for made in applied(cluster.settle()):
-            if made["kind"] == "StatefulSet":
-                cluster.put(pod(f"{made['metadata']['name']}-0"))
+        for created in applied(cluster.settle()):
+            if created["kind"] == "StatefulSet":
+                cluster.put(pod(f"{created['metadata']['name']}-0"))
     return cluster
 
 
@@ -41,7 +41,7 @@ def pod(name: str, ready: str = "True") -> Manifest:
     }  # fmt: skip
 
 
-def look(cluster: Cluster, name: str = "s") -> Plan:
+def reconcile(cluster: Cluster, name: str = "s") -> Plan:
     return cluster.plan(name, kind="PrometheusSnapshot")
 
 
@@ -55,7 +55,7 @@ def pod_of(manifest: Manifest) -> Any:
 
 
 def job(manifest: Manifest, result: bytes, *, succeeded: bool = True, ended: bool = True) -> list[Manifest]:
-    """A Job as the API server has it some time later, and its pod."""
+    """Return a started or finished Job and its pod."""
     version = "8" if ended else "7"
     meta = {**manifest["metadata"], "uid": "j", "resourceVersion": version, "creationTimestamp": "2026-01-01T00:00:00Z"}
     ends = {
@@ -91,81 +91,79 @@ def job(manifest: Manifest, result: bytes, *, succeeded: bool = True, ended: boo
     ],
 )
 @pytest.mark.parametrize("schedule", [None, "@hourly"])
-def test_what_a_person_must_change_first_is_named_and_nothing_is_made(
-    server: Manifest | None, reason: str, schedule: str | None
-) -> None:
-    plan = look(world(server, snapshot(schedule=schedule)))
+def test_blocker_is_reported_and_nothing_is_created(server: Manifest | None, reason: str, schedule: str | None) -> None:
+    plan = reconcile(world(server, snapshot(schedule=schedule)))
     assert condition(plan, "Possible") == ("False", reason)
     assert plan.steps == ()
-    assert plan.requeue_after is not None, "it goes on by itself when that is mended"
+    assert plan.requeue_after is not None, "it must resume once the problem is fixed"
 
 
-def test_it_waits_until_the_pods_have_the_admin_api() -> None:
-    """Asked before, one that restarts for it would say no, and a single snapshot is not tried again."""
+def test_snapshot_waits_until_the_pods_have_the_admin_api() -> None:
+    """A pod that has not restarted yet would refuse, and an on-demand snapshot is not retried."""
     cluster = world(prometheus(storage=STORAGE), snapshot())
     cluster.put(prometheus(**READY))
-    assert (look(cluster).reasons[0].code, look(cluster).steps) == ("PodsNotReady", ())
+    assert (reconcile(cluster).reasons[0].code, reconcile(cluster).steps) == ("PodsNotReady", ())
     cluster.settle()
-    assert applied(look(cluster))
+    assert applied(reconcile(cluster))
     cluster.put(pod("prometheus-p-0", ready="False"))
-    assert look(cluster).steps == ()
+    assert reconcile(cluster).steps == ()
 
 
-def test_a_missing_secret_and_a_schedule_that_is_none() -> None:
+def test_missing_secret_and_invalid_schedule_are_reported() -> None:
     cluster = Cluster(prometheus(**READY), snapshot(), snapshot("t", schedule="61 * * * *"))
-    assert condition(look(cluster), "Possible") == ("False", "SecretMissing")
-    assert condition(look(cluster, "t"), "Possible") == ("False", "InvalidSchedule")
+    assert condition(reconcile(cluster), "Possible") == ("False", "SecretMissing")
+    assert condition(reconcile(cluster, "t"), "Possible") == ("False", "InvalidSchedule")
 
 
-def test_each_shard_has_a_job_beside_its_first_replica_with_the_same_volume_and_user() -> None:
+def test_each_shard_has_a_job_with_the_node_volume_and_user_of_its_first_replica() -> None:
     cluster = world(prometheus(**READY, shards=2, replicas=2, routePrefix="/m"), snapshot())
-    first, second = applied(look(cluster))
+    first, second = applied(reconcile(cluster))
     pod = pod_of(second)
-    assert pod["securityContext"]["runAsUser"] == 1000, "whoever wrote the files may delete them"
-    claim = "prometheus-p-db-prometheus-p-shard-1-0"
-    assert {"name": "data", "persistentVolumeClaim": {"claimName": claim}} in pod["volumes"]
+    assert pod["securityContext"]["runAsUser"] == 1000, "only the owner of the files can delete them"
+    pvc = "prometheus-p-db-prometheus-p-shard-1-0"
+    assert {"name": "data", "persistentVolumeClaim": {"claimName": pvc}} in pod["volumes"]
     mounts = {m["mountPath"]: m for m in pod["containers"][0]["volumeMounts"]}
     assert mounts["/prometheus"]["subPath"] == "prometheus-db"
     assert mounts["/var/run/triad/s3"]["readOnly"]
     (term,) = pod["affinity"]["podAffinity"]["requiredDuringSchedulingIgnoredDuringExecution"]
     assert term["labelSelector"]["matchLabels"] == {"statefulset.kubernetes.io/pod-name": "prometheus-p-shard-1-0"}
-    words = pod["containers"][0]["args"]
-    assert "--url=http://prometheus-p-shard-1-0.prometheus-operated.default.svc:9090/m" in words
-    assert {"--prefix=default/p/shard-1", "--owner-uid=uid-p", "--label=s", "--path-style"} <= set(words)
+    args = pod["containers"][0]["args"]
+    assert "--url=http://prometheus-p-shard-1-0.prometheus-operated.default.svc:9090/m" in args
+    assert {"--prefix=default/p/shard-1", "--owner-uid=uid-p", "--label=s", "--path-style"} <= set(args)
     assert "--prefix=default/p/shard-0" in pod_of(first)["containers"][0]["args"]
 
 
-def test_a_user_without_a_group_can_read_the_keys_all_the_same() -> None:
+def test_credentials_are_readable_without_fs_group() -> None:
     cluster = world(prometheus(**READY, securityContext={"runAsNonRoot": True}), snapshot())
-    pod = pod_of(applied(look(cluster))[0])
+    pod = pod_of(applied(reconcile(cluster))[0])
     assert pod["securityContext"]["runAsUser"] == 65534
     assert next(v for v in pod["volumes"] if v["name"] == "s3")["secret"]["defaultMode"] == 0o444
 
 
-def test_a_schedule_needs_no_operator_and_goes_with_its_shard() -> None:
+def test_each_shard_has_a_cron_job_that_is_deleted_with_it() -> None:
     request = snapshot(schedule="@daily", retention={"count": 7, "maxAge": "240h"})
     cluster = world(prometheus(**READY, shards=2), request)
-    made = applied(cluster.settle("s", "PrometheusSnapshot"))
-    assert [m["metadata"]["name"] for m in made] == ["s-snapshot-shard-0", "s-snapshot-shard-1"]
-    assert {"--schedule=s", "--keep=7", "--max-age=864000"} <= set(pod_of(made[0])["containers"][0]["args"])
+    created = applied(cluster.settle("s", "PrometheusSnapshot"))
+    assert [m["metadata"]["name"] for m in created] == ["s-snapshot-shard-0", "s-snapshot-shard-1"]
+    assert {"--schedule=s", "--keep=7", "--max-age=864000"} <= set(pod_of(created[0])["containers"][0]["args"])
     cluster.put(prometheus(**READY))
-    gone = [s.action.name for s in look(cluster).steps if isinstance(s.action, Delete)]
+    gone = [s.action.name for s in reconcile(cluster).steps if isinstance(s.action, Delete)]
     assert gone == ["s-snapshot-shard-1"]
 
 
-def test_it_succeeds_when_every_shard_has_and_that_stands_for_ever() -> None:
+def test_snapshot_succeeds_permanently_once_all_shards_have() -> None:
     cluster = world(prometheus(**READY, shards=2), snapshot())
-    jobs = applied(look(cluster))
+    jobs = applied(reconcile(cluster))
     for shard, item in enumerate(jobs):
         taken = SnapshotSummary(f"default/p/shard-{shard}/x.tar", "2026-01-01T00:00:00Z", 9, 1_000, 61_001, "3.5.0")
         for manifest in job(
             item, encode_with_newest(SnapshotResult(bucket="backups", shard=shard, taken=taken), ()), ended=shard == 0
         ):
             cluster.put(manifest)
-    assert look(cluster).status["phase"] == "Running"
+    assert reconcile(cluster).status["phase"] == "Running"
     for manifest in job(jobs[1], encode_with_newest(SnapshotResult(bucket="backups", shard=1, taken=taken), ())):
         cluster.put(manifest)
-    plan = look(cluster)
+    plan = reconcile(cluster)
     assert (plan.status["phase"], plan.status["bucket"]) == ("Succeeded", "backups")
     assert {(s["shard"], s["samplesUntil"]) for s in plan.status["snapshots"]} == {
         (0, "1970-01-01T00:01:01Z"),
@@ -173,31 +171,33 @@ def test_it_succeeds_when_every_shard_has_and_that_stands_for_ever() -> None:
     }
     assert [n.reason for n in plan.events] == ["SnapshotTaken", "SnapshotTaken"]
     alone = Cluster({**snapshot(), "status": json.loads(json.dumps(dict(plan.status)))})
-    assert look(alone).status == plan.status, "also when everything else is gone"
+    assert reconcile(alone).status == plan.status, "the status outlives the Jobs and the Prometheus"
 
 
-def test_a_failure_is_told_in_the_words_of_its_job() -> None:
+def test_failure_reports_the_message_of_the_job() -> None:
     cluster = world(prometheus(**READY), snapshot())
-    (item,) = applied(look(cluster))
+    (item,) = applied(reconcile(cluster))
     result = encode_with_newest(SnapshotResult(reason="PrefixTaken", message="backups/default/p holds others'"), ())
     for manifest in job(item, result, succeeded=False):
         cluster.put(manifest)
-    plan = look(cluster)
+    plan = reconcile(cluster)
     assert condition(plan, "Succeeded") == ("False", "PrefixTaken")
     assert plan.status["message"] == "PrefixTaken: backups/default/p holds others'"
 
 
 @pytest.mark.parametrize("name", ["a.b.c", "x" * 63, "a-snapshot-b"])
 @pytest.mark.parametrize("schedule", [None, "@daily"])
-def test_any_name_that_the_api_server_takes_gives_objects_that_it_takes(name: str, schedule: str | None) -> None:
+def test_any_valid_resource_name_gives_valid_job_names(name: str, schedule: str | None) -> None:
     cluster = world(prometheus(**READY), snapshot(name, schedule=schedule))
-    (made,) = applied(look(cluster, name))
-    assert len(made["metadata"]["name"]) <= (63 if schedule is None else 52)
+    (created,) = applied(reconcile(cluster, name))
+    assert len(created["metadata"]["name"]) <= (63 if schedule is None else 52)
 
 
-def test_a_name_that_is_no_label_is_refused() -> None:
-    assert condition(look(world(prometheus(**READY), snapshot("x" * 64)), "x" * 64), "Possible")[1] == "NameTooLong"
+def test_name_too_long_for_a_label_is_refused() -> None:
+    assert (
+        condition(reconcile(world(prometheus(**READY), snapshot("x" * 64)), "x" * 64), "Possible")[1] == "NameTooLong"
+    )
 
 
-def test_the_kind_is_no_rival_of_a_prometheus_of_its_name() -> None:
+def test_snapshot_may_share_the_name_of_a_prometheus() -> None:
     assert KIND.family == "snapshot"

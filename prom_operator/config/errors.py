@@ -1,4 +1,4 @@
-"""Why one monitor or rule is not part of the configuration."""
+"""Errors that exclude a single resource from a generated configuration."""
 
 from __future__ import annotations
 
@@ -19,9 +19,9 @@ class ResourceRef(NamedTuple):
 
 
 class ConfigError(Exception):
-    """This one resource is wrong; it is left out and named, and everything else stays live.
+    """A resource is invalid. It is skipped and reported, and all other resources stay in effect.
 
-    `code` is for machines (CamelCase); the message says what to change, and never holds a secret's value.
+    `code` is a CamelCase reason. The message says what to change and never contains a secret value.
     """
 
     def __init__(self, code: str, message: str) -> None:
@@ -31,19 +31,19 @@ class ConfigError(Exception):
 
 
 def as_config_error(error: Exception) -> ConfigError:
-    """Why a resource is left out that made this error: what nobody thought of must not hold up all others.
+    """Convert any exception to a ConfigError, so that a bug triggered by one resource does not block the others.
 
-    Of such an error only the place is told; its own words may hold a secret's value.
+    Only the type and location of an unexpected exception are reported: its message may contain a secret value.
     """
     if isinstance(error, ConfigError):
         return error
     at = traceback.extract_tb(error.__traceback__)[-1]
     location = f"{type(error).__name__} in {Path(at.filename).name}, line {at.lineno}"
-    return ConfigError("NotUnderstood", f"the operator cannot make sense of it ({location}): please report that")
+    return ConfigError("NotUnderstood", f"internal operator error ({location}); please report this as a bug")
 
 
 class Skipped(NamedTuple):
-    """A resource that was selected and is left out."""
+    """A selected resource that was excluded from the configuration."""
 
     ref: ResourceRef
     code: str

@@ -5,22 +5,20 @@ from __future__ import annotations
 import gzip
 from collections.abc import Iterable
 
-MAX_SECRET_BYTES = 1024 * 1024 - 64 * 1024  # bytes; the API server takes 1 MiB with everything around the data
-CHUNK_BYTES = (
-    512 * 1024
-)  # bytes of rule files in one ConfigMap; prometheus-operator's figure, which leaves room for metadata
+MAX_SECRET_BYTES = 1024 * 1024 - 64 * 1024  # the API server's 1 MiB limit, less room for metadata
+CHUNK_BYTES = 512 * 1024  # rule files per ConfigMap; as in prometheus-operator, this leaves room for metadata
 
 
 def compress(text: str) -> bytes:
-    """gzip without the time in it: the same text gives the same bytes, and so no write."""
+    """Gzip without a timestamp, so that unchanged text gives the same bytes and causes no write."""
     return gzip.compress(text.encode(), 6, mtime=0)
 
 
 def pack_files(files: Iterable[tuple[str, str]]) -> list[dict[str, str]]:
-    """The files, in the order of their names, in as many portions as they need; always at least one.
+    """Pack the files into chunks in name order.
 
-    There is a portion even without files, so that the first rule does not change the pods.
-    A file that is too large for any portion has one of its own: the caller has left out what no ConfigMap can hold.
+    There is always at least one chunk, so that adding the first rule does not change the pods. An oversized file gets
+    its own chunk; the caller has already skipped files that exceed the ConfigMap limit.
     """
     chunks: list[dict[str, str]] = [{}]
     used = 0

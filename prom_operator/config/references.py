@@ -13,18 +13,18 @@ from prom_operator.config.errors import ConfigError
 
 ReferenceKind = Literal["Secret", "ConfigMap"]
 Value = str | None
-"""None: the object or the key is not there."""
+"""None means that the object or the key does not exist."""
 NOT_READ = "(read from its Secret when this is applied)"
-"""Stands for every value under `plan`, which reads no Secret."""
+"""Placeholder for every value during `plan`, which reads no Secrets."""
 _VARIABLE = re.compile(r"\$\(([a-zA-Z_0-9]+)\)")
 _BUILTIN_VARIABLES = frozenset({"POD_NAME", "STATEFULSET_ORDINAL_NUMBER", "HOSTNAME"})
-"""From its container, from itself, and from whatever runs containers."""
+"""Set by the container spec, the reloader itself and the container runtime, respectively."""
 ANY_VARIABLE = "*"
-"""Stands for variables that come from a ConfigMap or Secret as a whole: nobody knows their names here."""
+"""Wildcard for variables from `envFrom`, whose names are unknown to the operator."""
 
 
 class Reference(NamedTuple):
-    """One key of one object."""
+    """A key of a Secret or ConfigMap."""
 
     source: ReferenceKind
     namespace: str
@@ -33,7 +33,7 @@ class Reference(NamedTuple):
 
     @property
     def asset(self) -> str:
-        """Its file name among the TLS assets, the same as prometheus-operator's."""
+        """The file name among the TLS assets, in the same format as prometheus-operator."""
         return f"{'0' if self.source == 'Secret' else '1'}_{self.namespace}_{self.name}_{self.key}"
 
     def __str__(self) -> str:
@@ -41,7 +41,7 @@ class Reference(NamedTuple):
 
 
 def references_in(part: Any, namespace: str) -> Iterator[Reference]:
-    """Every key that a piece of a specification refers to."""
+    """Yield every Secret and ConfigMap key that a part of a spec references."""
     if isinstance(part, SecretKey):
         if part.name:
             yield Reference("Secret", namespace, part.name, part.key)
@@ -62,12 +62,12 @@ def references_in(part: Any, namespace: str) -> Iterator[Reference]:
 
 
 def is_reference(key: SecretKey | SecretOrConfigMap) -> bool:
-    """False for a reference that names nothing."""
+    """Whether the selector names a Secret or ConfigMap."""
     return next(references_in(key, ""), None) is not None
 
 
 class Resolver:
-    """The values for one monitor, or for the Prometheus itself; remembers which became TLS files."""
+    """Resolves the references of one resource, and records the values that become TLS files."""
 
     def __init__(self, namespace: str, known: Mapping[Reference, Value]) -> None:
         self.namespace = namespace
@@ -75,58 +75,53 @@ class Resolver:
         self.assets: dict[str, str] = {}
 
     def secret(self, key: SecretKey, path: str) -> str:
-        """The value of a Secret's key. Raises LeftOut where it is missing."""
+        """Return the value of a Secret key, or raise ConfigError if it is missing."""
         return self._get(Reference("Secret", self.namespace, key.name, key.key), path)
 
     def either(self, key: SecretOrConfigMap, path: str) -> str:
-        """The value of a Secret's or ConfigMap's key. Raises LeftOut where it is missing."""
+        """Return the value of a Secret or ConfigMap key, or raise ConfigError if it is missing."""
         return self._get(self._reference(key, path), path)
 
     def file(self, key: SecretKey | SecretOrConfigMap, path: str) -> str:
-        """Makes a TLS file of it, and returns its name."""
+        """Record the value as a TLS file and return the file name."""
         reference = self._reference(key, path)
         self.assets[reference.asset] = self._get(reference, path)
         return reference.asset
 
     def text(self, key: SecretKey | SecretOrConfigMap) -> str | None:
-        """What a key holds, where that was read."""
+        """Return the value of a key, or None if it is missing or was not read."""
         value = self._known.get(next(references_in(key, self.namespace)))
         return None if value == NOT_READ else value
 
     def _reference(self, key: SecretKey | SecretOrConfigMap, path: str) -> Reference:
         if isinstance(key, SecretOrConfigMap) and key.secret is not None and key.config_map is not None:
-            raise ConfigError("InvalidReference", f"{path}: names a Secret and a ConfigMap; keep one")
+            raise ConfigError("InvalidReference", f"{path}: set only one of secret and configMap")
         found = next(references_in(key, self.namespace), None)
         if found is None:
-            raise ConfigError("InvalidReference", f"{path}: names neither a Secret nor a ConfigMap")
+            raise ConfigError("InvalidReference", f"{path}: must reference a Secret or a ConfigMap")
         return found
 
     def _get(self, reference: Reference, path: str) -> str:
         value = self._known.get(reference)
         if value is None:
-            raise ConfigError(
-                "ReferenceMissing", f"{path}: {reference}: it is not there; create it or remove the reference"
-            )
+            raise ConfigError("ReferenceMissing", f"{path}: {reference} not found; create it or remove the reference")
         return value
 
 
-def check_variables(text: str, spec: Collection[str]) -> None:
-    """Refuse a variable that the config reloader does not have. Raises LeftOut.
+def check_variables(text: str, variables: Collection[str]) -> None:
+    """Raise ConfigError for a variable that is not defined in the config reloader.
 
-    It stops at the first one, for ever: one monitor would keep every later change from its Prometheuses.
+    The reloader fails on an undefined variable, so one monitor would block all later configuration changes.
     """
-    if ANY_VARIABLE in spec:
+    if ANY_VARIABLE in variables:
         return
     for name in _VARIABLE.findall(text):
-        if name not in _BUILTIN_VARIABLES and name not in spec:
-            raise ConfigError(
-                "UnknownVariable",
-                f"$({name}) would be expanded by the config reloader, which has no such variable",
-            )
+        if name not in _BUILTIN_VARIABLES and name not in variables:
+            raise ConfigError("UnknownVariable", f"$({name}) is not an environment variable of the config reloader")
 
 
 def reloader_variables(containers: Iterable[Mapping[str, Any]]) -> frozenset[str]:
-    """Variables that the user gave to the config reloader."""
+    """Return the names of the environment variables that the user added to the config reloader."""
     own = [c for c in containers if c.get("name") == "config-reloader"]
     names = frozenset(str(e.get("name")) for c in own for e in c.get("env") or () if isinstance(e, dict))
     return names | {ANY_VARIABLE} if any(c.get("envFrom") for c in own) else names

@@ -12,7 +12,7 @@ _DURATION = re.compile(
     r"(?:(\d{1,12})y)?(?:(\d{1,12})w)?(?:(\d{1,12})d)?(?:(\d{1,12})h)?(?:(\d{1,12})m)?(?:(\d{1,12})s)?(?:(\d{1,12})ms)?"
 )
 _UNIT_MS = (365 * 86_400_000, 7 * 86_400_000, 86_400_000, 3_600_000, 60_000, 1000, 1)
-MAX_DURATION_MS = 2**63 // 1_000_000  # milliseconds; Go keeps nanoseconds in 64 bits
+MAX_DURATION_MS = 2**63 // 1_000_000  # Go stores durations as 64-bit nanoseconds
 _SIZE = re.compile(r"([0-9]{1,18}(?:\.[0-9]{1,18})?)(B|[KMGTPE]i?B)")
 _POWERS = {"B": 0, "K": 1, "M": 2, "G": 3, "T": 4, "P": 5, "E": 6}
 _USER = re.compile(r"(?:[\w.:~!$&'()*+,;=@-]|%[0-9a-fA-F]{2})*", re.ASCII)
@@ -25,7 +25,7 @@ _ESCAPES = re.compile(r"\\Q.*?(?:\\E|\Z)|\\.", re.DOTALL)
 
 
 def duration_ms(text: str) -> int | None:
-    """The length of a duration; None when Prometheus would not take the text."""
+    """Return a duration in milliseconds, or None if Prometheus would reject it."""
     if text == "0":
         return 0
     match = _DURATION.fullmatch(text)
@@ -36,7 +36,7 @@ def duration_ms(text: str) -> int | None:
 
 
 def size_bytes(text: str) -> int | None:
-    """The size in bytes; None when Prometheus would not take the text."""
+    """Return a size in bytes, or None if Prometheus would reject it."""
     if text == "0":
         return 0
     match = _SIZE.fullmatch(text)
@@ -46,13 +46,10 @@ def size_bytes(text: str) -> int | None:
 
 
 def parse_url(text: str) -> SplitResult | None:
-    """What a URL says; None where Go would refuse it, as one with a `%` or `{{` that was to become something else.
-
-    Spaces are refused, too. Source: Go, net/url, Parse.
-    """
+    """Parse a URL, or return None if it has whitespace or Go would reject it. Source: Go, net/url, Parse."""
     try:
         parts = urlsplit(text)
-        parts.port  # noqa: B018 - raises ValueError for one that is no number
+        parts.port  # noqa: B018 - raises ValueError if the port is not a number
     except ValueError:
         return None
     user, _, host = parts.netloc.rpartition("@")
@@ -62,7 +59,7 @@ def parse_url(text: str) -> SplitResult | None:
 
 @lru_cache(maxsize=4096)
 def regex_error(regex: str) -> str | None:
-    """What is wrong with a pattern; None when nothing is."""
+    """Return why a regular expression is invalid, or None."""
     try:
         re2.compile(f"^(?s:{regex})$", _RE2_OPTIONS)
     except re2.error as error:

@@ -1,8 +1,7 @@
 """Write YAML quickly, and load untrusted YAML safely.
 
-PyYAML's C emitter needs 3 to 5 ms for a scrape job with its twenty relabelings, which is most of a second for five
-hundred monitors; this one needs some 60 µs. It knows mappings, lists and scalars, nothing else. A string that could
-be read as anything but itself is written in double quotes, as JSON writes it (YAML 1.2 contains JSON's strings).
+PyYAML's C emitter takes 3 to 5 ms per scrape job; this one takes about 60 µs. It supports only mappings, lists and
+scalars. Ambiguous strings are written as JSON strings, which are valid in YAML 1.2.
 """
 
 from __future__ import annotations
@@ -17,31 +16,33 @@ import yaml
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
 
-MAX_KEY_CHARS = 1024  # characters. Source: YAML 1.2, "implicit keys"
-# Read as itself by YAML 1.1 and 1.2 parsers alike: a word, a label name, a path, a job name, or a duration.
+MAX_KEY_CHARS = 1024  # Source: YAML 1.2, "implicit keys"
+# Safe without quotes in both YAML 1.1 and 1.2: words, label names, paths, job names and durations.
 _PLAIN = re.compile(r"[A-Za-z_/][A-Za-z0-9_/.\-]*|(?:\d+(?:ms|[smhdwy]))+")
 _KEYWORDS = frozenset(
     spelled
     for word in ("true", "false", "yes", "no", "on", "off", "null", "y", "n")
     for spelled in (word, word.upper(), word.capitalize())
 )
-# Not printable in YAML, and left alone by JSON.
+# Characters that YAML does not allow and JSON does not escape.
 _UNPRINTABLE = re.compile("[\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 _quoted_by_json = json.JSONEncoder(ensure_ascii=False).encode
-MAX_YAML_VALUES = 500_000  # a YAML file of a few lines can stand for gigabytes by aliases of aliases
+MAX_YAML_VALUES = 500_000  # nested aliases can expand a few lines to gigabytes
 
 
 class PlainScalar(str):
-    """A word that stood without quotes, and stays so: `007` is a number in one place and a password in another."""
+    """A scalar that was unquoted and must stay unquoted: `007` can be a number or a password,
+    depending on the field.
+    """
 
 
 def quote(text: str) -> str:
-    """A string in double quotes."""
+    """Return the string in double quotes, with unprintable characters escaped."""
     return _UNPRINTABLE.sub(lambda found: f"\\u{ord(found[0]):04x}", _quoted_by_json(text))
 
 
 def scalar(value: str | int | float | bool | None) -> str:
-    """A value as it stands on one line."""
+    """Format a value as a single-line YAML scalar."""
     if isinstance(value, str):
         if (_PLAIN.fullmatch(value) and value not in _KEYWORDS) or isinstance(value, PlainScalar):
             return value
@@ -54,29 +55,29 @@ def scalar(value: str | int | float | bool | None) -> str:
 
 
 def dump_yaml(value: Mapping[str, Any]) -> str:
-    """A mapping as a whole YAML text."""
+    """Format a mapping as a YAML document."""
     lines: list[str] = []
     _mapping(lines, value, "", "")
     return "\n".join(lines) + "\n"
 
 
 def dump_items(values: Sequence[Any]) -> str:
-    """The entries of a list as they stand below a top-level key; the pieces of several lists can be joined."""
+    """Format the entries of a top-level list. The results of several calls can be concatenated."""
     lines: list[str] = []
     _list(lines, values, "")
     return "\n".join(lines) + "\n" if lines else ""
 
 
 def _key(name: str) -> str:
-    """A name in a mapping. A longer one would make the whole file unreadable."""
+    """Format a mapping key. An overlong key would make the whole file unparsable."""
     written = scalar(name)
     if len(written) > MAX_KEY_CHARS:
-        raise ConfigError("NameTooLong", f"a name of {len(name)} characters cannot be written: {name[:40]!r}…")
+        raise ConfigError("NameTooLong", f"a name of {len(name)} characters is too long for YAML: {name[:40]!r}…")
     return written
 
 
 def _mapping(lines: list[str], value: Mapping[str, Any], indent: str, first: str) -> None:
-    """`first` opens the first line, where the mapping is an entry of a list."""
+    """Append a mapping. `first` is the prefix of the first line if the mapping is a list entry."""
     lead = first or indent
     for name, member in value.items():
         if isinstance(member, Mapping):
@@ -110,19 +111,19 @@ def _list(lines: list[str], values: Sequence[Any], indent: str) -> None:
 
 
 def load_yaml(text: str, path: str, loader: type[Loader] = Loader) -> Any:
-    """What a YAML text says. Raises LeftOut for what is none."""
+    """Parse YAML text, or raise ConfigError if it is invalid."""
     try:
         if _is_alias_bomb(text):
-            raise ConfigError("InvalidYAML", f"{path}: its YAML aliases stand for more than {MAX_YAML_VALUES} values")
+            raise ConfigError("InvalidYAML", f"{path}: YAML aliases expand to more than {MAX_YAML_VALUES} values")
         return yaml.load(text, loader)  # noqa: S506 - derives from CSafeLoader
     except yaml.YAMLError as error:
         mark = getattr(error, "problem_mark", None)
         at = f" in line {mark.line + 1}" if mark is not None else ""
-        raise ConfigError("InvalidYAML", f"{path}: not YAML{at}") from None  # the text itself may be secret
+        raise ConfigError("InvalidYAML", f"{path}: invalid YAML{at}") from None  # the cause may quote a secret
 
 
 def _is_alias_bomb(text: str) -> bool:
-    """Whether it stands for too many values, once each alias is written out. One within itself has no end."""
+    """Whether the document has too many values once aliases are expanded. A recursive alias counts as too many."""
     sizes: dict[str | None, int] = {}
     opened: list[tuple[str | None, int]] = []
     values = 0

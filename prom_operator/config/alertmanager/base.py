@@ -1,4 +1,4 @@
-"""The configuration that AlertmanagerConfigs are added to, where it is one of them itself."""
+"""Generate the base configuration from the AlertmanagerConfig in `spec.alertmanagerConfiguration`."""
 
 from __future__ import annotations
 
@@ -20,21 +20,24 @@ _SERVICES_SINCE = {
     "smtp": (0, 0), "victorops": (0, 0), "wechat": (0, 0), "telegram": (0, 24), "webex": (0, 25), "jira": (0, 28),
     "rocketchat": (0, 28),
 }  # fmt: skip
-"""Groups of settings whose names begin so, and the releases that brought them."""
+"""Prefixes of global settings, with the Alertmanager version that introduced each."""
 
 
 def base_config(
-    spec: GlobalConfiguration, am_config: SelectedConfig, context: AlertmanagerContext, known: Mapping[Reference, Value]
+    spec: GlobalConfiguration,
+    am_config: SelectedConfig,
+    context: AlertmanagerContext,
+    resolved: Mapping[Reference, Value],
 ) -> tuple[str, Mapping[str, str]]:
-    """The configuration as text, and the TLS files that it names. Raises LeftOut.
+    """Return the configuration text and the TLS files that it references, or raise ConfigError.
 
-    Its routes are not confined to a namespace: it is the administrator's.
+    The base belongs to the administrator, so its routes are not restricted to a namespace.
     """
-    values = Resolver(context.namespace, known)
+    values = Resolver(context.namespace, resolved)
     settings = (
         {} if spec.global_ is None else _global_section(spec.global_, SectionWriter(context.version, values), context)
     )
-    config = convert_config(am_config, context, settings, known)
+    config = convert_config(am_config, context, settings, resolved)
     full: Section = {
         **({"global": settings} if settings else {}),
         "route": config.route or {},
@@ -51,7 +54,7 @@ def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerCo
         group: Section = config.pop(service, {})
         if group and context.version < since:
             needed = ".".join(map(str, since))
-            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: needs Alertmanager {needed}")
+            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: requires Alertmanager {needed} or later")
         if isinstance(smarthost := group.get("smarthost"), Mapping):
             group["smarthost"] = _address(HostPort(**smarthost))
         config |= {f"{service}_{name}": value for name, value in group.items()}

@@ -1,4 +1,4 @@
-"""What an AlertmanagerConfig becomes depends on the Alertmanager that takes it."""
+"""The Alertmanager settings that affect how an AlertmanagerConfig is converted."""
 
 from __future__ import annotations
 
@@ -7,34 +7,34 @@ from msgspec import Struct
 from common.workload.version import Version
 
 UTF8_NAMES_SINCE = (0, 27)
-"""From here on any text can be a label's name. Source: Alertmanager's CHANGELOG, "UTF-8 support"."""
+"""First version with UTF-8 label names. Source: Alertmanager's CHANGELOG, "UTF-8 support"."""
 UTF8_EQUAL_SINCE = (0, 28)
-"""And from here on in `equal` of an inhibition rule too. Source: its #4177."""
+"""First version with UTF-8 names in an inhibition rule's `equal`. Source: Alertmanager #4177."""
 
 
 class AlertmanagerContext(Struct, frozen=True, kw_only=True):
-    """An Alertmanager as AlertmanagerConfigs see it."""
+    """The settings of the Alertmanager that selects an AlertmanagerConfig."""
 
     namespace: str
     version: Version
     strategy: str = ""
-    """Whether routes see alerts of other namespaces; the resource's own word."""
+    """The value of `alertmanagerConfigMatcherStrategy.type`."""
     features: tuple[str, ...] = ()
     variables: frozenset[str] = frozenset()
-    """Further variables that the config reloader was given."""
+    """Additional environment variables of the config reloader."""
 
     @property
     def utf8_names(self) -> bool:
-        """Whether any text can be a label's name."""
+        """Whether UTF-8 label names are allowed."""
         return self.version >= UTF8_NAMES_SINCE and "classic-mode" not in self.features
 
     @property
     def utf8_equal(self) -> bool:
-        """Likewise, of the labels that source and target of an inhibition rule must have alike."""
+        """Whether UTF-8 label names are allowed in the `equal` list of an inhibition rule."""
         return self.utf8_names and self.version >= UTF8_EQUAL_SINCE
 
     def enforces_namespace(self, namespace: str) -> bool:
-        """Whether routes and inhibition rules from a namespace only see alerts of that namespace."""
+        """Whether routes and inhibition rules from `namespace` match only the alerts of that namespace."""
         if self.strategy == "OnNamespaceExceptForAlertmanagerNamespace":
             return namespace != self.namespace
         return self.strategy != "None"

@@ -1,4 +1,4 @@
-"""What one AlertmanagerConfig adds to the configuration."""
+"""Convert one AlertmanagerConfig into a fragment of the Alertmanager configuration."""
 
 from __future__ import annotations
 
@@ -22,17 +22,16 @@ from prom_operator.config.yaml_text import dump_yaml
 Section = dict[str, Any]
 
 NAMESPACE_LABEL = "namespace"
-"""The label that says where an alert comes from."""
 INTEGRATIONS_SINCE = {
     "discord_configs": (0, 25), "msteams_configs": (0, 26), "msteamsv2_configs": (0, 28), "rocketchat_configs": (0, 28),
     "sns_configs": (0, 23), "telegram_configs": (0, 24), "webex_configs": (0, 25),
 }  # fmt: skip
-"""Releases that brought an integration."""
+"""The Alertmanager version that introduced each integration."""
 ACTIVE_INTERVALS_SINCE = (0, 24)
 
 
 class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
-    """A selected AlertmanagerConfig. Equal only to itself: another state of it is another object."""
+    """A selected AlertmanagerConfig. Compared by identity: each revision is a new object."""
 
     namespace: str
     name: str
@@ -40,21 +39,21 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
 
     @cached_property
     def references(self) -> tuple[Reference, ...]:
-        """Keys of Secrets and ConfigMaps that it refers to."""
+        """The Secret and ConfigMap keys that the resource references."""
         return tuple(sorted(set(references_in(self.spec, self.namespace))))
 
     def qualify(self, name: str) -> str:
-        """A name of its own as it stands among all others'; prometheus-operator's way."""
+        """Prefix a receiver or interval name to make it globally unique, as prometheus-operator does."""
         return f"{self.namespace}/{self.name}/{name}" if name else ""
 
     @property
     def ref(self) -> ResourceRef:
-        """It, by name."""
+        """The kind, namespace and name of the resource."""
         return ResourceRef("AlertmanagerConfig", self.namespace, self.name)
 
 
 class ConfigFragment(Struct, frozen=True, kw_only=True):
-    """Sections of the configuration, and the TLS files that they name."""
+    """Configuration sections and the TLS files that they reference."""
 
     route: Section | None = None
     receivers: tuple[Section, ...] = ()
@@ -64,7 +63,7 @@ class ConfigFragment(Struct, frozen=True, kw_only=True):
 
     @property
     def lists(self) -> dict[str, list[Section]]:
-        """What is added to the lists of the configuration, by their names."""
+        """The entries to append to each top-level list of the configuration."""
         named = {n: list(getattr(self, n)) for n in ("inhibit_rules", "receivers", "mute_time_intervals")}
         return {name: entries for name, entries in named.items() if entries}
 
@@ -73,26 +72,25 @@ ReferenceValues = Mapping[Reference, Value]
 
 
 def config_fragment(
-    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, known: ReferenceValues
+    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, resolved: ReferenceValues
 ) -> ConfigFragment:
-    """What a selected AlertmanagerConfig adds. Raises LeftOut for anything that Alertmanager would refuse: the others
-    are not to suffer from it.
+    """Return the fragment for a selected AlertmanagerConfig. `settings` is the base configuration's global section.
 
-    `settings` is the global section of the configuration that it becomes a part of.
+    Raises ConfigError for anything that Alertmanager would reject, so that other resources are not affected.
     """
-    config = convert_config(am_config, context, settings, known)
+    config = convert_config(am_config, context, settings, resolved)
     if context.enforces_namespace(am_config.namespace):
         config = _enforce_namespace(config, am_config.namespace)
     if config.route is not None:
-        # The next one is to see the alert too, and in the end the Alertmanager's own routes.
+        # Later fragments and the routes of the base configuration must also receive the alert.
         config = replace(config, route={**config.route, "continue": True})
     return config
 
 
 def convert_config(
-    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, known: ReferenceValues
+    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, resolved: ReferenceValues
 ) -> ConfigFragment:
-    """The resource in Alertmanager's words, checked. Raises LeftOut."""
+    """Convert the resource to Alertmanager's format, or raise ConfigError if it is invalid."""
     spec, utf8_names = am_config.spec, context.utf8_names
     rules = tuple(
         inhibit_rule(item, f"spec.inhibitRules[{i}]", utf8_names=utf8_names, utf8_equal=context.utf8_equal)
@@ -100,7 +98,7 @@ def convert_config(
     )
     if spec.route is None:
         return _check_variables(ConfigFragment(inhibit_rules=rules), context)
-    values = Resolver(am_config.namespace, known)
+    values = Resolver(am_config.namespace, resolved)
     writer = SectionWriter(context.version, values)
     receivers = tuple(_receiver(item, am_config, writer, context, i) for i, item in enumerate(spec.receivers))
     intervals = tuple(
@@ -131,7 +129,7 @@ def _receiver(
         if name in config and context.version < since:
             needed = ".".join(map(str, since))
             raise ConfigError(
-                "UnsupportedReceiver", f"{path}.{name}: needs Alertmanager {needed}, not {context.version}"
+                "UnsupportedReceiver", f"{path}.{name}: requires Alertmanager {needed}, not {context.version}"
             )
     return {**config, "name": am_config.qualify(spec.name)}
 
@@ -144,7 +142,7 @@ def _without_active_intervals(spec: Section) -> Section:
 
 
 def _enforce_namespace(config: ConfigFragment, namespace: str) -> ConfigFragment:
-    """Only alerts of its own namespace: a team can neither take nor silence those of others."""
+    """Add a namespace matcher, so that a team cannot receive or inhibit the alerts of other namespaces."""
     own = equality_matcher(NAMESPACE_LABEL, namespace)
     rules = tuple(
         {**rule, **{m: _with_matcher(rule.get(m, []), own) for m in ("target_matchers", "source_matchers")}}

@@ -1,7 +1,7 @@
-"""The whole configuration file: the Alertmanager's own, with what AlertmanagerConfigs add.
+"""Validate the base Alertmanager configuration and merge AlertmanagerConfig fragments into it.
 
-The own one stays as its author wrote it, letter by letter: it is taken apart into YAML nodes, not into values, since
-`on`, `12:30` or `1e3` mean one thing to Python's YAML and another to Go's.
+The base is handled as YAML nodes, not values, so that its scalars are preserved exactly: the YAML libraries of Python
+and Go interpret `on`, `12:30` and `1e3` differently.
 """
 
 from __future__ import annotations
@@ -22,17 +22,17 @@ from prom_operator.config.yaml_text import dump_yaml, load_yaml
 Section = Mapping[str, Any]
 
 NULL_RECEIVER_CONFIG = 'route:\n  receiver: "null"\nreceivers:\n- name: "null"\n'
-"""Where nothing is configured: alerts are kept and shown, and nobody is told. prometheus-operator's, too."""
+"""The default, as in prometheus-operator: alerts are stored and displayed, but no notifications are sent."""
 _NAME_FIELDS = frozenset({"name", "receiver", "mute_time_intervals", "active_time_intervals"})
-MAX_LINE_CHARS = 2**31 - 1  # characters; lines are never folded
+MAX_LINE_CHARS = 2**31 - 1  # never fold lines
 
 
 class _Loader(yaml.CSafeLoader):
-    """Sees in a word without quotes nothing but the word."""
+    """Loads every unquoted scalar as a string."""
 
 
 class _Dumper(yaml.CSafeDumper):
-    """Writes such a word as it was."""
+    """Writes unquoted scalars unchanged."""
 
 
 _Loader.yaml_implicit_resolvers = {}
@@ -40,40 +40,40 @@ _Dumper.yaml_implicit_resolvers = {}
 
 
 def validate_config(text: str, context: AlertmanagerContext, path: str) -> Section:
-    """The global section of a configuration that Alertmanager would take. Raises LeftOut for another."""
-    found = load_yaml(text, path)
-    if not isinstance(found, dict):
-        raise ConfigError("InvalidYAML", f"{path}: not a mapping")
+    """Validate a base configuration and return its global section, or raise ConfigError."""
+    parsed = load_yaml(text, path)
+    if not isinstance(parsed, dict):
+        raise ConfigError("InvalidYAML", f"{path}: must be a YAML mapping")
     try:
-        _check(_with_literal_names(found, yaml.load(text, _Loader)))  # noqa: S506 - derives from CSafeLoader
+        _check(_with_literal_names(parsed, yaml.load(text, _Loader)))  # noqa: S506 - derives from CSafeLoader
     except ConfigError as problem:
         raise ConfigError(problem.code, f"{path}: {problem.message}") from None
     except (AttributeError, TypeError):
-        raise ConfigError("InvalidYAML", f"{path}: a list or a mapping stands where none can be") from None
+        raise ConfigError("InvalidYAML", f"{path}: a field has the wrong type; check the lists and mappings") from None
     check_variables(text, context.variables)
-    settings: Section = found.get("global") or {}
+    settings: Section = parsed.get("global") or {}
     return settings
 
 
-def _with_literal_names(found: Any, words: Any, *, is_name: bool = False) -> Any:
-    """The same with names as they are written: `off` and `1` are names to Alertmanager, as any other word."""
-    if isinstance(found, dict) and isinstance(words, dict):
-        return {k: _with_literal_names(v, words.get(k), is_name=k in _NAME_FIELDS) for k, v in found.items()}
-    if isinstance(found, list) and isinstance(words, list):
-        return [_with_literal_names(item, word, is_name=is_name) for item, word in zip(found, words, strict=True)]
-    return words if is_name and isinstance(found, bool | int | float) else found
+def _with_literal_names(parsed: Any, literals: Any, *, is_name: bool = False) -> Any:
+    """Restore the original spelling of names, because Alertmanager accepts `off` and `1` as names."""
+    if isinstance(parsed, dict) and isinstance(literals, dict):
+        return {k: _with_literal_names(v, literals.get(k), is_name=k in _NAME_FIELDS) for k, v in parsed.items()}
+    if isinstance(parsed, list) and isinstance(literals, list):
+        return [_with_literal_names(item, word, is_name=is_name) for item, word in zip(parsed, literals, strict=True)]
+    return literals if is_name and isinstance(parsed, bool | int | float) else parsed
 
 
-def _check(found: Section) -> None:
-    root, settings = check_root_route(found.get("route")), found.get("global") or {}
+def _check(parsed: Section) -> None:
+    root, settings = check_root_route(parsed.get("route")), parsed.get("global") or {}
     check_globals(settings)
-    receivers = check_receivers(found.get("receivers") or (), settings)
-    intervals = [*(found.get("mute_time_intervals") or ()), *(found.get("time_intervals") or ())]
+    receivers = check_receivers(parsed.get("receivers") or (), settings)
+    intervals = [*(parsed.get("mute_time_intervals") or ()), *(parsed.get("time_intervals") or ())]
     check_route(root, receivers, check_intervals(intervals, "time_intervals"))
 
 
 def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
-    """The own configuration with the contributions: their routes come before its own, which get what is left."""
+    """Merge the fragments into the base configuration. Their routes precede those of the base."""
     root = _compose(text)
     parts = list(fragments)
     for name in ("inhibit_rules", "receivers", "mute_time_intervals"):
@@ -89,21 +89,21 @@ def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
 
 def _compose(text: str) -> yaml.Node:
     root = yaml.compose(text, _Loader)
-    assert root is not None  # noqa: S101 - it was checked to be a mapping
+    assert root is not None  # noqa: S101 - validate_config has checked that it is a mapping
     return root
 
 
 def _nodes(entries: list[dict[str, Any]]) -> list[yaml.Node]:
     full = _compose(dump_yaml({"entries": entries}))
-    found: list[yaml.Node] = full.value[0][1].value
-    return found
+    parsed: list[yaml.Node] = full.value[0][1].value
+    return parsed
 
 
 def _child(mapping: yaml.Node, name: str) -> yaml.Node:
     for key, value in _children(mapping):
         if key.value == name:
             return value
-    raise ConfigError("InvalidYAML", f"{name}: write it out, for AlertmanagerConfigs are to be added to it")
+    raise ConfigError("InvalidYAML", f"{name}: must be set explicitly to merge AlertmanagerConfigs into it")
 
 
 def _children(mapping: yaml.Node) -> Iterator[tuple[yaml.Node, yaml.Node]]:
@@ -112,7 +112,7 @@ def _children(mapping: yaml.Node) -> Iterator[tuple[yaml.Node, yaml.Node]]:
 
 
 def _sequence(mapping: yaml.Node, name: str) -> list[yaml.Node]:
-    """The entries of a list, to be added to. Where there is none, or nothing in its place, one is made."""
+    """Return the mutable entries of the list `name`, creating the list if it is missing or null."""
     for i, (key, value) in enumerate(_children(mapping)):
         if key.value == name:
             if not isinstance(value, yaml.SequenceNode):

@@ -15,9 +15,9 @@ from prom_operator.config.syntax import duration_ms, regex_error
 
 Section = dict[str, Any]
 QualifyName = Callable[[str], str]
-"""Makes the name of a receiver or an interval unique among those of all resources."""
+"""Makes a receiver or time interval name unique across resources."""
 
-MAX_ROUTE_DEPTH = 50  # levels of routes
+MAX_ROUTE_DEPTH = 50
 ALL_LABELS = "..."
 _PLAIN_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
 _ESCAPED = str.maketrans({"\\": r"\\", "\n": r"\n", '"': r"\""})
@@ -25,14 +25,14 @@ _MATCH_TYPES = ("=", "!=", "=~", "!~")
 
 
 class _ChildRoute(Route, frozen=True, forbid_unknown_fields=True):
-    """A route below another. The API server cannot check it: a misspelt `matchers` would let everything through."""
+    """A nested route. The API server does not validate it, and a misspelled `matchers` would match every alert."""
 
 
-def route(spec: Route, naming: QualifyName, path: str, *, utf8_names: bool, depth: int = 0) -> Section:
-    """A route and those below it. Raises LeftOut for what Alertmanager would refuse."""
+def route(spec: Route, qualify: QualifyName, path: str, *, utf8_names: bool, depth: int = 0) -> Section:
+    """Convert a route and its children, or raise ConfigError if they are invalid."""
     config: Section = {}
     if spec.receiver:
-        config["receiver"] = naming(spec.receiver)
+        config["receiver"] = qualify(spec.receiver)
     if spec.group_by:
         config["group_by"] = _group_by(spec.group_by, f"{path}.groupBy", utf8_names=utf8_names)
     for name, text, location in (
@@ -48,19 +48,19 @@ def route(spec: Route, naming: QualifyName, path: str, *, utf8_names: bool, dept
         config["continue"] = True
     if spec.routes:
         config["routes"] = [
-            route(child, naming, location, utf8_names=utf8_names, depth=depth + 1)
+            route(child, qualify, location, utf8_names=utf8_names, depth=depth + 1)
             for child, location in _children(spec, path, depth)
         ]
     if spec.mute_time_intervals:
-        config["mute_time_intervals"] = [naming(name) for name in spec.mute_time_intervals]
+        config["mute_time_intervals"] = [qualify(name) for name in spec.mute_time_intervals]
     if spec.active_time_intervals:
-        config["active_time_intervals"] = [naming(name) for name in spec.active_time_intervals]
+        config["active_time_intervals"] = [qualify(name) for name in spec.active_time_intervals]
     return config
 
 
 def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]:
     if depth >= MAX_ROUTE_DEPTH:
-        raise ConfigError("InvalidRoute", f"{path}: routes are nested more than {MAX_ROUTE_DEPTH} deep")
+        raise ConfigError("InvalidRoute", f"{path}: routes are nested more than {MAX_ROUTE_DEPTH} levels deep")
     for i, raw in enumerate(spec.routes):
         location = f"{path}.routes[{i}]"
         try:
@@ -71,10 +71,10 @@ def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]
 
 def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
     if len(set(spec)) != len(spec):
-        raise ConfigError("InvalidRoute", f"{path}: a label stands there twice")
+        raise ConfigError("InvalidRoute", f"{path}: duplicate label name")
     if ALL_LABELS in spec:
         if len(spec) > 1:
-            raise ConfigError("InvalidRoute", f"{path}: {ALL_LABELS} means all labels, and stands alone")
+            raise ConfigError("InvalidRoute", f"{path}: {ALL_LABELS!r} groups by all labels and must be the only entry")
         return [ALL_LABELS]
     return [label_name(name, path, utf8_names=utf8_names) for name in spec]
 
@@ -87,7 +87,7 @@ def _duration(text: str, path: str, *, may_be_zero: bool) -> str:
 
 
 def inhibit_rule(spec: InhibitRule, path: str, *, utf8_names: bool, utf8_equal: bool) -> Section:
-    """An inhibition rule. Raises LeftOut for what Alertmanager would refuse."""
+    """Convert an inhibition rule, or raise ConfigError if it is invalid."""
     config: Section = {}
     if spec.target_match:
         config["target_matchers"] = matchers(spec.target_match, f"{path}.targetMatch", utf8_names=utf8_names)
@@ -99,28 +99,26 @@ def inhibit_rule(spec: InhibitRule, path: str, *, utf8_names: bool, utf8_equal: 
 
 
 def matchers(spec: Iterable[Matcher], path: str, *, utf8_names: bool) -> list[str]:
-    """The user's conditions. Raises LeftOut for one that Alertmanager would refuse."""
+    """Convert matchers to Alertmanager's string syntax, or raise ConfigError if one is invalid."""
     return [_matcher(item, f"{path}[{i}]", utf8_names=utf8_names) for i, item in enumerate(spec)]
 
 
 def equality_matcher(name: str, value: str) -> str:
-    """A label has this value."""
+    """Return the matcher `name="value"`."""
     return f'{name}="{value.translate(_ESCAPED)}"'
 
 
 def label_name(name: str, path: str, *, utf8_names: bool) -> str:
-    """A label's name. Since 0.27 any text is one (`utf8_names`). Raises LeftOut for another."""
+    """Return `name` if it is a valid label name, or raise ConfigError."""
     if not name or not (utf8_names or _PLAIN_NAME.fullmatch(name)):
-        raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not a label name")
+        raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not a valid label name")
     return name
 
 
 def _matcher(spec: Matcher, path: str, *, utf8_names: bool) -> str:
     kind = spec.match_type or ("=~" if spec.regex else "=")
     if kind not in _MATCH_TYPES:
-        raise ConfigError(
-            "InvalidMatcher", f"{path}.matchType: {spec.match_type!r} is none of {', '.join(_MATCH_TYPES)}"
-        )
+        raise ConfigError("InvalidMatcher", f"{path}.matchType: {kind!r} must be one of {', '.join(_MATCH_TYPES)}")
     name = label_name(spec.name, f"{path}.name", utf8_names=utf8_names)
     if not _PLAIN_NAME.fullmatch(name):
         name = f'"{name.translate(_ESCAPED)}"'

@@ -1,6 +1,5 @@
-"""Named times at which routes are muted or active.
+"""Convert and validate time intervals. One invalid range makes Alertmanager reject the whole configuration.
 
-Alertmanager refuses its whole configuration for one wrong range, so each is read here as it would.
 Source: Alertmanager, timeinterval/timeinterval.go.
 """
 
@@ -21,11 +20,11 @@ _MONTHS = (
     "", "january", "february", "march", "april", "may", "june", "july", "august", "september", "october", "november",
     "december",
 )  # fmt: skip
-MIN_MONTH_DAYS = 28  # days
+MIN_MONTH_DAYS = 28
 
 
 def time_intervals(spec: TimeInterval, path: str) -> list[Section]:
-    """Its periods. Raises LeftOut for a range that is none."""
+    """Convert the periods of a time interval, or raise ConfigError for an invalid range."""
     return [_period(item, f"{path}.timeIntervals[{i}]") for i, item in enumerate(spec.time_intervals)]
 
 
@@ -45,7 +44,7 @@ def _times(spec: TimeRange, path: str) -> Section:
         if not _TIME.fullmatch(text):
             raise _invalid(path, text, "a time such as 08:30")
     if spec.start_time >= spec.end_time:
-        raise ConfigError("InvalidTimeInterval", f"{path}: {spec.end_time} is not after {spec.start_time}")
+        raise ConfigError("InvalidTimeInterval", f"{path}: endTime {spec.end_time} must be after {spec.start_time}")
     return {"start_time": spec.start_time, "end_time": spec.end_time}
 
 
@@ -59,7 +58,7 @@ def _days(spec: DayOfMonthRange, path: str) -> str:
     if not (0 < abs(first) <= 31 and 0 < abs(last) <= 31) or first < 0 < last:
         raise _invalid(path, f"{first}:{last}", "a range of days from 1 to 31, or from -31 to -1")
     if first + MIN_MONTH_DAYS * (first < 0) > last + MIN_MONTH_DAYS * (last < 0):
-        raise ConfigError("InvalidTimeInterval", f"{path}: day {last} is before day {first}")
+        raise ConfigError("InvalidTimeInterval", f"{path}: end day {last} is before start day {first}")
     return str(first) if first == last else f"{first}:{last}"
 
 
@@ -74,7 +73,7 @@ def _bounds(text: str, read: Any, path: str) -> tuple[int, int]:
     if len(words) > 2 or first is None or last is None:
         raise _invalid(path, text, "a range such as monday:friday, january:march or 2026:2028")
     if first > last:
-        raise ConfigError("InvalidTimeInterval", f"{path}: {words[-1]} is before {words[0]}")
+        raise ConfigError("InvalidTimeInterval", f"{path}: range end {words[-1]} is before its start {words[0]}")
     return first, last
 
 
@@ -95,5 +94,5 @@ def _year(word: str) -> int | None:
     return int(word) if _NUMBER.fullmatch(word) else None
 
 
-def _invalid(path: str, text: str, desired: str) -> ConfigError:
-    return ConfigError("InvalidTimeInterval", f"{path}: {text!r} is not {desired}")
+def _invalid(path: str, text: str, expected: str) -> ConfigError:
+    return ConfigError("InvalidTimeInterval", f"{path}: {text!r} is not {expected}")

@@ -1,8 +1,7 @@
-"""What Alertmanager asks of a whole configuration: names that lead somewhere, each receiver complete.
+"""Validate the receivers, routes and time intervals of a base configuration or an AlertmanagerConfig.
 
-It refuses the whole file for one mistake, and keeps the one before; a pod that starts anew then does not come up. So
-the file is checked here as Alertmanager would, the user's own and each AlertmanagerConfig alike.
-Source: Alertmanager, config/config.go.
+After one error, Alertmanager keeps its previous configuration, and a restarted pod fails to start. Source:
+Alertmanager, config/config.go.
 """
 
 from __future__ import annotations
@@ -17,14 +16,14 @@ Section = Mapping[str, Any]
 
 
 def check_receivers(receivers: Collection[Section], settings: Section, path: str = "receivers") -> frozenset[str]:
-    """Check each; their names. `settings` is the global section, where receivers find what they do not say."""
+    """Validate the receivers and return their names. `settings` is the global section, which supplies defaults."""
     names: set[str] = set()
     for i, receiver in enumerate(receivers):
         name = receiver.get("name")
         if not name or not isinstance(name, str):
             raise ConfigError("InvalidReceiver", f"{path}[{i}].name: Required, but missing")
         if name in names:
-            raise ConfigError("InvalidReceiver", f"{path}[{i}]: the name {name!r} is taken")
+            raise ConfigError("InvalidReceiver", f"{path}[{i}]: duplicate receiver name {name!r}")
         names.add(name)
         for integration, j, item in _integrations(receiver):
             check_integration(integration, item, settings, f"{path}[{i}].{integration}[{j}]")
@@ -39,31 +38,31 @@ def _integrations(receiver: Section) -> Iterator[tuple[str, int, Section]]:
 
 
 def check_intervals(intervals: Collection[Section], path: str) -> frozenset[str]:
-    """Their names."""
+    """Check that the time intervals have unique names, and return the names."""
     names = [item.get("name") for item in intervals]
     if not all(names) or len(set(names)) != len(names):
-        raise ConfigError("InvalidTimeInterval", f"{path}: each needs a name of its own")
+        raise ConfigError("InvalidTimeInterval", f"{path}: each time interval requires a unique name")
     return frozenset(map(str, names))
 
 
 def check_root_route(route: Section | None) -> Section:
-    """The first route takes whatever no other took."""
+    """Check that the root route has a receiver and matches every alert, and return it."""
     if not route or not route.get("receiver"):
-        raise ConfigError("InvalidRoute", "route: needs a receiver for what no other route takes")
+        raise ConfigError("InvalidRoute", "route: the root route requires a default receiver")
     for name in ("match", "match_re", "matchers", "mute_time_intervals", "active_time_intervals", "continue"):
         if route.get(name):
-            raise ConfigError("InvalidRoute", f"route.{name}: the first route takes every alert, always")
+            raise ConfigError("InvalidRoute", f"route.{name}: not allowed on the root route")
     return route
 
 
 def check_route(route: Section, receivers: Collection[str], intervals: Collection[str], path: str = "route") -> None:
-    """Whatever it and those below it name is there."""
+    """Check that every receiver and time interval used by a route or its children is defined."""
     receiver = route.get("receiver")
     if receiver and receiver not in receivers:
-        raise ConfigError("InvalidRoute", f"{path}.receiver: there is no receiver {receiver!r}")
+        raise ConfigError("InvalidRoute", f"{path}.receiver: undefined receiver {receiver!r}")
     for name in ("mute_time_intervals", "active_time_intervals"):
         for interval in route.get(name) or ():
             if interval not in intervals:
-                raise ConfigError("InvalidRoute", f"{path}.{name}: there is no time interval {interval!r}")
+                raise ConfigError("InvalidRoute", f"{path}.{name}: undefined time interval {interval!r}")
     for i, child in enumerate(route.get("routes") or ()):
         check_route(child, receivers, intervals, f"{path}.routes[{i}]")

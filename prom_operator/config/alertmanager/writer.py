@@ -1,8 +1,7 @@
-"""Settings of a resource in Alertmanager's own words.
+"""Convert API structs to sections of the Alertmanager configuration.
 
-The types in api/notifiers.py and api/alertmanager.py carry Alertmanager's names as their attributes, so most of it is a
-walk over them. What the installed version does not know yet is left out, as prometheus-operator does: Alertmanager
-refuses its whole configuration for one unknown field.
+The structs' attributes have Alertmanager's field names. As in prometheus-operator, fields that the version does not
+support are omitted, because one unknown field makes Alertmanager reject the whole configuration.
 """
 
 from __future__ import annotations
@@ -34,23 +33,23 @@ _SINCE: Mapping[type[Any], Mapping[str, tuple[int, int]]] = {
     notifiers.Telegram: {"message_thread_id": (0, 28), "bot_token_file": (0, 26)},
     notifiers.Webhook: {"timeout": (0, 28)},
 }
-"""Releases that brought a setting. Source: Alertmanager's CHANGELOG."""
+"""The version that introduced each field. Source: Alertmanager's CHANGELOG."""
 _GO_DURATIONS = {(notifiers.Webhook, "timeout")} | {(notifiers.Pushover, name) for name in ("ttl", "retry", "expire")}
-"""Durations that Alertmanager reads as Go does: without days."""
+"""Fields parsed as Go durations, which have no unit larger than hours."""
 
 _FIELD_ALIASES = {"url_secret": "url"}
-"""Settings that stand there under two names; the later one wins."""
+"""Attributes that map to the same field as another attribute; the later one takes precedence."""
 
 
 class SectionWriter:
-    """Writes the settings of one resource, for one version of Alertmanager."""
+    """Converts the settings of one resource for one Alertmanager version."""
 
     def __init__(self, version: Version, values: Resolver) -> None:
         self._version = version
         self._values = values
 
     def section(self, part: Struct, path: str) -> Section:
-        """A part of a resource as Alertmanager writes it. Raises LeftOut where a reference leads nowhere."""
+        """Convert a struct, or raise ConfigError if a reference cannot be resolved."""
         since = _SINCE.get(type(part), {})
         config: Section = {}
         for item in fields(part):
@@ -83,7 +82,7 @@ class SectionWriter:
                 return value
 
     def http(self, spec: HttpConfig, path: str) -> Section:
-        """An http_config."""
+        """Return an `http_config` section."""
         config: Section = {}
         if spec.authorization is not None:
             config |= self._authorization(spec.authorization, f"{path}.authorization")
@@ -146,7 +145,7 @@ class SectionWriter:
         return config | dict(self._proxy(spec, path)) if self._version >= (0, 25) else config
 
     def tls(self, spec: SafeTlsConfig, path: str) -> Section:
-        """A tls_config; what comes from Secrets and ConfigMaps becomes files."""
+        """Return a `tls_config` section. Values from Secrets and ConfigMaps become files."""
         config: Section = {}
         for name, key in (("ca", spec.ca), ("cert", spec.cert), ("key", spec.key_secret)):
             if key is not None and is_reference(key):

@@ -1,4 +1,4 @@
-"""Pieces of raw configuration that a Prometheus takes over from Secrets."""
+"""Load raw configuration from the Secrets that the `additional*` fields of a Prometheus reference."""
 
 from __future__ import annotations
 
@@ -20,18 +20,17 @@ _GO_NON_STRING = re.compile(r"[yYnN]|[-+]?\.?[0-9][\w.+:-]*", re.ASCII)
 
 
 class _VerbatimLoader(Loader):
-    """Leaves it to Prometheus what a word without quotes means: a number, a switch or a text.
-
-    Python takes `1e3` and `y` for texts; to Go they are a number and a switch.
-    """
+    """Preserves unquoted scalars: Python reads `1e3` and `y` as strings, but Go as a number and a boolean."""
 
     def word(self, node: yaml.ScalarNode) -> str:
-        """Raises YAMLError for what is said to be a number or a switch, and is none."""
+        """Construct a scalar, or raise YAMLError if it is tagged as a number or boolean but is not one."""
         text = str(self.construct_scalar(node))
         if node.tag == _STR_TAG:
             return PlainScalar(text) if not node.style and _GO_NON_STRING.fullmatch(text) else text
         if not _NUMBER_OR_BOOL.fullmatch(text):
-            raise yaml.constructor.ConstructorError(problem="not what its tag says", problem_mark=node.start_mark)
+            raise yaml.constructor.ConstructorError(
+                problem=("value does not match its tag"), problem_mark=node.start_mark
+            )
         return PlainScalar(text)
 
 
@@ -40,26 +39,26 @@ for _tag in (_STR_TAG, *(f"tag:yaml.org,2002:{kind}" for kind in ("int", "float"
 
 
 def load_entries(text: str, path: str) -> list[dict[str, Any]]:
-    """The list of mappings that a text holds; none where it was not read. Raises LeftOut for anything else."""
-    found = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
-    if found is None:
+    """Parse a YAML list of mappings, or raise ConfigError. The list is empty if the Secret was not read."""
+    parsed = None if text == NOT_READ else load_yaml(text, path, _VerbatimLoader)
+    if parsed is None:
         return []
-    if not isinstance(found, list) or not all(isinstance(item, dict) for item in found):
-        raise ConfigError("InvalidYAML", f"{path}: not a list of mappings")
-    return found
+    if not isinstance(parsed, list) or not all(isinstance(item, dict) for item in parsed):
+        raise ConfigError("InvalidYAML", f"{path}: must be a YAML list of mappings")
+    return parsed
 
 
 def additional_scrape_configs(
     text: str, taken: frozenset[str], context: PrometheusContext, path: str
 ) -> list[dict[str, Any]]:
-    """Additional jobs; with several shards each keeps its share of their targets."""
+    """Return the additional scrape jobs, with sharding rules if there are several shards."""
     jobs = load_entries(text, path)
     names = [job.get("job_name") for job in jobs]
     for i, name in enumerate(names):
         if not isinstance(name, str) or not name:
             raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has no job_name")
         if name in taken or name in names[:i]:
-            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has a job_name that is taken")
+            raise ConfigError("InvalidScrapeConfig", f"{path}: entry {i} has a duplicate job_name")
     return jobs if context.shards == 1 else [_sharded(job, context, path) for job in jobs]
 
 
@@ -67,6 +66,6 @@ def _sharded(job: dict[str, Any], context: PrometheusContext, path: str) -> dict
     steps = job.get("relabel_configs") or []
     if not isinstance(steps, list) or not all(isinstance(step, dict) for step in steps):
         raise ConfigError(
-            "InvalidScrapeConfig", f"{path}: relabel_configs of {job['job_name']!r} is not a list of steps"
+            "InvalidScrapeConfig", f"{path}: relabel_configs of {job['job_name']!r} must be a list of mappings"
         )
     return {**job, "relabel_configs": [*steps, *sharding(steps, context)]}

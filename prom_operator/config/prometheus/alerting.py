@@ -1,4 +1,4 @@
-"""Where alerts go."""
+"""Generate the `alerting` section of the Prometheus configuration."""
 
 from __future__ import annotations
 
@@ -22,13 +22,13 @@ def alerting(
     more_relabelings: list[Any] | None,
     more_alertmanagers: list[Any] | None,
 ) -> dict[str, Any] | None:
-    """The alerting section; None where there is nothing to say."""
+    """Return the `alerting` section, or None if nothing is configured."""
     if spec is None and more_relabelings is None and more_alertmanagers is None:
         return None
     endpoints = [_alertmanager(item, i, context, values) for i, item in enumerate(spec.alertmanagers if spec else ())]
     replica = context.spec.replica_external_label_name
     replica = REPLICA_LABEL if replica is None else replica
-    # Replicas raise the same alert; Alertmanager can only tell so when the label that differs is gone.
+    # Alertmanager can deduplicate the alerts of replicas only if the replica label is dropped.
     dropped = [{"action": "labeldrop", "regex": re2.escape(replica)}] if replica else []
     return {
         "alert_relabel_configs": [*dropped, *(more_relabelings or ())],

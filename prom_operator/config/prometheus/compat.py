@@ -1,6 +1,6 @@
-"""Which release of Prometheus brought which field: an older one refuses the whole file for a field it does not know.
+"""The Prometheus version that introduced each field. Older versions reject a file with an unknown field.
 
-Source: Prometheus, CHANGELOG.md. What is not named here is older than 2.0.
+Fields that are not listed predate 2.0. Source: Prometheus, CHANGELOG.md.
 """
 
 from __future__ import annotations
@@ -54,5 +54,5 @@ STORAGE: MinVersions = {"exemplars": (2, 29), "tsdb": (2, 39)}
 
 
 def supported(config: Mapping[str, Any], releases: MinVersions, version: Version) -> dict[str, Any]:
-    """What is said at all, and is no news to this Prometheus."""
+    """Return the fields of `config` that are set and that this Prometheus version supports."""
     return {name: value for name, value in config.items() if value is not None and version >= releases.get(name, ())}

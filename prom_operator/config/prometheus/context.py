@@ -27,22 +27,22 @@ _JOB_FIELDS = tuple(name for name in ScrapingSpec.__struct_fields__ if name not 
 
 @dataclass(frozen=True, slots=True, eq=False)
 class PrometheusContext:
-    """The Prometheus as its jobs see it. Equal where the jobs come out equal, so that Prometheuses share them."""
+    """The Prometheus settings that affect scrape jobs. Equal contexts generate equal jobs and share a cache entry."""
 
     namespace: str
     version: Version
     shards: int
     spec: ScrapingSpec
     variables: frozenset[str] = frozenset()
-    """Further variables that the config reloader was given."""
+    """Additional environment variables of the config reloader."""
     fingerprint: bytes = field(init=False, default=b"")
 
     def __post_init__(self) -> None:
-        """Work out what equality rests on, once."""
-        observed = [self.version, self.shards, sorted(self.variables), [getattr(self.spec, n) for n in _JOB_FIELDS]]
+        """Compute the fingerprint used for equality and hashing."""
+        inputs = [self.version, self.shards, sorted(self.variables), [getattr(self.spec, n) for n in _JOB_FIELDS]]
         if self.spec.api_server_config is not None or self.spec.scrape_classes:
-            observed.append(self.namespace)
-        object.__setattr__(self, "fingerprint", msgspec.json.encode(observed, order="sorted"))
+            inputs.append(self.namespace)
+        object.__setattr__(self, "fingerprint", msgspec.json.encode(inputs, order="sorted"))
 
     def __eq__(self, other: object) -> bool:
         return isinstance(other, PrometheusContext) and self.fingerprint == other.fingerprint
@@ -51,29 +51,29 @@ class PrometheusContext:
         return hash(self.fingerprint)
 
     def at_least(self, *release: int) -> bool:
-        """True when this Prometheus is of that release or later."""
+        """Whether the Prometheus version is `release` or later."""
         return self.version >= release
 
     def scrape_class(self, name: str | None) -> ScrapeClass:
-        """The class that a monitor names, or the default one. Raises LeftOut for one that is not there."""
+        """Return the named scrape class or the default one. Raises ConfigError for an unknown name."""
         for item in self.spec.scrape_classes:
             if item.name == name or (not name and item.default):
                 return item
         if name:
-            raise ConfigError("UnknownScrapeClass", f"scrapeClass: the Prometheus has no class {name!r}")
+            raise ConfigError("UnknownScrapeClass", f"scrapeClass: {name!r} is not defined in the Prometheus resource")
         return ScrapeClass(name="")
 
     def discovery_role(self, desired: str | None) -> str:
-        """Endpoints or EndpointSlices."""
+        """Return the service discovery role: `endpoints` or `endpointslice`."""
         slices = (desired or self.spec.service_discovery_role) == "EndpointSlice"
         return "endpointslice" if slices and self.version >= ENDPOINT_SLICES_SINCE else "endpoints"
 
     def relabelings(self, spec: Sequence[RelabelConfig], path: str) -> list[relabeling.Step]:
-        """The user's relabelings."""
+        """Validate and convert user-defined relabelings."""
         return relabeling.steps(spec, self.version, path)
 
     def enforced_namespace(self, resource: str, namespace: str, name: str) -> str:
-        """The label that must carry the monitor's namespace; empty when there is none for it."""
+        """Return the enforced namespace label for a resource, or an empty string if none applies."""
         exempt = any(
             x.resource == resource and x.namespace == namespace and x.name in ("", name)
             for x in self.spec.excluded_from_enforcement
@@ -85,20 +85,20 @@ class PrometheusContext:
 
 
 class JobSource(NamedTuple):
-    """The resource that a job is made from, and what it may draw upon."""
+    """The resource that defines a job, with its context and resolvers."""
 
     resource: str
-    """Its plural, as `excludedFromEnforcement` names it."""
+    """The plural resource name, as used in `excludedFromEnforcement`."""
     namespace: str
     name: str
     context: PrometheusContext
     values: Resolver
-    """Of what it refers to itself."""
+    """Resolves the resource's own references."""
     prometheus_values: Resolver
-    """Of what its scrape class refers to, in the Prometheus's namespace."""
+    """Resolves the references of the scrape class, in the namespace of the Prometheus."""
 
     @property
     def enforced_namespace(self) -> list[relabeling.Step]:
-        """The step that nobody may undo."""
+        """The relabeling step that sets the enforced namespace label. It must follow all user-defined steps."""
         label = self.context.enforced_namespace(self.resource, self.namespace, self.name)
         return [relabeling.set_label(label, self.namespace)] if label else []

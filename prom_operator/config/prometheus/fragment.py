@@ -1,4 +1,4 @@
-"""The scrape jobs of one monitor as text, made once for each state of the monitor and of what it depends on."""
+"""Render the scrape jobs of one monitor, cached per revision of the monitor and its dependencies."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.references import Reference, Resolver, Value, check_variables, references_in
 from prom_operator.config.yaml_text import dump_items
 
-FRAGMENT_CACHE_SIZE = 16_384  # some 4 KiB each; with one monitor more than this, each look makes all of them anew
+FRAGMENT_CACHE_SIZE = 16_384  # about 4 KiB each; with more monitors, every reconcile regenerates all of them
 
 MonitorKind = Literal["ServiceMonitor", "PodMonitor", "Probe", "ScrapeConfig"]
 _GENERATORS: Mapping[str, Any] = {
@@ -27,54 +27,53 @@ _GENERATORS: Mapping[str, Any] = {
 
 
 class Monitor(Struct, frozen=True, eq=False, dict=True):
-    """A selected monitor. Equal only to itself: another state of it is another object."""
+    """A selected monitor. Compared by identity: each revision is a new object."""
 
     kind: MonitorKind
     namespace: str
     name: str
     spec: Any
-    """The spec of that kind."""
 
     @cached_property
     def references(self) -> tuple[Reference, ...]:
-        """Keys of Secrets and ConfigMaps that it refers to."""
+        """The Secret and ConfigMap keys that the monitor references."""
         return tuple(sorted(set(references_in(self.spec, self.namespace))))
 
     @property
     def ref(self) -> ResourceRef:
-        """The resource that it is."""
+        """The kind, namespace and name of the monitor."""
         return ResourceRef(self.kind, self.namespace, self.name)
 
 
 class ScrapeFragment(Struct, frozen=True):
-    """Entries of scrape_configs, and the TLS files that they name."""
+    """Rendered `scrape_configs` entries and the TLS files that they reference."""
 
     text: str
     jobs: tuple[str, ...]
     assets: Mapping[str, str]
     from_pods: bool = False
-    """Made from a PodMonitor."""
+    """Whether the jobs come from a PodMonitor."""
 
 
 ReferenceValues = tuple[tuple[Reference, Value], ...]
-"""The values of what a monitor (and the API server's address) refers to, in a fixed order."""
+"""The values referenced by a monitor and by the API server configuration, in a fixed order."""
 
 
 @lru_cache(maxsize=FRAGMENT_CACHE_SIZE)
 def scrape_fragment(
-    monitor: Monitor, context: PrometheusContext, known: ReferenceValues
+    monitor: Monitor, context: PrometheusContext, resolved: ReferenceValues
 ) -> ScrapeFragment | ConfigError:
-    """A monitor's jobs, or why it is left out."""
-    values, prometheus_values = Resolver(monitor.namespace, dict(known)), Resolver(context.namespace, dict(known))
-    maker = _GENERATORS[monitor.kind]
-    source = JobSource(maker.RESOURCE, monitor.namespace, monitor.name, context, values, prometheus_values)
+    """Return the jobs of a monitor, or the error that excludes it."""
+    values, prometheus_values = Resolver(monitor.namespace, dict(resolved)), Resolver(context.namespace, dict(resolved))
+    generator = _GENERATORS[monitor.kind]
+    source = JobSource(generator.RESOURCE, monitor.namespace, monitor.name, context, values, prometheus_values)
     try:
-        jobs = maker.jobs(monitor.spec, source)
+        jobs = generator.jobs(monitor.spec, source)
         text = dump_items(jobs)
         check_variables(text, context.variables)
     except Exception as error:
         return as_config_error(error)
     if len(text.encode()) > MAX_SECRET_BYTES and len(compress(text)) > MAX_SECRET_BYTES:
-        return ConfigError("TooLarge", "its jobs do not fit into a Secret; split it")
+        return ConfigError("TooLarge", "the scrape jobs exceed the size limit of a Secret; split the resource")
     names = tuple(job["job_name"] for job in jobs)
     return ScrapeFragment(text, names, {**values.assets, **prometheus_values.assets}, monitor.kind == "PodMonitor")

@@ -1,4 +1,4 @@
-"""The whole configuration file, in the order that users know from prometheus-operator."""
+"""Generate the Prometheus configuration file, with sections in the same order as prometheus-operator."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from prom_operator.config.yaml_text import dump_items, dump_yaml
 
 LOG_DIR = "/var/log/prometheus"
 RUNTIME_SINCE = (2, 53)
-"""The first release whose file has a section for Go's runtime."""
+"""First version with the `runtime` section."""
 
 
 def server_config(
@@ -35,7 +35,7 @@ def server_config(
     values: Resolver,
     retention: dict[str, Any] | None = None,
 ) -> str:
-    """A server's file as text. Raises LeftOut for what is wrong with the Prometheus itself."""
+    """Return the configuration of a server. Raises ConfigError if the Prometheus resource itself is invalid."""
     check_scrape_classes(context, values)
     before = _header(name, context)
     server_globals = {
@@ -65,9 +65,9 @@ def server_config(
 
 
 def agent_config(name: str, context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
-    """An agent's file as text: it has no rules, no alerts and nothing to read.
+    """Return the configuration of an agent, which has no rules, alerting or remote read.
 
-    Its jobs stand in prometheus-operator's order all the same: pods first, then those that the user wrote.
+    Jobs are in prometheus-operator's order: PodMonitors, additional scrape configs, then the other monitors.
     """
     check_scrape_classes(context, values)
     after = {
@@ -82,10 +82,10 @@ def agent_config(name: str, context: PrometheusContext, fragments: Sequence[Scra
 
 
 def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
-    """Raises LeftOut for a wrong scrape class: else all the monitors that it is for would be left out, one by one."""
+    """Raise ConfigError for an invalid scrape class, which would otherwise exclude every monitor that uses it."""
     classes = context.spec.scrape_classes
     if sum(bool(item.default) for item in classes) > 1:
-        raise ConfigError("InvalidScrapeClass", "scrapeClasses: several are the default one")
+        raise ConfigError("InvalidScrapeClass", "scrapeClasses: only one class can be the default")
     for item in classes:
         path = f"scrapeClasses[{item.name}]"
         context.relabelings(item.relabelings, f"{path}.relabelings")
@@ -130,20 +130,20 @@ def _global(name: str, context: PrometheusContext) -> dict[str, Any]:
 
 
 def _limit(spec: ScrapingSpec, name: str) -> int | None:
-    """For jobs that say nothing; it can not be above the enforced one."""
+    """Return the default limit for jobs that set none, capped at the enforced limit."""
     own, enforced = getattr(spec, name), getattr(spec, f"enforced_{name}")
     return min((number for number in (own, enforced) if number), default=None)
 
 
 def log_file(path: str | None) -> str | None:
-    """Where a log goes; a bare name stands for a file of the volume that is there for logs."""
+    """Return the path of a log file. A bare file name is placed on the log volume."""
     if not path:
         return None
     return path if posixpath.dirname(path) not in ("", ".") else posixpath.join(LOG_DIR, posixpath.basename(path))
 
 
 def _external_labels(name: str, context: PrometheusContext) -> dict[str, str]:
-    """The user's labels, and two by which the servers can be told apart; an empty name turns one off."""
+    """Return the external labels, plus the prometheus and replica labels unless an empty name disables them."""
     spec = context.spec
     own = spec.prometheus_external_label_name
     replica = spec.replica_external_label_name
@@ -154,7 +154,7 @@ def _external_labels(name: str, context: PrometheusContext) -> dict[str, str]:
         labels[REPLICA_LABEL if replica is None else replica] = "$(POD_NAME)"
     for label in labels:
         if not label or (not context.at_least(3, 0) and not LABEL_NAME.fullmatch(label)):
-            raise ConfigError("InvalidLabelName", f"externalLabels: {label!r} is not a label name")
+            raise ConfigError("InvalidLabelName", f"externalLabels: {label!r} is not a valid label name")
     return dict(sorted(labels.items()))
 
 
@@ -168,7 +168,7 @@ def _additional_jobs(context: PrometheusContext, fragments: Sequence[ScrapeFragm
 
 
 def _secret(key: SecretKey | None, path: str, values: Resolver) -> str | None:
-    """The text of a key; None where it is not asked for, or missing and optional."""
+    """Return the value of a Secret key, or None if the reference is unset, or optional and missing."""
     if key is None or (key.optional and (not key.name or values.text(key) is None)):
         return None
     return values.secret(key, path)
@@ -188,9 +188,9 @@ def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str
 def _storage(
     spec: PrometheusSpec, context: PrometheusContext, retention: dict[str, Any] | None
 ) -> dict[str, Any] | None:
-    most = spec.exemplars.max_size if spec.exemplars is not None else None
+    max_size = spec.exemplars.max_size if spec.exemplars is not None else None
     config = {
-        "exemplars": None if most is None else {"max_exemplars": check_int64(most, "exemplars.maxSize")},
+        "exemplars": None if max_size is None else {"max_exemplars": check_int64(max_size, "exemplars.maxSize")},
         **(_out_of_order(context) or {}),
     }
     storage = compat.supported(config, compat.STORAGE, context.version)

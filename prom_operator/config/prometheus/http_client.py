@@ -1,7 +1,7 @@
 """HTTP client settings of Prometheus: proxy, TLS, credentials and AWS SigV4.
 
-Prometheus refuses its whole configuration for two kinds of credentials at once, so that is checked here.
-Source: prometheus/common, config/http_config.go, HTTPClientConfig.Validate.
+Conflicting credentials make Prometheus reject the whole configuration, so they are checked here. Source:
+prometheus/common, config/http_config.go, HTTPClientConfig.Validate.
 """
 
 from __future__ import annotations
@@ -36,16 +36,16 @@ CREDENTIAL_FIELDS = (
     "basic_auth", "authorization", "oauth2", "bearer_token", "bearer_token_file", "bearer_token_secret", "sigv4",
     "azure_ad",
 )  # fmt: skip
-"""Of these, one request can have one."""
-CERT_CACHE_SIZE = 256  # certificates whose verdict is remembered
+"""These fields are mutually exclusive."""
+CERT_CACHE_SIZE = 256  # cached validation results
 _CERTIFICATE = re.compile(r"(?am)^-----BEGIN CERTIFICATE-----\s[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----")
 
 
 def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    """What a part of a specification says of its requests; it may know some of these fields only."""
+    """Return the HTTP client settings of `spec`, which may define only some of the fields."""
     tls_, authorization_ = getattr(spec, "tls_config", None), getattr(spec, "authorization", None)
     if not _is_set(authorization_) and credential_fields(spec):
-        authorization_ = None  # an empty one would stand beside those as a second kind
+        authorization_ = None  # an empty section would conflict with the other credentials
     return compat.supported(
         {
             **request_config(spec, context, values),
@@ -58,7 +58,7 @@ def client_config(spec: Struct, context: PrometheusContext, values: Resolver) ->
 
 
 def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    """The same without TLS and authorization, which may come from elsewhere too."""
+    """Return the HTTP client settings except TLS and authorization, which a scrape class can also supply."""
     check_credentials(spec)
 
     def config(name: str) -> Any:
@@ -79,14 +79,14 @@ def request_config(spec: Struct, context: PrometheusContext, values: Resolver) -
 
 
 def proxy(spec: Any, context: PrometheusContext, values: Resolver, path: str = "") -> dict[str, Any]:
-    """The way to the server."""
+    """Validate and return the proxy settings."""
     from_environment, proxy_url = spec.proxy_from_environment, spec.proxy_url
     if from_environment and (proxy_url or spec.no_proxy):
-        raise ConfigError("InvalidProxy", f"{path}proxyFromEnvironment excludes proxyUrl and noProxy")
+        raise ConfigError("InvalidProxy", f"{path}proxyFromEnvironment conflicts with proxyUrl and noProxy")
     if not proxy_url and spec.no_proxy:
-        raise ConfigError("InvalidProxy", f"{path}noProxy needs a proxyUrl")
+        raise ConfigError("InvalidProxy", f"{path}noProxy requires proxyUrl")
     if spec.proxy_connect_header and not (from_environment or proxy_url):
-        raise ConfigError("InvalidProxy", f"{path}proxyConnectHeader needs a proxyUrl or proxyFromEnvironment")
+        raise ConfigError("InvalidProxy", f"{path}proxyConnectHeader requires proxyUrl or proxyFromEnvironment")
     headers = {
         name: [values.secret(key, f"{path}proxyConnectHeader") for key in keys]
         for name, keys in sorted(spec.proxy_connect_header.items())
@@ -101,28 +101,26 @@ def proxy(spec: Any, context: PrometheusContext, values: Resolver, path: str = "
 
 
 def check_credentials(spec: Struct) -> None:
-    """Raises LeftOut where there are several."""
+    """Raise ConfigError if more than one kind of credentials is set."""
     named = credential_fields(spec)
     if len(named) > 1:
-        raise ConfigError("ConflictingCredentials", f"{' and '.join(map(_camel, named))} are set: keep one of them")
+        raise ConfigError("ConflictingCredentials", f"{' and '.join(map(_camel, named))} are mutually exclusive")
 
 
 def credential_fields(spec: Struct) -> list[str]:
-    """The fields by which it says who asks."""
+    """Return the names of the credential fields that are set."""
     return [name for name in CREDENTIAL_FIELDS if _is_set(getattr(spec, name, None))]
 
 
 def deny_files(spec: ServiceEndpoint, path: str) -> None:
-    """Raises LeftOut for an endpoint that names files: with them a monitor could read the Prometheus's own token."""
+    """Raise ConfigError if an endpoint references files, which could expose the Prometheus service account token."""
     tls_ = spec.tls_config
     if spec.bearer_token_file or (tls_ is not None and (tls_.ca_file or tls_.cert_file or tls_.key_file)):
-        raise ConfigError(
-            "FileAccessDenied", f"{path}: arbitraryFSAccessThroughSMs.deny is set; refer to a Secret instead"
-        )
+        raise ConfigError("FileAccessDenied", f"{path}: arbitraryFSAccessThroughSMs.deny forbids files; use a Secret")
 
 
 def _is_set(credentials: Any) -> bool:
-    """A reference without a name is none, and neither is an empty section: templates of charts leave such behind."""
+    """Treat references without a name and empty sections as unset, because Helm charts often render them."""
     if isinstance(credentials, SecretKey):
         return bool(credentials.name)
     return credentials not in (None, "", SafeAuthorization())
@@ -134,9 +132,9 @@ def _camel(name: str) -> str:
 
 
 def basic_auth(spec: BasicAuth, values: Resolver) -> dict[str, str]:
-    """User name and password, inline: the configuration is kept in a Secret."""
+    """Return a `basic_auth` section. The values are inline because the configuration is stored in a Secret."""
     if spec.username is None or spec.password is None:
-        raise ConfigError("InvalidReference", "basicAuth: username and password both name a key of a Secret")
+        raise ConfigError("InvalidReference", "basicAuth: username and password must both reference a Secret key")
     return {
         "username": values.secret(spec.username, "basicAuth.username"),
         "password": values.secret(spec.password, "basicAuth.password"),
@@ -144,13 +142,13 @@ def basic_auth(spec: BasicAuth, values: Resolver) -> dict[str, str]:
 
 
 def authorization(spec: SafeAuthorization, values: Resolver) -> dict[str, str]:
-    """The Authorization header."""
+    """Return an `authorization` section."""
     kind = spec.type.strip() or "Bearer"
     if kind.lower() == "basic":
-        raise ConfigError("InvalidAuthorization", "authorization.type: Basic is not possible here, use basicAuth")
+        raise ConfigError("InvalidAuthorization", "authorization.type: cannot be Basic; use basicAuth")
     path = spec.credentials_file if isinstance(spec, Authorization) else None
     if spec.credentials is not None and path:
-        raise ConfigError("ConflictingCredentials", "authorization: credentials and credentialsFile are set: keep one")
+        raise ConfigError("ConflictingCredentials", "authorization: set only one of credentials and credentialsFile")
     config = {"type": kind}
     if spec.credentials is not None:
         config["credentials"] = values.secret(spec.credentials, "authorization.credentials")
@@ -162,7 +160,7 @@ def authorization(spec: SafeAuthorization, values: Resolver) -> dict[str, str]:
 def tls(
     spec: SafeTlsConfig, context: PrometheusContext, values: Resolver, field_path: str = "tlsConfig"
 ) -> dict[str, Any]:
-    """A tls_config; what comes from Secrets and ConfigMaps becomes files."""
+    """Return a `tls_config` section. Values from Secrets and ConfigMaps become files."""
     files = spec if isinstance(spec, TlsConfig) else TlsConfig()
     config: dict[str, Any] = {}
     for name, key, path in (
@@ -172,18 +170,16 @@ def tls(
     ):
         if key is not None and is_reference(key):
             if path:
-                raise ConfigError(
-                    "InvalidTLS", f"{field_path}: {name} comes from a file and from a reference: keep one"
-                )
+                raise ConfigError("InvalidTLS", f"{field_path}: {name} must be a file or a reference, not both")
             config[f"{name}_file"] = f"{CERTS_DIR}/{values.file(key, f'{field_path}.{name}')}"
         elif path:
             config[f"{name}_file"] = path
     if ("cert_file" in config) != ("key_file" in config):
-        raise ConfigError("InvalidTLS", f"{field_path}: a client certificate needs its key, and the other way round")
+        raise ConfigError("InvalidTLS", f"{field_path}: the client certificate and key must be set together")
     _check_certificates(spec, values, field_path)
     low, high = spec.min_version, spec.max_version
     if low and high and _TLS_ORDER.index(low) > _TLS_ORDER.index(high):
-        raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is above maxVersion {high}")
+        raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is higher than maxVersion {high}")
     config |= {
         "insecure_skip_verify": spec.insecure_skip_verify,
         "server_name": spec.server_name or None,
@@ -220,7 +216,7 @@ def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[
 
 
 def check_url(text: str, path: str) -> str:
-    """A URL that Prometheus will take. Raises LeftOut for another."""
+    """Return `text` if Prometheus accepts it as a URL, or raise ConfigError."""
     parts = parse_url(text)
     if parts is None or not (parts.scheme and parts.netloc):
         raise ConfigError("InvalidURL", f"{path}: {text!r} is not a URL such as http://host/path")
@@ -228,9 +224,9 @@ def check_url(text: str, path: str) -> str:
 
 
 def sigv4(spec: Sigv4, values: Resolver, path: str) -> dict[str, str]:
-    """A sigv4 section; without keys, Prometheus takes those of its environment."""
+    """Return a `sigv4` section. Without keys, Prometheus uses the credentials from its environment."""
     if (spec.access_key is None) != (spec.secret_key is None):
-        raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey go together")
+        raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey must be set together")
     config = {"region": spec.region, "profile": spec.profile, "role_arn": spec.role_arn}
     if spec.access_key is not None and spec.secret_key is not None:
         config["access_key"] = values.secret(spec.access_key, f"{path}.accessKey")
@@ -240,11 +236,8 @@ def sigv4(spec: Sigv4, values: Resolver, path: str) -> dict[str, str]:
 
 @lru_cache(maxsize=CERT_CACHE_SIZE)
 def ca_error(text: str) -> str | None:
-    """What is wrong with an authority's certificates; None when nothing is.
-
-    One that can be read is enough for Prometheus, whatever stands beside it.
-    """
-    return None if any(map(_is_valid_certificate, _CERTIFICATE.findall(text))) else "it holds no certificate (PEM)"
+    """Return why a CA bundle is invalid, or None. Prometheus accepts any bundle with one readable certificate."""
+    return None if any(map(_is_valid_certificate, _CERTIFICATE.findall(text))) else "no valid PEM certificate found"
 
 
 def _is_valid_certificate(certificate: str) -> bool:
@@ -257,16 +250,16 @@ def _is_valid_certificate(certificate: str) -> bool:
 
 @lru_cache(maxsize=CERT_CACHE_SIZE)
 def key_pair_error(certificate: str, key: str) -> str | None:
-    """Why a certificate and a key do not go together; None when they do."""
+    """Return why a certificate and a private key are not a valid pair, or None."""
     from cryptography import x509
     from cryptography.hazmat.primitives.serialization import load_pem_private_key
 
     try:
-        certified = x509.load_pem_x509_certificate(certificate.encode()).public_key()
+        public_key = x509.load_pem_x509_certificate(certificate.encode()).public_key()
     except ValueError:
-        return "the certificate cannot be read (PEM)"
+        return "the certificate is not valid PEM"
     try:
         private = load_pem_private_key(key.encode(), None)
     except (ValueError, TypeError):
-        return "the key cannot be read (PEM, without a password)"
-    return None if private.public_key() == certified else "the key is not the certificate's"
+        return "the private key must be unencrypted PEM"
+    return None if private.public_key() == public_key else "the private key does not match the certificate"

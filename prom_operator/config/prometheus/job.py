@@ -1,4 +1,4 @@
-"""What scrape jobs have in common, whatever kind they come from."""
+"""Scrape job settings shared by all kinds of monitors."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ __all__ = ["body_size"]
 
 
 def honor_settings(labels: bool | None, timestamps: bool | None, context: PrometheusContext) -> dict[str, Any]:
-    """Whose labels and timestamps win, where something is said of it."""
+    """Return `honor_labels` and `honor_timestamps`, with the overrides of the Prometheus applied."""
     spec = context.spec
     return {
         "honor_labels": None if labels is None else labels and not spec.override_honor_labels,
@@ -30,11 +30,11 @@ def honor_settings(labels: bool | None, timestamps: bool | None, context: Promet
 
 
 def intervals(interval: str | None, timeout: str | None, context: PrometheusContext) -> dict[str, Any]:
-    """How often and how long. Prometheus refuses its whole file for a scrape that takes longer than until the next."""
-    shown = interval or context.spec.scrape_interval or "30s"
-    length = _milliseconds(shown, "interval")
+    """Return the scrape interval and timeout. Prometheus rejects the whole file if the timeout is longer."""
+    value = interval or context.spec.scrape_interval or "30s"
+    length = _milliseconds(value, "interval")
     if timeout and _milliseconds(timeout, "scrapeTimeout") > length:
-        raise ConfigError("InvalidTimeout", f"scrapeTimeout {timeout} is longer than the interval {shown}")
+        raise ConfigError("InvalidTimeout", f"scrapeTimeout {timeout} is longer than the interval {value}")
     return {"scrape_interval": interval or None, "scrape_timeout": timeout or None}
 
 
@@ -46,14 +46,14 @@ def _milliseconds(text: str, path: str) -> int:
 
 
 def scheme(spec: str | None) -> str | None:
-    """http or https."""
+    """Validate and return the lowercase URL scheme."""
     if spec and spec.lower() not in ("http", "https"):
-        raise ConfigError("InvalidScheme", f"scheme: {spec!r} is neither http nor https")
+        raise ConfigError("InvalidScheme", f"scheme: {spec!r} must be http or https")
     return spec.lower() if spec else None
 
 
 def endpoint_settings(endpoint: Endpoint, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
-    """What ServiceMonitors and PodMonitors say of a port alike."""
+    """Return the endpoint settings shared by ServiceMonitors and PodMonitors."""
     timestamps = endpoint.honor_timestamps
     if timestamps is None and source.context.spec.override_honor_timestamps:
         timestamps = False
@@ -69,7 +69,7 @@ def endpoint_settings(endpoint: Endpoint, source: JobSource, scrape_class: Scrap
 
 
 def container_port(port: int | str | None) -> list[relabeling.Step]:
-    """Keep the targets of a container's port, by number or name."""
+    """Return the step that keeps the targets of a container port, by number or name."""
     if not port:
         return []
     by = "number" if isinstance(port, int) else "name"
@@ -77,13 +77,13 @@ def container_port(port: int | str | None) -> list[relabeling.Step]:
 
 
 def endpoint_label(endpoint: Endpoint) -> list[relabeling.Step]:
-    """The label that tells the ports of one target apart."""
-    shown = endpoint.port or ("" if endpoint.target_port is None else str(endpoint.target_port))
-    return [relabeling.set_label("endpoint", shown)] if shown else []
+    """Return the step that sets the `endpoint` label, which distinguishes the ports of a target."""
+    value = endpoint.port or ("" if endpoint.target_port is None else str(endpoint.target_port))
+    return [relabeling.set_label("endpoint", value)] if value else []
 
 
 def client_config(spec: Any, source: JobSource, scrape_class: ScrapeClass) -> dict[str, Any]:
-    """How the target is asked: as the monitor says, and where it says nothing, as its scrape class does."""
+    """Return the HTTP client settings of a monitor, with defaults from its scrape class."""
     config = http_client.request_config(spec, source.context, source.values)
     config["tls_config"] = _tls(spec.tls_config, scrape_class.tls_config, source)
     own, inherited = spec.authorization, scrape_class.authorization
@@ -98,7 +98,7 @@ def client_config(spec: Any, source: JobSource, scrape_class: ScrapeClass) -> di
 
 
 def _tls(own: SafeTlsConfig | None, scrape_class: TlsConfig | None, source: JobSource) -> dict[str, Any] | None:
-    """Files that a monitor does not name come from its scrape class."""
+    """Return the monitor's TLS settings. Files that it does not set come from the scrape class."""
     if own is None or own == SafeTlsConfig():
         if scrape_class is None:
             return None
@@ -115,7 +115,7 @@ def _tls(own: SafeTlsConfig | None, scrape_class: TlsConfig | None, source: JobS
 def final_steps(
     spec: Sequence[RelabelConfig], source: JobSource, scrape_class: ScrapeClass, path: str
 ) -> list[relabeling.Step]:
-    """The last steps for targets: the class's, the user's, and the one that nobody may undo."""
+    """Return the last target relabelings: those of the scrape class, the monitor and the enforced namespace."""
     class_steps = source.context.relabelings(scrape_class.relabelings, "scrapeClass.relabelings")
     return [*class_steps, *source.context.relabelings(spec, path), *source.enforced_namespace]
 
@@ -129,7 +129,7 @@ def complete_job(
     series: Sequence[RelabelConfig],
     path: str,
 ) -> dict[str, Any]:
-    """A job with its limits and its relabelings; fields that its Prometheus does not know are dropped."""
+    """Add limits and relabelings to a job, and drop the fields that the Prometheus version does not support."""
     context = source.context
     relabeling.check_generated(targets, context.version)
     metric_steps = context.relabelings(scrape_class.metric_relabelings, "scrapeClass.metricRelabelings")

@@ -23,7 +23,7 @@ _KEY, _VALUE = re.compile(LABEL_KEY), re.compile(LABEL_VALUE)
 
 
 def namespaces(spec: NamespaceSelector, own: str, context: PrometheusContext) -> list[str]:
-    """The namespaces to look into; empty means all."""
+    """Return the namespaces in which to discover targets. An empty list means all namespaces."""
     if context.spec.ignore_namespace_selectors:
         return [own]
     if spec.any:
@@ -39,7 +39,7 @@ def monitor_sd_configs(
     scrape_class: ScrapeClass,
     since: Release,
 ) -> list[dict[str, Any]]:
-    """Where the targets of a ServiceMonitor or PodMonitor are found. `since`: when nodes could be attached to them."""
+    """Return the discovery section of a monitor. `since` is the first version that can attach node metadata."""
     context = source.context
     attached = spec.attach_metadata or scrape_class.attach_metadata
     node = None if attached is None or context.version < since else bool(attached.node)
@@ -52,15 +52,13 @@ def _uses_role_selector(spec: MonitorSpec, context: PrometheusContext) -> bool:
     if spec.selector_mechanism != "RoleSelector":
         return False
     if not context.at_least(*SELECTORS_SINCE):
-        raise ConfigError(
-            "InvalidSelector",
-            f"selectorMechanism: RoleSelector needs Prometheus {SELECTORS_SINCE[0]}.{SELECTORS_SINCE[1]}",
-        )
+        needed = ".".join(map(str, SELECTORS_SINCE))
+        raise ConfigError("InvalidSelector", f"selectorMechanism: RoleSelector requires Prometheus {needed} or later")
     return True
 
 
 def selector_steps(spec: MonitorSpec, what: str) -> list[relabeling.Step]:
-    """The selector as relabeling steps, unless the API server selects."""
+    """Return the selector as relabeling steps, or no steps if the API server does the filtering."""
     return [] if spec.selector_mechanism == "RoleSelector" else label_selector_steps(spec.selector, what)
 
 
@@ -72,7 +70,7 @@ def kubernetes_sd_configs(
     attach_node: bool | None = None,
     selectors: Sequence[Mapping[str, str]] = (),
 ) -> list[dict[str, Any]]:
-    """A kubernetes_sd_configs section."""
+    """Return a `kubernetes_sd_configs` section."""
     config: dict[str, Any] = {"role": role}
     if names:
         config["namespaces"] = {"names": list(names)}
@@ -87,7 +85,7 @@ def kubernetes_sd_configs(
 
 
 def role_selectors(selector: LabelSelector, roles: Sequence[str]) -> list[dict[str, str]]:
-    """What the API server is asked to select, instead of relabeling what it sends."""
+    """Return the selectors with which the API server filters targets, as an alternative to relabeling."""
     check_selector(selector)
     terms = [(name, f"{name}={value}") for name, value in selector.match_labels.items()]
     for item in selector.match_expressions:
@@ -103,9 +101,9 @@ def role_selectors(selector: LabelSelector, roles: Sequence[str]) -> list[dict[s
 
 
 def label_selector_steps(selector: LabelSelector, what: str) -> list[relabeling.Step]:
-    """Keep the Services or pods that a selector names. `what` is service or pod.
+    """Convert a label selector to relabeling steps. `what` is service, pod or ingress.
 
-    A label that is not there and one that is empty look the same in a meta label, so its presence is asked for too.
+    A meta label is empty for both missing and empty labels, so the steps also check `labelpresent`.
     """
     check_selector(selector)
     steps = [
@@ -132,16 +130,15 @@ def _meta_labels(what: str, name: str) -> list[str]:
 
 
 def check_selector(selector: LabelSelector) -> None:
-    """Raises LeftOut for a selector that the API server would not take."""
+    """Raise ConfigError for a label selector that the API server would reject."""
     keys = [*selector.match_labels, *(item.key for item in selector.match_expressions)]
     values = [*selector.match_labels.values(), *(value for item in selector.match_expressions for value in item.values)]
     problem = next((key for key in keys if not _KEY.fullmatch(key)), None)
     if problem is None:
         problem = next((value for value in values if not _VALUE.fullmatch(value)), None)
     if problem is not None:
-        raise ConfigError("InvalidSelector", f"selector: {problem!r} cannot stand in a label")
+        raise ConfigError("InvalidSelector", f"selector: {problem!r} is not a valid label key or value")
     for item in selector.match_expressions:
         if bool(item.values) != (item.operator in ("In", "NotIn")):
-            raise ConfigError(
-                "InvalidSelector", f"selector: {item.operator} {'has no' if item.values else 'needs'} values"
-            )
+            verb = "does not allow" if item.values else "requires"
+            raise ConfigError("InvalidSelector", f"selector: operator {item.operator} {verb} values")

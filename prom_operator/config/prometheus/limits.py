@@ -1,4 +1,4 @@
-"""Limits of a scrape: the lower one of what the monitor says and what the Prometheus enforces."""
+"""Scrape limits and protocols. The lower of the monitor's limit and the enforced limit applies."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ NUMERIC_LIMITS = (
 )  # fmt: skip
 MAX_INT64 = 2**63 - 1
 GLOBAL_LIMITS_SINCE = (2, 45)
-"""From here on the global section holds for jobs that say nothing."""
+"""First version in which global limits apply to jobs that set none."""
 _PROTOCOLS = {
     "PrometheusProto": (2, 49),
     "OpenMetricsText0.0.1": (2, 49),
@@ -28,7 +28,7 @@ _PROTOCOLS = {
 
 
 def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -> dict[str, Any]:
-    """The limits of one job, what it speaks, and what becomes of its histograms."""
+    """Return the limits, scrape protocols and histogram settings of a job."""
     config: dict[str, Any] = {name: _limit(spec, name, context) for name in NUMERIC_LIMITS}
     config["scrape_protocols"] = protocols(spec.scrape_protocols, context) or None
     fallback = spec.fallback_scrape_protocol or fallback
@@ -68,14 +68,14 @@ def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, Any]:
 
 
 def check_int64(value: int | None, path: str) -> int | None:
-    """A whole number that Prometheus has room for."""
+    """Return `value` if it fits in 64 bits, or raise ConfigError."""
     if value is not None and not -MAX_INT64 <= value <= MAX_INT64:
         raise ConfigError("InvalidNumber", f"{path}: {value} is out of range")
     return value
 
 
 def parse_number(quantity: int | str | None, path: str) -> float | None:
-    """A number that Kubernetes writes as a quantity, so that it needs no fractions in JSON."""
+    """Parse a Kubernetes quantity, which the API uses in place of floating-point numbers."""
     if quantity is None:
         return None
     try:
@@ -88,17 +88,17 @@ def parse_number(quantity: int | str | None, path: str) -> float | None:
 
 
 def protocols(spec: tuple[str, ...], context: PrometheusContext) -> list[str]:
-    """Those that this Prometheus speaks. Raises LeftOut for one that none does, or that stands twice."""
+    """Return the protocols that this version supports. Raises ConfigError for unknown or duplicate names."""
     for name in spec:
         if name not in _PROTOCOLS:
-            raise ConfigError("InvalidScrapeProtocol", f"scrapeProtocols: there is no {name!r}")
+            raise ConfigError("InvalidScrapeProtocol", f"scrapeProtocols: unknown protocol {name!r}")
     if len(set(spec)) != len(spec):
-        raise ConfigError("InvalidScrapeProtocol", "scrapeProtocols: one stands there twice")
+        raise ConfigError("InvalidScrapeProtocol", "scrapeProtocols: duplicate protocol")
     return [name for name in spec if context.version >= _PROTOCOLS[name]]
 
 
 def body_size(own: str | None, context: PrometheusContext) -> str | None:
-    """The largest answer that is taken; the enforced one where nothing is said, whatever the global section has."""
+    """Return the body size limit of a job. It defaults to the enforced limit, not to the global one."""
     enforced = context.spec.enforced_body_size_limit
     own_bytes = size_bytes(own) if own else None
     if own and own_bytes is None:

@@ -1,4 +1,4 @@
-"""PodMonitor -> scrape jobs, one for each of its endpoints."""
+"""Generate one scrape job for each endpoint of a PodMonitor."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ RESOURCE = "podmonitors"
 
 
 def jobs(spec: PodMonitorSpec, source: JobSource) -> list[dict[str, Any]]:
-    """The jobs of one PodMonitor. Raises LeftOut where Prometheus would not take one of them."""
+    """Return the jobs of a PodMonitor, or raise ConfigError if any of them is invalid."""
     return [_job(spec, source, i, endpoint) for i, endpoint in enumerate(spec.pod_metrics_endpoints)]
 
 

@@ -1,4 +1,4 @@
-"""Probe -> a scrape job that asks a prober about targets."""
+"""Generate the scrape job of a Probe, which queries a prober about each target."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _SET_INSTANCE = relabeling.copy("__param_target", "instance")
 
 
 def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
-    """The one job of a Probe. Raises LeftOut where Prometheus would not take it."""
+    """Return the single job of a Probe, or raise ConfigError if it is invalid."""
     context = source.context
     scrape_class = context.scrape_class(spec.scrape_class)
     prober = _check_prober(spec.prober)
@@ -46,21 +46,21 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
         )
         targets += _ingress_steps(ingress, prober.url, source, scrape_class)
     else:
-        raise ConfigError("NoTargets", "targets: neither staticConfig nor ingress is set")
+        raise ConfigError("NoTargets", "targets: staticConfig or ingress is required")
     targets += relabeling.sharding(context.shards, "__param_target")
     return [job.complete_job(config, spec, source, scrape_class, targets, spec.metric_relabelings, "metricRelabelings")]
 
 
 def _check_prober(prober: Prober | None) -> Prober:
-    """The prober's address becomes that of each target: a URL there would break every scrape."""
+    """Check that the prober URL is `host[:port]`. It becomes `__address__`, where a full URL breaks every scrape."""
     if prober is None or not _PROBER.fullmatch(prober.url):
-        shown = prober.url if prober is not None else ""
-        raise ConfigError("InvalidProber", f"prober.url: {shown!r} is not a host, or a host with a port")
+        value = prober.url if prober is not None else ""
+        raise ConfigError("InvalidProber", f"prober.url: {value!r} is not an address such as blackbox-exporter:9115")
     return prober
 
 
 def _parameters(spec: ProbeSpec) -> dict[str, list[str]]:
-    """The module wins over a parameter of that name."""
+    """Return the URL parameters. `spec.module` overrides a parameter named `module`."""
     config = {"module": [spec.module]} if spec.module else {}
     return config | {item.name: list(item.values) for item in spec.params if item.name not in config}
 

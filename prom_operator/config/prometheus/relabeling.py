@@ -1,6 +1,5 @@
-"""Relabeling steps: the user's, checked, and those that are generated.
+"""Build and validate relabeling steps. One invalid step makes Prometheus reject the whole configuration.
 
-Prometheus refuses its whole configuration for one wrong step, so every step is checked here as Prometheus would.
 Source: prometheus/prometheus, model/relabel/relabel.go, Validate.
 """
 
@@ -21,19 +20,19 @@ Step = dict[str, Any]
 
 LABEL_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
 _TARGET_TEMPLATE = re2.compile(r"(?:(?:[a-zA-Z_]|\$(?:\{\w+\}|\w+))+\w*)+")
-"""By RE2, as Prometheus: Python's own `re` needs years for a name of thirty letters with a hyphen at its end."""
+"""Uses RE2, like Prometheus. Python's `re` backtracks exponentially on a long name that ends in a hyphen."""
 _WITH_TARGET = frozenset({"replace", "keepequal", "dropequal", "hashmod", "lowercase", "uppercase"})
 _SINCE = {"lowercase": (2, 36), "uppercase": (2, 36), "keepequal": (2, 41), "dropequal": (2, 41)}
 _ACTIONS = _WITH_TARGET | {"keep", "drop", "labelmap", "labeldrop", "labelkeep"}
 _INVALID = re.compile(r"[^a-zA-Z0-9_]")
 UTF8_NAMES_SINCE = (3, 0)
-"""From here on any text is a label name."""
+"""First version with UTF-8 label names."""
 UTF8_TEMPLATES_SINCE = (3, 2)
-"""And from here on beside a variable too. Source: Prometheus #15851."""
+"""First version with UTF-8 in label names that contain a variable. Source: Prometheus #15851."""
 
 
 def sanitize(name: str) -> str:
-    """A Kubernetes label's name as it stands in a meta label."""
+    """Convert a Kubernetes label name to the form used in meta labels."""
     return _INVALID.sub("_", name)
 
 
@@ -53,12 +52,12 @@ def copy(source: str, target: str) -> Step:
 
 
 def copy_if_set(source: str, target: str) -> Step:
-    """Copy a label, but never an empty one over another."""
+    """Copy a label unless it is empty."""
     return {"source_labels": [source], "target_label": target, "regex": "(.+)", "replacement": "${1}"}
 
 
 def copy_labels(what: str, names: Iterable[str]) -> list[Step]:
-    """Put labels of a Service or pod on its series."""
+    """Copy labels of a Service or pod to its targets."""
     return [copy_if_set(f"__meta_kubernetes_{what}_label_{part}", part) for part in map(sanitize, names)]
 
 
@@ -68,9 +67,9 @@ def set_label(target: str, value: str) -> Step:
 
 
 def sharding(shards: int, source: str = "__address__") -> list[Step]:
-    """Keep the share of this shard.
+    """Keep the targets that belong to this shard.
 
-    A target that brings its own __tmp_hash is placed by that; one with __tmp_disable_sharding is on every shard.
+    A target's own `__tmp_hash` overrides `source`. A target with `__tmp_disable_sharding` is on every shard.
     """
     return [
         {"source_labels": [source, "__tmp_hash"], "target_label": "__tmp_hash", "regex": "(.+);",
@@ -81,29 +80,29 @@ def sharding(shards: int, source: str = "__address__") -> list[Step]:
 
 
 def check_generated(generated: Iterable[Step], version: Version) -> None:
-    """Names and patterns of the monitor (ports, labels, selector values) become part of steps: check those too.
+    """Validate generated steps, which embed the monitor's port names, labels and selector values.
 
-    Raises LeftOut. A port named `(` would otherwise keep Prometheus from loading anything at all.
+    A port named `(` would otherwise prevent Prometheus from loading its configuration.
     """
     for step in generated:
         regex, target = step.get("regex"), step.get("target_label")
         if isinstance(regex, str) and (problem := regex_error(regex)) is not None:
-            raise ConfigError("InvalidRelabeling", f"generated from a port, label or selector: {problem}")
+            raise ConfigError("InvalidRelabeling", f"invalid port name, label or selector: {problem}")
         if target is not None and (
             not target or (version < UTF8_NAMES_SINCE and not _TARGET_TEMPLATE.fullmatch(target))
         ):
-            raise ConfigError("InvalidLabelName", f"{target!r} is not a label name")
+            raise ConfigError("InvalidLabelName", f"{target!r} is not a valid label name")
 
 
 def check_labels(names: Iterable[str], path: str) -> None:
-    """Raises LeftOut for a name that no Prometheus takes for a target's label."""
+    """Raise ConfigError for a target label name that is not a valid legacy (non-UTF-8) name."""
     bad = next((name for name in names if not LABEL_NAME.fullmatch(name)), None)
     if bad is not None:
-        raise ConfigError("InvalidLabelName", f"{path}: {bad!r} is not a label name")
+        raise ConfigError("InvalidLabelName", f"{path}: {bad!r} is not a valid label name")
 
 
 def steps(spec: Iterable[RelabelConfig], version: Version, path: str) -> list[Step]:
-    """The user's steps in Prometheus' own words. Raises LeftOut for one that Prometheus would refuse."""
+    """Convert user-defined relabelings, or raise ConfigError if Prometheus would reject one."""
     return [_step(item, version, f"{path}[{i}]") for i, item in enumerate(spec)]
 
 
@@ -144,50 +143,50 @@ def _action_error(spec: RelabelConfig, action: str, version: Version) -> str | N
     if action not in _ACTIONS:
         return f"unknown action {spec.action!r}"
     if version < _SINCE.get(action, ()):
-        return f"action {action} needs Prometheus {'.'.join(map(str, _SINCE[action]))}"
+        return f"action {action} requires Prometheus {'.'.join(map(str, _SINCE[action]))} or later"
     if action == "hashmod" and spec.modulus <= 0:
-        return "hashmod needs a modulus above 0"
+        return "action hashmod requires a modulus greater than 0"
     if not 0 <= spec.modulus < 2**64:
         return "modulus is out of range"
     if action in _WITH_TARGET and not spec.target_label:
-        return f"{action} needs a targetLabel"
+        return f"action {action} requires a targetLabel"
     return None
 
 
 def _label_name_error(spec: RelabelConfig, action: str, version: Version) -> str | None:
     if "" in spec.source_labels:
-        return "an empty source label"
+        return "sourceLabels contains an empty name"
     if version >= UTF8_NAMES_SINCE:
         return _template_error(spec, action) if version < UTF8_TEMPLATES_SINCE else None
     bad = next((name for name in spec.source_labels if not LABEL_NAME.fullmatch(name)), None)
     if bad is not None:
-        return f"{bad!r} is not a label name for Prometheus {version}"
+        return f"{bad!r} is not a valid label name in Prometheus {version}"
     pattern = _TARGET_TEMPLATE if action == "replace" else LABEL_NAME
     if action in _WITH_TARGET and not pattern.fullmatch(spec.target_label):
-        return f"{spec.target_label!r} is not a label name for Prometheus {version}"
+        return f"{spec.target_label!r} is not a valid label name in Prometheus {version}"
     if action == "labelmap" and not _TARGET_TEMPLATE.fullmatch(spec.replacement or "$1"):
-        return f"{spec.replacement!r} is not a label name for Prometheus {version}"
+        return f"{spec.replacement!r} is not a valid label name in Prometheus {version}"
     return None
 
 
 def _template_error(spec: RelabelConfig, action: str) -> str | None:
     generated = {"replace": spec.target_label, "labelmap": spec.replacement or "$1"}.get(action, "")
     if (action == "labelmap" or "$" in generated) and not _TARGET_TEMPLATE.fullmatch(generated):
-        return f"{generated!r} makes no label name for Prometheus before 3.2"
+        return f"{generated!r} is not a valid label name template before Prometheus 3.2"
     return None
 
 
 def _unused_field_error(spec: RelabelConfig, action: str) -> str | None:
-    """Settings that an action has no use for; Prometheus refuses them unless they are its defaults."""
+    """Check the fields that the action does not use. Prometheus rejects them unless they have default values."""
     unset_replacement = spec.replacement in (None, "$1")
     unset_regex = spec.regex in ("", "(.*)")
     unset_separator = spec.separator in (None, ";")
     if action in ("lowercase", "uppercase", "keepequal", "dropequal") and not unset_replacement:
-        return f"{action} takes no replacement"
+        return f"action {action} does not accept a replacement"
     if action in ("keepequal", "dropequal") and not (unset_regex and unset_separator and not spec.modulus):
-        return f"{action} takes sourceLabels and targetLabel only"
+        return f"action {action} accepts only sourceLabels and targetLabel"
     if action in ("labeldrop", "labelkeep") and not (
         unset_replacement and unset_separator and not spec.modulus and not spec.source_labels and not spec.target_label
     ):
-        return f"{action} takes a regex only"
+        return f"action {action} accepts only a regex"
     return None

@@ -1,4 +1,4 @@
-"""Remote write and remote read."""
+"""Generate the `remote_write` and `remote_read` sections."""
 
 from __future__ import annotations
 
@@ -30,22 +30,22 @@ RESERVED_HEADERS = frozenset({
 
 
 def check_names(endpoints: Sequence[RemoteEndpoint], path: str) -> None:
-    """Raises LeftOut where two have one name: Prometheus refuses that, for its metrics could not tell them apart."""
+    """Raise ConfigError for duplicate names, which Prometheus rejects because its metrics are labeled by name."""
     names = [endpoint.name for endpoint in endpoints if endpoint.name]
-    twice = next((name for i, name in enumerate(names) if name in names[:i]), None)
-    if twice is not None:
-        raise ConfigError("InvalidRemote", f"{path}: the name {twice!r} stands there twice")
+    duplicate = next((name for i, name in enumerate(names) if name in names[:i]), None)
+    if duplicate is not None:
+        raise ConfigError("InvalidRemote", f"{path}: duplicate name {duplicate!r}")
 
 
 def check_headers(headers: Iterable[str], path: str) -> None:
-    """Raises LeftOut for one that is Prometheus' own."""
+    """Raise ConfigError for a header that Prometheus reserves."""
     reserved = next((name for name in headers if name.lower() in RESERVED_HEADERS), None)
     if reserved is not None:
-        raise ConfigError("InvalidHeader", f"{path}.headers: {reserved} is set by Prometheus itself")
+        raise ConfigError("InvalidHeader", f"{path}.headers: {reserved} is reserved by Prometheus; remove it")
 
 
 def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    """An entry of remote_write."""
+    """Return one `remote_write` entry."""
     path = f"remoteWrite[{i}]"
     config = {
         **_endpoint(spec, path, context, values),
@@ -63,7 +63,7 @@ def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: 
 
 
 def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    """An entry of remote_read."""
+    """Return one `remote_read` entry."""
     config = {
         **_endpoint(spec, f"remoteRead[{i}]", context, values),
         "required_matchers": dict(sorted(spec.required_matchers.items())) or None,
@@ -111,15 +111,15 @@ def _check_range(value: Any, path: str) -> Any:
 def _azure(spec: AzureAd, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
     oauth, identity, sdk = spec.oauth, spec.managed_identity, spec.sdk
     if sum(item is not None for item in (oauth, identity, sdk)) != 1:
-        raise ConfigError("ConflictingCredentials", "azureAd: one of managedIdentity, oauth and sdk says who asks")
+        raise ConfigError("ConflictingCredentials", "azureAd: set exactly one of managedIdentity, oauth and sdk")
     if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
-        raise ConfigError("InvalidRemote", f"azureAd.cloud: there is no {spec.cloud!r}")
+        raise ConfigError("InvalidRemote", f"azureAd.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
     client = (oauth and oauth.client_id) or (identity and identity.client_id)
     if client and not UUID.fullmatch(client):
-        raise ConfigError("InvalidRemote", f"azureAd: clientId {client!r} is no UUID")
+        raise ConfigError("InvalidRemote", f"azureAd: clientId {client!r} must be a UUID")
     if identity is not None and not identity.client_id and not context.at_least(3, 5):
         path = "azureAd.managedIdentity.clientId"
-        raise ConfigError("InvalidRemote", f"{path}: is missing, which needs Prometheus 3.5")
+        raise ConfigError("InvalidRemote", f"{path}: required before Prometheus 3.5")
     config = {
         "cloud": spec.cloud,
         "managed_identity": None if identity is None else {"client_id": identity.client_id or ""},

@@ -22,9 +22,9 @@ _FLAG_PREFIX = "storage.tsdb.retention."
 def retention_section(
     spec: PrometheusSpec, version: Version, running: Collection[Version], needed_by_pods: bool
 ) -> dict[str, Any] | None:
-    """The value of `storage.tsdb.retention`, or None if the flags decide.
+    """Return the value of `storage.tsdb.retention`, or None if the flags apply.
 
-    `running` are the versions of the existing pods. `needed_by_pods` says that some of them may have no flags.
+    `running` has the versions of the existing pods. `needed_by_pods` is true if some of them may have no flags.
     """
     percentage = float(parse(spec.retention_percentage or 0))
     if not needed_by_pods:
@@ -46,6 +46,6 @@ def retention_section(
 
 
 def _replaced_args(spec: PrometheusSpec) -> list[Any]:
-    """The command line from spec.containers, which replaces the generated one."""
+    """Return the arguments from `spec.containers`, which replace the generated ones."""
     args = next((item.get("args") for item in spec.containers if item.get("name") == "prometheus"), None)
     return args if isinstance(args, list) else []

@@ -1,4 +1,4 @@
-"""ScrapeConfig -> a scrape job of any discovery."""
+"""Generate the scrape job of a ScrapeConfig, with any kind of service discovery."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ _ESCAPING = {"AllowUTF8": "allow-utf-8", "Underscores": "underscores", "Dots": "
 
 
 def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
-    """The one job of a ScrapeConfig. Raises LeftOut where Prometheus would not take it."""
+    """Return the single job of a ScrapeConfig, or raise ConfigError if it is invalid."""
     context = source.context
     scrape_class = context.scrape_class(spec.scrape_class)
     config: dict[str, Any] = {
@@ -45,24 +45,24 @@ def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
 
 
 def sharding(steps: list[relabeling.Step], context: PrometheusContext) -> list[relabeling.Step]:
-    """Each shard's share; none where there is one shard, or where the user divides the targets already."""
+    """Return the sharding steps, unless there is only one shard or the user already shards with `hashmod`."""
     if context.shards == 1 or any(step.get("action") == "hashmod" for step in steps):
         return []
     return relabeling.sharding(context.shards)
 
 
 def name_schemes(spec: ScrapeConfigSpec | ScrapingSpec, context: PrometheusContext) -> dict[str, str | None]:
-    """Which names of metrics are taken, and how others are written. Raises LeftOut for what Prometheus would not take.
+    """Return the metric name validation and escaping schemes, or raise ConfigError if they conflict.
 
-    Who takes no UTF-8 names must not ask for them either, and that is what Prometheus has a job do that says nothing.
+    Escaping defaults to `allow-utf-8`, which Prometheus rejects with legacy validation, so such jobs use underscores.
     """
     validation, escaping = spec.name_validation_scheme, spec.name_escaping_scheme
     shared = context.spec
     if validation and validation not in ("UTF8", "Legacy"):
-        raise ConfigError("InvalidNames", f"nameValidationScheme: {validation!r} is neither UTF8 nor Legacy")
+        raise ConfigError("InvalidNames", f"nameValidationScheme: {validation!r} must be UTF8 or Legacy")
     if (validation or shared.name_validation_scheme) == "Legacy" and context.at_least(3, 4):
         if escaping == "AllowUTF8":
-            raise ConfigError("InvalidNames", "nameEscapingScheme: AllowUTF8 needs the nameValidationScheme UTF8")
+            raise ConfigError("InvalidNames", "nameEscapingScheme: AllowUTF8 requires nameValidationScheme UTF8")
         if shared.name_validation_scheme != "Legacy" and shared.name_escaping_scheme in (None, "AllowUTF8"):
             escaping = escaping or "Underscores"
     return {

@@ -1,7 +1,6 @@
-"""Sections of Prometheus' service discoveries, from a ScrapeConfig's.
+"""Convert the service discovery sections of a ScrapeConfig.
 
-The types in api/discoveries.py name their fields as Prometheus does, so most of a section is taken over as it stands.
-What Prometheus would refuse, or would take for something else, is found here.
+The API structs use Prometheus field names, so most fields are copied and only the exceptions are adjusted.
 """
 
 from __future__ import annotations
@@ -27,7 +26,7 @@ SD_SINCE: Mapping[str, tuple[int, int]] = {
     "puppetdb_sd_configs": (2, 31), "lightsail_sd_configs": (2, 27), "ovhcloud_sd_configs": (2, 40),
     "scaleway_sd_configs": (2, 26), "ionos_sd_configs": (2, 36),
 }  # fmt: skip
-"""Since when there is a discovery."""
+"""The Prometheus version that introduced each discovery mechanism."""
 FIELDS_SINCE: Mapping[tuple[str, str], tuple[int, ...]] = {
     ("kubernetes_sd_configs", "selectors"): (2, 17),
     ("docker_sd_configs", "match_first_network"): (2, 54, 1),
@@ -37,20 +36,20 @@ FIELDS_SINCE: Mapping[tuple[str, str], tuple[int, ...]] = {
     ("ec2_sd_configs", "enable_http2"): (2, 41),
     ("ec2_sd_configs", "tls_config"): (2, 41),
 }
-"""Fields that came later, and that a discovery can do without."""
+"""Optional fields that are omitted for older versions."""
 _CLIENT_FIELDS = frozenset(sd.SdClient.__struct_fields__)
 _LOWERCASE_FIELDS = frozenset({"role", "scheme", "availability"})
-MAX_PORT = 65535  # the only whole numbers in discoveries are ports
+MAX_PORT = 65535  # every integer in a discovery section is a port
 _SCALEWAY_KEY = re.compile(r"SCW[A-Z0-9]{17}")
 _UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
 _OVH_SERVICES = {"VPS": "vps", "DedicatedServer": "dedicated_server"}
 
 
 def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str, Any]:
-    """An entry of a discovery's list."""
+    """Validate and return one entry of the section `name`."""
     version = source.context.version
     if version < SD_SINCE.get(name, ()):
-        raise ConfigError("InvalidDiscovery", f"{path}: Prometheus {version} does not have this discovery")
+        raise ConfigError("InvalidDiscovery", f"{path}: not supported by Prometheus {version}")
     check: Callable[..., None] | None = getattr(sd_validation, name, None)
     if check is not None:
         check(spec, path, version)
@@ -65,7 +64,7 @@ def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str
 
 
 def _plain(value: Any, path: str, source: JobSource) -> Any:
-    """A value as YAML has it."""
+    """Convert a value to plain YAML types and resolve its Secret references."""
     if isinstance(value, SecretKey):
         return source.values.secret(value, path)
     if isinstance(value, Struct):
@@ -78,7 +77,7 @@ def _plain(value: Any, path: str, source: JobSource) -> Any:
     if isinstance(value, tuple):
         return [_plain(item, path, source) for item in value]
     if isinstance(value, int) and not isinstance(value, bool) and not 0 <= value <= MAX_PORT:
-        raise ConfigError("InvalidDiscovery", f"{path}: {value} is no port")
+        raise ConfigError("InvalidDiscovery", f"{path}: {value} is not a valid port number")
     return dict(sorted(value.items())) if isinstance(value, dict) else value
 
 
@@ -88,7 +87,7 @@ def _static(spec: sd.StaticConfig, config: dict[str, Any], source: JobSource) ->
 
 
 def _kubernetes(spec: sd.KubernetesSdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
-    """Nodes can be attached to pods, and to what leads to them."""
+    """Keep `attach_metadata` only for the roles and versions that support it."""
     needed = {"pod": (2, 35), "endpoints": (2, 37), "endpointslice": (2, 37)}.get(config["role"])
     if spec.attach_metadata is not None:
         config.pop("attach_metadata", None)
@@ -98,21 +97,20 @@ def _kubernetes(spec: sd.KubernetesSdConfig, config: dict[str, Any], source: Job
 
 
 def _sort_filters(spec: Any, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
-    """The order of filters says nothing, so that it is always the same."""
+    """Sort the filters for stable output; their order has no meaning."""
     if spec.filters:
         config["filters"] = sorted(config["filters"], key=lambda item: str(item["name"]))
     return config
 
 
 def _scaleway(spec: sd.ScalewaySdConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
-    """Its library looks at keys before it uses them."""
+    """Validate the format of the keys, as the Scaleway SDK does."""
     secret = config["secret_key"]
     if not _SCALEWAY_KEY.fullmatch(spec.access_key) or not all(
         _UUID.fullmatch(item) for item in (spec.project_id, secret) if item != NOT_READ
     ):
-        raise ConfigError(
-            "InvalidDiscovery", "scaleway: accessKey is as SCW…, the project's ID and the secret key are UUIDs"
-        )
+        problem = "accessKey must be a key such as SCWXXXXXXXXXXXXXXXXX; projectID and secretKey must be UUIDs"
+        raise ConfigError("InvalidDiscovery", f"scaleway: {problem}")
     return config
 
 

@@ -1,7 +1,6 @@
-"""What Prometheus refuses in a discovery's section: with it, it would refuse the whole file.
+"""Validate service discovery sections. One invalid section makes Prometheus reject the whole configuration.
 
-A function has the name of the section that it looks into. Each raises LeftOut.
-Source: prometheus/prometheus, discovery/*, UnmarshalYAML.
+`sd_config` looks up each function by its section name. Source: prometheus/prometheus, discovery/*, UnmarshalYAML.
 """
 
 from __future__ import annotations
@@ -40,39 +39,39 @@ def _invalid(path: str, what: str) -> ConfigError:
 def _check_role(spec: Any, path: str, of: str) -> str:
     role = str(spec.role).lower()
     if role not in _ROLES[of]:
-        raise _invalid(f"{path}.role", f"{spec.role!r} is none of {', '.join(_ROLES[of])}")
+        raise _invalid(f"{path}.role", f"{spec.role!r} must be one of {', '.join(_ROLES[of])}")
     return role
 
 
 def _require_fields(spec: Any, path: str, *names: str) -> None:
     for name in names:
         if not str(getattr(spec, name) or "").strip():
-            raise _invalid(path, f"{name} is missing")
+            raise _invalid(path, f"{name} is required")
 
 
 def _require_version(version: Version, release: tuple[int, int], path: str, what: str) -> None:
     if version < release:
-        raise _invalid(path, f"{what} needs Prometheus {release[0]}.{release[1]}")
+        raise _invalid(path, f"{what} requires Prometheus {release[0]}.{release[1]} or later")
 
 
 def _check_http_url(text: str, path: str) -> None:
     if urlsplit(check_url(text, path)).scheme.lower() not in ("http", "https"):
-        raise _invalid(path, f"{text!r} is no address of the web")
+        raise _invalid(path, f"{text!r} must be an http or https URL")
 
 
 def file_sd_configs(spec: sd.FileSdConfig, path: str, version: Version) -> None:
-    """Files are told by their endings."""
+    """Check the extensions and wildcards of the file patterns."""
     if not spec.files or not all(_FILE.fullmatch(name) for name in spec.files):
-        raise _invalid(f"{path}.files", "paths end with .json, .yml or .yaml, and have * in their last part only")
+        raise _invalid(f"{path}.files", "paths must end in .json, .yml or .yaml, with * only in the file name")
 
 
 def http_sd_configs(spec: sd.HttpSdConfig, path: str, version: Version) -> None:
-    """Asked by HTTP."""
+    """Require an HTTP or HTTPS URL."""
     _check_http_url(spec.url, f"{path}.url")
 
 
 def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Version) -> None:
-    """Selectors are of the role itself, or of what leads to it."""
+    """Check the role, API server settings and selectors."""
     role = _check_role(spec, path, "kubernetes")
     own = None if spec.namespaces is None else spec.namespaces.own_namespace
     if own is not None:
@@ -80,70 +79,70 @@ def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Versi
     if spec.api_server is not None:
         check_url(spec.api_server, f"{path}.apiServer")
         if own:
-            raise _invalid(path, "apiServer and namespaces.ownNamespace exclude each other")
+            raise _invalid(path, "apiServer and namespaces.ownNamespace are mutually exclusive")
     elif _has_client_settings(spec):
-        raise _invalid(path, "credentials, tlsConfig, proxies and other settings of requests need an apiServer")
+        raise _invalid(path, "credentials, tlsConfig, proxies and other HTTP client settings require apiServer")
     allowed = {role, "pod", "service"} if role in _ENDPOINT_ROLES else {role}
     requested = [selector.role.lower() for selector in spec.selectors]
     if len(set(requested)) != len(requested) or not allowed.issuperset(requested):
-        raise _invalid(f"{path}.selectors", f"one for each of {', '.join(sorted(allowed))} is possible")
+        raise _invalid(f"{path}.selectors", f"roles must be unique and one of {', '.join(sorted(allowed))}")
     for selector in spec.selectors:
         if not _LABELS.fullmatch(selector.label or "") or not _FIELDS.fullmatch(selector.field or ""):
-            raise _invalid(f"{path}.selectors", "one cannot be read; write labels as a=b and fields as spec.nodeName=x")
+            raise _invalid(f"{path}.selectors", "expected a label such as a=b or a field such as spec.nodeName=x")
 
 
 def _has_client_settings(spec: sd.SdClient) -> bool:
-    """Whether requests are to be made in any way but the usual one."""
+    """Whether any HTTP client setting differs from its default."""
     own = (spec.tls_config, spec.basic_auth, spec.authorization, spec.oauth2)
     proxied = spec.proxy_url or spec.proxy_from_environment
     return any(item is not None for item in own) or bool(proxied) or False in (spec.follow_redirects, spec.enable_http2)
 
 
 def consul_sd_configs(spec: sd.ConsulSdConfig, path: str, version: Version) -> None:
-    """A token is a credential, too."""
+    """Check the server, the version-dependent fields and conflicting credentials."""
     _require_fields(spec, path, "server")
     for name, release in (("path_prefix", (2, 45)), ("namespace", (2, 28)), ("partition", (2, 40)), ("filter", (3, 0))):
         if getattr(spec, name) is not None:
             _require_version(version, release, path, name)
     if spec.token is not None and (spec.authorization is not None or spec.oauth2 is not None):
-        raise _invalid(path, "tokenRef, authorization and oauth2 exclude each other")
+        raise _invalid(path, "tokenRef, authorization and oauth2 are mutually exclusive")
 
 
 def dns_sd_configs(spec: sd.DnsSdConfig, path: str, version: Version) -> None:
-    """Only SRV records tell the port."""
+    """Check the record type and names. Only SRV records include a port."""
     kind = (spec.type or "SRV").upper()
     if kind not in ("SRV", "A", "AAAA", "MX", "NS"):
-        raise _invalid(f"{path}.type", f"{spec.type!r} is no type of record that can be asked for")
+        raise _invalid(f"{path}.type", f"{spec.type!r} must be SRV, A, AAAA, MX or NS")
     if not spec.names:
-        raise _invalid(path, "names is missing")
+        raise _invalid(path, "names is required")
     if kind != "SRV" and not spec.port:
-        raise _invalid(path, f"records of type {kind} need a port")
+        raise _invalid(path, f"records of type {kind} require a port")
     _require_version(version, {"NS": (2, 49), "MX": (2, 38)}.get(kind, (2, 0)), path, f"type {kind}")
 
 
 def ec2_sd_configs(spec: sd.Ec2SdConfig, path: str, version: Version) -> None:
-    """A filter has values."""
+    """Require a region, and values for every filter."""
     _require_region(spec, path)
     if any(not item.values for item in spec.filters):
-        raise _invalid(f"{path}.filters", "one has no values")
+        raise _invalid(f"{path}.filters", "each filter requires at least one value")
 
 
 def _require_region(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str) -> None:
-    """Without one Prometheus asks its machine, and refuses the whole file where that does not answer a pod."""
+    """Without a region, Prometheus queries instance metadata and rejects the whole file if that is unreachable."""
     if not spec.region:
-        raise _invalid(path, "region is missing; Prometheus may not find out by itself")
+        raise _invalid(path, "region is required because Prometheus may be unable to detect it")
 
 
 def lightsail_sd_configs(spec: sd.LightSailSdConfig, path: str, version: Version) -> None:
-    """The same."""
+    """Require a region."""
     _require_region(spec, path)
 
 
 def azure_sd_configs(spec: sd.AzureSdConfig, path: str, version: Version) -> None:
-    """An application needs all of its three parts."""
+    """Check the authentication method and the fields that it requires."""
     method = spec.authentication_method or "OAuth"
     if method not in ("OAuth", "ManagedIdentity", "SDK"):
-        raise _invalid(f"{path}.authenticationMethod", f"{method!r} is none of OAuth, ManagedIdentity, SDK")
+        raise _invalid(f"{path}.authenticationMethod", f"{method!r} must be OAuth, ManagedIdentity or SDK")
     if method == "SDK":
         _require_version(version, (2, 52), path, "authenticationMethod SDK")
     if spec.resource_group is not None:
@@ -154,21 +153,21 @@ def azure_sd_configs(spec: sd.AzureSdConfig, path: str, version: Version) -> Non
 
 
 def gce_sd_configs(spec: sd.GceSdConfig, path: str, version: Version) -> None:
-    """A project and a zone."""
+    """Require a project and a zone."""
     _require_fields(spec, path, "project", "zone")
 
 
 def openstack_sd_configs(spec: sd.OpenStackSdConfig, path: str, version: Version) -> None:
-    """Load balancers came late."""
+    """Check the role, region and availability."""
     if _check_role(spec, path, "openstack") == "loadbalancer":
         _require_version(version, (3, 2), path, "role LoadBalancer")
     _require_fields(spec, path, "region")
     if spec.availability is not None and spec.availability.lower() not in ("public", "internal", "admin"):
-        raise _invalid(f"{path}.availability", f"{spec.availability!r} is none of public, internal, admin")
+        raise _invalid(f"{path}.availability", f"{spec.availability!r} must be public, internal or admin")
 
 
 def eureka_sd_configs(spec: sd.EurekaSdConfig, path: str, version: Version) -> None:
-    """A URL."""
+    """Require a valid server URL."""
     check_url(spec.server, f"{path}.server")
 
 
@@ -176,53 +175,53 @@ kuma_sd_configs = eureka_sd_configs
 
 
 def nomad_sd_configs(spec: sd.NomadSdConfig, path: str, version: Version) -> None:
-    """A server."""
+    """Require a server."""
     _require_fields(spec, path, "server")
 
 
 def docker_sd_configs(spec: sd.DockerSdConfig, path: str, version: Version) -> None:
-    """A daemon's address, which may be a socket's."""
+    """Check the address of the Docker daemon, which can be a Unix socket."""
     try:
         parts = urlsplit(spec.host)
         valid = bool(parts.scheme and (parts.netloc or parts.path))
     except ValueError:
         valid = False
     if not valid or re.search(r"[\s\x00-\x1f\x7f]", spec.host):
-        raise _invalid(f"{path}.host", f"{spec.host!r} is no address such as unix:///var/run/docker.sock")
+        raise _invalid(f"{path}.host", f"{spec.host!r} is not an address such as unix:///var/run/docker.sock")
 
 
 def dockerswarm_sd_configs(spec: sd.DockerSwarmSdConfig, path: str, version: Version) -> None:
-    """The same, and what is asked for."""
+    """Check the address of the Docker daemon and the role."""
     docker_sd_configs(spec, path, version)  # type: ignore[arg-type]
     _check_role(spec, path, "dockerswarm")
 
 
 def linode_sd_configs(spec: sd.LinodeSdConfig, path: str, version: Version) -> None:
-    """Without its filter it would find machines of all regions."""
+    """Reject `region` if it is unsupported, because omitting it would discover the instances of all regions."""
     if spec.region is not None:
         _require_version(version, (2, 52), path, "region")
 
 
 def hetzner_sd_configs(spec: sd.HetznerSdConfig, path: str, version: Version) -> None:
-    """Cloud or dedicated."""
+    """Check the role."""
     _check_role(spec, path, "hetzner")
 
 
 def puppetdb_sd_configs(spec: sd.PuppetDbSdConfig, path: str, version: Version) -> None:
-    """A query."""
+    """Require an HTTP or HTTPS URL and a query."""
     _check_http_url(spec.url, f"{path}.url")
     _require_fields(spec, path, "query")
 
 
 def ovhcloud_sd_configs(spec: sd.OvhCloudSdConfig, path: str, version: Version) -> None:
-    """Virtual or dedicated."""
+    """Check the application key and the service type."""
     _require_fields(spec, path, "application_key")
     if spec.service not in ("VPS", "DedicatedServer"):
-        raise _invalid(f"{path}.service", f"{spec.service!r} is neither VPS nor DedicatedServer")
+        raise _invalid(f"{path}.service", f"{spec.service!r} must be VPS or DedicatedServer")
 
 
 def scaleway_sd_configs(spec: sd.ScalewaySdConfig, path: str, version: Version) -> None:
-    """Virtual or dedicated."""
+    """Check the role, credentials, zone and API URL."""
     _check_role(spec, path, "scaleway")
     _require_fields(spec, path, "access_key", "project_id")
     if spec.zone and not re.fullmatch(r"[a-z]{2}-[a-z]{3}-[1-9]", spec.zone):
@@ -232,5 +231,5 @@ def scaleway_sd_configs(spec: sd.ScalewaySdConfig, path: str, version: Version) 
 
 
 def ionos_sd_configs(spec: sd.IonosSdConfig, path: str, version: Version) -> None:
-    """A datacenter."""
+    """Require a datacenter ID."""
     _require_fields(spec, path, "datacenter_id")

@@ -1,4 +1,4 @@
-"""ServiceMonitor -> scrape jobs, one for each of its endpoints."""
+"""Generate one scrape job for each endpoint of a ServiceMonitor."""
 
 from __future__ import annotations
 
@@ -12,7 +12,7 @@ RESOURCE = "servicemonitors"
 
 
 def jobs(spec: ServiceMonitorSpec, source: JobSource) -> list[dict[str, Any]]:
-    """The jobs of one ServiceMonitor. Raises LeftOut where Prometheus would not take one of them."""
+    """Return the jobs of a ServiceMonitor, or raise ConfigError if any of them is invalid."""
     return [_job(spec, source, i, endpoint) for i, endpoint in enumerate(spec.endpoints)]
 
 

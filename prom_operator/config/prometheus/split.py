@@ -1,6 +1,6 @@
-"""A configuration that no Secret holds, divided over several.
+"""Split a configuration that is too large for one Secret across several.
 
-Sources: prometheus-operator #4702, which fails there; Prometheus, "Configuration": scrape_config_files.
+Sources: prometheus-operator #4702, which reports the limit; Prometheus, "Configuration": scrape_config_files.
 """
 
 from __future__ import annotations
@@ -17,63 +17,59 @@ from prom_operator.config.prometheus.fragment import ScrapeFragment
 from prom_operator.config.yaml_text import dump_yaml
 
 JOB_FILES_SINCE = (2, 43)
-"""The first release that reads scrape jobs from further files."""
+"""First version that supports `scrape_config_files`."""
 JOB_FILE_COUNTS = (2, 4, 8, 16)
-"""How many files of jobs there may be. They double, for each other number restarts the pods."""
+"""Allowed numbers of job files. They double because every change of the number restarts the pods."""
 
 RenderConfig = Callable[[Sequence[ScrapeFragment]], str]
-"""The text of the main file with these jobs in it."""
+"""Renders the main file with the given jobs."""
 
 
 def job_file(number: int) -> str:
-    """Where the server reads a part; the first with jobs is 1."""
+    """Return the path of a job file in the container. Numbers start at 1."""
     return f"/etc/prometheus/config_out/jobs-{number}.yaml"
 
 
 def split_config(
-    written: RenderConfig, fragments: Sequence[ScrapeFragment], version: Version, in_use: int
+    render: RenderConfig, fragments: Sequence[ScrapeFragment], version: Version, in_use: int
 ) -> tuple[bytes, ...]:
-    """gzip of the main file, then of each file of jobs, where it takes any. Raises Refused where nothing holds it.
+    """Return the compressed main file, followed by any job files. Raises Refused if the configuration is too large.
 
-    `in_use`: files of jobs so far. They stay until half a Secret would hold everything, or one monitor that comes and
-    goes would restart the pods each time.
+    `in_use` is the current number of job files. They are kept until everything fits in half a Secret, so that adding
+    and removing one monitor does not restart the pods each time.
     """
     divisible = version >= JOB_FILES_SINCE
     if divisible and in_use:
-        divided = _split(written, fragments, in_use)
+        divided = _split(render, fragments, in_use)
         if sum(map(len, divided)) > MAX_SECRET_BYTES // 2:
             return divided
-    full = compress(written(fragments))
+    full = compress(render(fragments))
     if len(full) <= MAX_SECRET_BYTES:
         return (full,)
     if not divisible:
-        raise _too_large("the configuration", len(full), "from Prometheus 2.43 on it is divided over several")
-    return _split(written, fragments, 0)
+        raise _too_large("The configuration", len(full), "Upgrade to Prometheus 2.43 or later, which can split it")
+    return _split(render, fragments, 0)
 
 
-def _split(written: RenderConfig, fragments: Sequence[ScrapeFragment], least: int) -> tuple[bytes, ...]:
-    rest = written([replace(item, text="") for item in fragments])  # their names stay taken
+def _split(render: RenderConfig, fragments: Sequence[ScrapeFragment], min_count: int) -> tuple[bytes, ...]:
+    rest = render([replace(item, text="") for item in fragments])  # keeps the job names reserved
     largest = 0
-    for count in (c for c in JOB_FILE_COUNTS if c >= least):
+    for count in (c for c in JOB_FILE_COUNTS if c >= min_count):
         main = compress(rest + dump_yaml({"scrape_config_files": [job_file(n + 1) for n in range(count)]}))
         if len(main) > MAX_SECRET_BYTES:
-            raise _too_large("the configuration without monitors", len(main), "write additional jobs as ScrapeConfigs")
+            raise _too_large("The main configuration", len(main), "Move additionalScrapeConfigs to ScrapeConfigs")
         files = [compress(text) for text in _job_texts(fragments, count)]
         largest = max(map(len, files))
         if largest <= MAX_SECRET_BYTES:
             return (main, *files)
-    raise _too_large(
-        f"one of {JOB_FILE_COUNTS[-1]} parts of the configuration",
-        largest,
-        "let another Prometheus select some of the monitors",
-    )
+    raise _too_large(f"One of {JOB_FILE_COUNTS[-1]} job files", largest, "Move some monitors to another Prometheus")
 
 
 def _job_texts(fragments: Sequence[ScrapeFragment], count: int) -> Iterator[str]:
-    """A monitor's file follows from its name alone.
+    """Assign each monitor to a file by a hash of its name.
 
-    Secrets reach a pod one by one: a job that moved would be in two files for a moment, which Prometheus refuses, or
-    in none.
+    Secrets reach a pod one at a time, so a job that moved would briefly be missing or, which Prometheus rejects,
+    duplicated.
     """
     texts: list[list[str]] = [[] for _ in range(count)]
     for item in fragments:
@@ -83,5 +79,5 @@ def _job_texts(fragments: Sequence[ScrapeFragment], count: int) -> Iterator[str]
 
 
 def _too_large(what: str, size: int, advice: str) -> Refused:
-    config = f"{what} has {size} bytes, compressed, and a Secret holds {MAX_SECRET_BYTES}: {advice}"
-    return Refused("ConfigurationTooLarge", config)
+    message = f"{what} is {size} bytes compressed, but a Secret holds at most {MAX_SECRET_BYTES}. {advice}."
+    return Refused("ConfigurationTooLarge", message)

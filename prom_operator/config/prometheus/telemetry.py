@@ -1,4 +1,4 @@
-"""OpenTelemetry: what becomes of its metrics, and where Prometheus' own traces go."""
+"""Generate the OpenTelemetry sections: `otlp` for ingested metrics and `tracing` for exported traces."""
 
 from __future__ import annotations
 
@@ -21,33 +21,33 @@ _STRATEGIES = {
 
 
 def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, Any] | None:
-    """The otlp section; None where there is nothing to say."""
+    """Return the `otlp` section, or None if nothing is configured."""
     if not context.at_least(2, 55):
-        raise ConfigError("InvalidOTLP", f"otlp: Prometheus {context.version} does not have this section; 2.55 has")
+        raise ConfigError("InvalidOTLP", f"otlp: requires Prometheus 2.55 or later, not {context.version}")
     strategy = spec.translation_strategy
     if strategy is not None and context.version < _STRATEGIES.get(strategy, (10**6,)) and context.at_least(3, 0):
         raise ConfigError(
-            "InvalidOTLP", f"otlp.translationStrategy: {strategy!r} is news to Prometheus {context.version}"
+            "InvalidOTLP", f"otlp.translationStrategy: Prometheus {context.version} does not support {strategy!r}"
         )
     if strategy == "NoUTF8EscapingWithSuffixes" and context.spec.name_validation_scheme == "Legacy":
-        raise ConfigError("InvalidOTLP", f"otlp.translationStrategy: {strategy} needs the nameValidationScheme UTF8")
+        raise ConfigError("InvalidOTLP", f"otlp.translationStrategy: {strategy} requires nameValidationScheme UTF8")
     if spec.promote_all_resource_attributes and spec.promote_resource_attributes:
-        raise ConfigError("InvalidOTLP", "otlp: promoteAllResourceAttributes excludes promoteResourceAttributes")
+        raise ConfigError("InvalidOTLP", "otlp: promoteAllResourceAttributes conflicts with promoteResourceAttributes")
     if spec.ignore_resource_attributes and not spec.promote_all_resource_attributes:
-        raise ConfigError("InvalidOTLP", "otlp: ignoreResourceAttributes needs promoteAllResourceAttributes")
+        raise ConfigError("InvalidOTLP", "otlp: ignoreResourceAttributes requires promoteAllResourceAttributes")
     config = {name: getattr(spec, name) for name in spec.__struct_fields__}
     plain = {name: list(value) or None if isinstance(value, tuple) else value for name, value in config.items()}
     return compat.supported(plain, compat.OTLP, context.version) or None
 
 
 def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    """The tracing section."""
+    """Return the `tracing` section."""
     if not spec.endpoint:
         raise ConfigError("InvalidTracing", "tracingConfig.endpoint: Required, but missing")
     if spec.client_type not in (None, "http", "grpc"):
-        raise ConfigError("InvalidTracing", f"tracingConfig.clientType: {spec.client_type!r} is neither http nor grpc")
+        raise ConfigError("InvalidTracing", f"tracingConfig.clientType: {spec.client_type!r} must be http or grpc")
     if spec.compression not in (None, "", "gzip"):
-        raise ConfigError("InvalidTracing", f"tracingConfig.compression: {spec.compression!r} is not gzip")
+        raise ConfigError("InvalidTracing", f"tracingConfig.compression: {spec.compression!r} must be gzip or empty")
     check_headers(spec.headers, "tracingConfig")
     config = {
         "endpoint": spec.endpoint,

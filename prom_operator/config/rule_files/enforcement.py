@@ -1,8 +1,7 @@
-"""Expressions confined to one namespace: every selector gets a matcher for its label.
+"""Restrict PromQL expressions to one namespace by adding a label matcher to every selector.
 
-Only the text at the selectors is changed. The parser's own way back to text loses escapes and comments, and people
-look for their expression in Prometheus as they wrote it. The parser has the last word all the same: what it reads in
-the new text must be what it read in the old one, with the matcher in each selector.
+The text is edited in place because the parser's formatter loses escapes and comments. The parser then verifies that the
+result equals the original expression with the matcher in each selector.
 """
 
 from __future__ import annotations
@@ -18,33 +17,30 @@ from prom_operator.config.rule_files.parser import Token, parse, tokenize, walk
 _OPERATORS = frozenset({"and", "or", "unless", "atan2"})
 _GROUP_MODIFIERS = frozenset({"group_left", "group_right"})
 _LABEL_LIST_KEYWORDS = _GROUP_MODIFIERS | {"by", "without", "on", "ignoring"}
-"""Those of one side can do without."""
+"""Keywords followed by a label list, which is optional for the group modifiers."""
 _NUMBERS = frozenset({"inf", "nan"})
 
 
 class EnforcementError(Exception):
-    """An expression whose selectors could not be found for sure."""
+    """The selectors of an expression could not be located reliably."""
 
 
 @lru_cache(maxsize=8192)
 def enforce_label(expression: str, label: str, value: str) -> str:
-    """The expression, seeing nothing but series whose `label` is `value`. It must be one that the parser takes.
-
-    Raises NotConfined.
-    """
+    """Restrict a valid expression to series whose `label` equals `value`, or raise EnforcementError."""
     matcher = f'{label}="{value}"'
     new, at = [], 0
     for start, end, text in sorted(_edits(tokenize(expression), label, matcher)):
         new += [expression[at:start], text]
         at = end
-    written = "".join([*new, expression[at:]])
-    if not _is_equivalent(written, expression, label, value):
+    rewritten = "".join([*new, expression[at:]])
+    if not _is_equivalent(rewritten, expression, label, value):
         raise EnforcementError
-    return written
+    return rewritten
 
 
 def _edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tuple[int, int, str]]:
-    """What to put where. An operand can be a selector; what follows one cannot."""
+    """Yield (start, end, replacement) edits. A selector can appear only where an operand is expected."""
     at, operand = 0, True
     while tokens[at].kind != "end":
         token, after = tokens[at], tokens[at + 1]
@@ -70,14 +66,14 @@ def _edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tuple[int,
             operand = word in _OPERATORS
             at += word == "offset" and after.text in "+-"
         elif token.text == "@":
-            at += 3 if after.kind == "word" else 1 + (after.text in "+-")  # start() or end(), or a time
+            at += 3 if after.kind == "word" else 1 + (after.text in "+-")  # start(), end() or a timestamp
             operand = False
         else:
             operand = token.kind == "sign" and token.text != ")"
 
 
 def _matcher_edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tuple[int, int, str]]:
-    """Edits of what stands in braces. `tokens` end with the closing one. A matcher of that label gives way."""
+    """Add the matcher inside braces, replacing any matcher for `label`. `tokens` ends with the closing brace."""
     existing = False
     for name, sign, value in zip(tokens, tokens[1:], tokens[2:], strict=False):
         if name.text == label and sign.text in ("=", "!=", "=~", "!~"):
@@ -88,10 +84,10 @@ def _matcher_edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tu
         yield tokens[-1].start, tokens[-1].start, comma + matcher
 
 
-def _is_equivalent(written: str, original: str, label: str, value: str) -> bool:
-    """Whether the parser finds the same in both, but for the matcher: it is in each selector of the new one."""
+def _is_equivalent(rewritten: str, original: str, label: str, value: str) -> bool:
+    """Whether both expressions parse identically, except that every new selector has the matcher."""
     try:
-        new, old = parse(written), parse(original)
+        new, old = parse(rewritten), parse(original)
     except ValueError:
         return False
     desired = (str(promql_parser.MatchOp.Equal), label, value)
@@ -103,7 +99,7 @@ def _is_equivalent(written: str, original: str, label: str, value: str) -> bool:
 
 
 def _signature(node: promql_parser.Expr) -> Any:
-    """What kind it is; of a selector, its name and matchers."""
+    """Return the node type and, for a selector, its name and matchers."""
     if isinstance(node, promql_parser.VectorSelector):
         return ("VectorSelector", node.name, [(str(m.op), m.name, m.value) for m in node.matchers.matchers])
     return (type(node).__name__,)

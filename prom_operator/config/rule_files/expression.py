@@ -16,18 +16,16 @@ from prom_operator.config.errors import ConfigError
 from prom_operator.config.rule_files.parser import parse, tokenize, walk
 from prom_operator.config.syntax import regex_error
 
-MAX_ERROR_CHARS = 160  # characters of the parser's words that go into a message
+MAX_ERROR_CHARS = 160  # how much of a parser error is included in a message
 MAX_DEPTH = 500
-"""Operators and open parentheses. For twice as many the parser needs seconds, and of a hundred thousand the whole
-process dies."""
+"""Limit on operators plus nested parentheses. The parser takes seconds at 1,000 and crashes the process at 100,000."""
 _OPERATORS = frozenset({
     "+", "-", "*", "/", "%", "^", "<", ">", "==", "!=", "<=", ">=", "and", "or", "unless", "atan2",
 })  # fmt: skip
 _REGEX_OPERATORS = (promql_parser.MatchOp.Re, promql_parser.MatchOp.NotRe)
 _SUSPICIOUS = re.compile(r"[=!]~|\bor\b|\bfill|[{,]\s*[\"'`]")
-"""Where there may be something that the parser takes and some or every Prometheus does not."""
+"""Matches syntax that the parser may accept although Prometheus does not."""
 EXPERIMENTAL_FEATURE = "promql-experimental-functions"
-"""The feature that turns experimental functions on."""
 _SINCE: dict[str, tuple[int, int]] = {
     "absent_over_time": (2, 16), "group": (2, 20), "last_over_time": (2, 26), "sgn": (2, 26), "clamp": (2, 26),
     "present_over_time": (2, 29), "histogram_count": (2, 40), "histogram_sum": (2, 40), "histogram_fraction": (2, 40),
@@ -48,11 +46,11 @@ _VERSION_DEPENDENT = re.compile(rf"(?i)\d_|\b(?:{'|'.join([*_SINCE, *_EXPERIMENT
 
 @lru_cache(maxsize=8192)
 def expression_error(expression: str, utf8_names: bool = True) -> str | None:
-    """What is wrong with an expression; None when Prometheus will take it."""
+    """Return why Prometheus would reject an expression, or None."""
     if not expression.strip():
-        return "it is empty"
+        return "must not be empty"
     if len(expression) > MAX_DEPTH and _depth(expression) > MAX_DEPTH:
-        return f"it has more than {MAX_DEPTH} operators and open parentheses; divide it by a recording rule"
+        return f"more than {MAX_DEPTH} operators and nested parentheses; split it with recording rules"
     try:
         parsed = parse(expression)
     except ValueError as error:
@@ -61,7 +59,7 @@ def expression_error(expression: str, utf8_names: bool = True) -> str | None:
 
 
 def _depth(expression: str) -> int:
-    """How deep the parser's tree may become."""
+    """Return an upper bound for the depth of the syntax tree."""
     opened = deepest = operators = 0
     for token in tokenize(expression):
         opened += (token.text == "(") - (token.text == ")")
@@ -71,25 +69,25 @@ def _depth(expression: str) -> int:
 
 
 def _extension_error(parsed: promql_parser.Expr, expression: str, utf8_names: bool) -> str | None:
-    """The parser's dialect is larger: other patterns, alternatives among matchers, and values for missing series."""
+    """Detect syntax that only the parser accepts: non-RE2 patterns, `or` between matchers and fill modifiers."""
     found: list[str] = []
     for node in walk(parsed):
         if isinstance(node, promql_parser.VectorSelector):
             patterns = (m.value for m in node.matchers.matchers if m.op in _REGEX_OPERATORS)
             found.extend(problem for pattern in patterns if (problem := regex_error(pattern)) is not None)
             if node.matchers.or_matchers:
-                found.append("`or` between matchers is not PromQL")
+                found.append("`or` between label matchers is not valid PromQL")
         if isinstance(node, promql_parser.BinaryExpr) and node.modifier is not None:
             fill = node.modifier.fill_values
             if fill.lhs is not None or fill.rhs is not None:
-                found.append("fill is an experiment that Prometheus has turned off")
+                found.append("fill modifiers are experimental and not supported")
     if not utf8_names and _has_quoted_names(expression):
-        found.append("names in quotes need Prometheus 3.0")
+        found.append("quoted names require Prometheus 3.0 or later")
     return found[0] if found else None
 
 
 def _has_quoted_names(expression: str) -> bool:
-    """Whether braces hold a string that is no matcher's value."""
+    """Whether a selector contains a quoted metric or label name."""
     tokens, depth = tokenize(expression), 0
     for before, token in pairwise(tokens):
         depth += (before.text == "{") - (before.text == "}")
@@ -99,20 +97,20 @@ def _has_quoted_names(expression: str) -> bool:
 
 
 def check_expression(expression: str, path: str, utf8_names: bool = True) -> None:
-    """Raises LeftOut for an expression that Prometheus would refuse."""
+    """Raise ConfigError if Prometheus would reject the expression."""
     problem = expression_error(expression, utf8_names)
     if problem is not None:
         raise ConfigError("InvalidExpression", f"{path}.expr: {problem}")
 
 
 def unsupported_syntax(expression: str, version: Version, features: frozenset[str]) -> str | None:
-    """What of an expression this Prometheus does not know; None when it knows all."""
+    """Return an error if the expression uses syntax that this version and its features do not support."""
     if not _VERSION_DEPENDENT.search(expression):
         return None
     tokens = tokenize(expression)
     for i, token in enumerate(tokens[:-1]):
         if token.kind == "number" and "_" in token.text and version < _UNDERSCORES_SINCE:
-            return f"{token.text} needs Prometheus 2.54; write it without underscores"
+            return f"{token.text} requires Prometheus 2.54 or later; remove the underscores"
         called = tokens[i + 1].text == "(" or tokens[i + 1].text.lower() in ("by", "without")
         if token.kind == "word" and called and not (i and tokens[i - 1].text == "@"):  # as in `x @ start()`
             problem = _unsupported_function(token.text.lower(), version, features)
@@ -124,9 +122,9 @@ def unsupported_syntax(expression: str, version: Version, features: frozenset[st
 def _unsupported_function(name: str, version: Version, features: frozenset[str]) -> str | None:
     since = _SINCE.get(name) or _EXPERIMENTAL.get(name, (0, 0))
     if version < since:
-        return f"Prometheus {version} has no function {name}; {since[0]}.{since[1]} may have"
+        return f"function {name} is not available in Prometheus {version}; it requires at least {since[0]}.{since[1]}"
     if name == _RENAMED and version >= _RENAMED_SINCE:
-        return f"{name} is called double_exponential_smoothing since Prometheus 3.0"
+        return f"function {name} was renamed to double_exponential_smoothing in Prometheus 3.0"
     if name in _EXPERIMENTAL and EXPERIMENTAL_FEATURE not in features:
-        return f"{name} is an experiment: it needs {EXPERIMENTAL_FEATURE} among the enableFeatures"
+        return f"function {name} is experimental; add {EXPERIMENTAL_FEATURE} to enableFeatures"
     return None

@@ -25,7 +25,7 @@ from prom_operator.config.yaml_text import dump_yaml
 
 
 class SelectedRule(Struct, frozen=True, eq=False, dict=True):
-    """A selected PrometheusRule. Equal only to itself: another state of it is another object."""
+    """A selected PrometheusRule. Compared by identity: each revision is a new object."""
 
     namespace: str
     name: str
@@ -34,20 +34,17 @@ class SelectedRule(Struct, frozen=True, eq=False, dict=True):
 
     @cached_property
     def rendered(self) -> dict[tuple[object, ...], str | ConfigError]:
-        """What it came to for each sort of reader.
-
-        Kept here, it goes with this state. A cache of a fixed size is of no use once there is one rule more.
-        """
+        """Cached results of `rule_file` for this revision. A fixed-size cache would thrash with too many rules."""
         return {}
 
     @property
     def file(self) -> str:
-        """Its file's name; the uid keeps apart `a-b/c` and `a/b-c`."""
+        """The name of the rule file. The UID distinguishes `a-b/c` from `a/b-c`."""
         return f"{self.namespace}-{self.name}-{self.uid}.yaml"
 
     @property
     def ref(self) -> ResourceRef:
-        """The resource that it is."""
+        """The kind, namespace and name of the resource."""
         return ResourceRef("PrometheusRule", self.namespace, self.name)
 
 
@@ -58,9 +55,9 @@ def rule_file(
     thanos: bool = False,
     features: frozenset[str] = frozenset(),
 ) -> str | ConfigError:
-    """The file's text, or why it is left out. `namespace_label` is put on every series and alert, if not empty.
+    """Return the text of the rule file, or the error that excludes it.
 
-    `thanos`: a ThanosRuler reads it, which has a setting of its own for groups.
+    A non-empty `namespace_label` is enforced on every rule. `thanos` enables `partial_response_strategy`.
     """
     reader = version, namespace_label, thanos, features
     if reader not in rules.rendered:
@@ -71,9 +68,9 @@ def rule_file(
 def _render(
     rules: SelectedRule, version: Version, namespace_label: str, thanos: bool, features: frozenset[str]
 ) -> str | ConfigError:
-    forced = {namespace_label: rules.namespace} if namespace_label else {}
+    enforced = {namespace_label: rules.namespace} if namespace_label else {}
     try:
-        groups = _groups(rules.spec, version, forced)
+        groups = _groups(rules.spec, version, enforced)
         _check_dialect(rules.spec, version, features)
         if thanos:
             groups = [
@@ -93,17 +90,17 @@ def _check_dialect(spec: PrometheusRuleSpec, version: Version, features: frozens
                 raise ConfigError("InvalidExpression", f"groups[{i}].rules[{j}].expr: {result}")
 
 
-def _groups(spec: PrometheusRuleSpec, version: Version, forced: Mapping[str, str]) -> list[dict[str, Any]]:
+def _groups(spec: PrometheusRuleSpec, version: Version, enforced: Mapping[str, str]) -> list[dict[str, Any]]:
     names = [group.name for group in spec.groups]
     for i, name in enumerate(names):
         if not name:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: it is empty")
+            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: must not be empty")
         if name in names[:i]:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: {name!r} stands there twice")
-    return [_group(group, f"groups[{i}]", version, forced) for i, group in enumerate(spec.groups)]
+            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: duplicate group name {name!r}")
+    return [_group(group, f"groups[{i}]", version, enforced) for i, group in enumerate(spec.groups)]
 
 
-def _group(group: RuleGroup, path: str, version: Version, forced: Mapping[str, str]) -> dict[str, Any]:
+def _group(group: RuleGroup, path: str, version: Version, enforced: Mapping[str, str]) -> dict[str, Any]:
     result: dict[str, Any] = {"name": group.name}
     if group.interval:
         result["interval"] = _duration(group.interval, f"{path}.interval")
@@ -116,23 +113,23 @@ def _group(group: RuleGroup, path: str, version: Version, forced: Mapping[str, s
     if group.labels and version >= (3, 0):
         result["labels"] = _labels(group.labels, f"{path}.labels", version)
     if group.rules:
-        result["rules"] = [_rule(rule, f"{path}.rules[{i}]", version, forced) for i, rule in enumerate(group.rules)]
+        result["rules"] = [_rule(rule, f"{path}.rules[{i}]", version, enforced) for i, rule in enumerate(group.rules)]
     return result
 
 
 def _partial_response_strategy(group: RuleGroup) -> dict[str, str]:
-    """Whether rules are evaluated while some of those that are asked do not answer; Thanos does not unless told."""
+    """Return whether Thanos evaluates rules when some stores do not respond. Its default is to abort."""
     strategy = group.partial_response_strategy
     if strategy and strategy.lower() not in ("abort", "warn"):
         path = f"group {group.name!r}: partial_response_strategy"
-        raise ConfigError("InvalidRuleGroup", f"{path}: {strategy!r} is neither abort nor warn")
+        raise ConfigError("InvalidRuleGroup", f"{path}: {strategy!r} must be abort or warn")
     return {"partial_response_strategy": strategy} if strategy else {}
 
 
-def _rule(rule: Rule, path: str, version: Version, forced: Mapping[str, str]) -> dict[str, Any]:
+def _rule(rule: Rule, path: str, version: Version, enforced: Mapping[str, str]) -> dict[str, Any]:
     if bool(rule.record) == bool(rule.alert):
         raise ConfigError("InvalidRule", f"{path}: exactly one of record and alert must be set")
-    text = _expression(rule, path, version, forced)
+    text = _expression(rule, path, version, enforced)
     result: dict[str, Any] = (
         {"record": rule.record, "expr": text} if rule.record else {"alert": rule.alert, "expr": text}
     )
@@ -142,8 +139,8 @@ def _rule(rule: Rule, path: str, version: Version, forced: Mapping[str, str]) ->
         result["for"] = _duration(rule.for_, f"{path}.for")
     if rule.keep_firing_for and version >= (2, 42):
         result["keep_firing_for"] = _duration(rule.keep_firing_for, f"{path}.keep_firing_for")
-    if rule.labels or forced:
-        result["labels"] = _labels({**rule.labels, **forced}, f"{path}.labels", version)
+    if rule.labels or enforced:
+        result["labels"] = _labels({**rule.labels, **enforced}, f"{path}.labels", version)
     if rule.annotations:
         result["annotations"] = _annotations(rule.annotations, f"{path}.annotations", version)
     if rule.alert:
@@ -151,27 +148,27 @@ def _rule(rule: Rule, path: str, version: Version, forced: Mapping[str, str]) ->
     return result
 
 
-def _expression(rule: Rule, path: str, version: Version, forced: Mapping[str, str]) -> str:
-    """As it was written, and confined to the namespace where one is enforced."""
+def _expression(rule: Rule, path: str, version: Version, enforced: Mapping[str, str]) -> str:
+    """Return the validated expression, restricted to the namespace if one is enforced."""
     text = str(rule.expr)
     expression.check_expression(text, path, version >= UTF8_NAMES_SINCE)
-    for label, namespace in forced.items():
+    for label, namespace in enforced.items():
         try:
             text = enforce_label(text, label, namespace)
         except EnforcementError:
             raise ConfigError(
-                "NotConfined", f"{path}.expr: it cannot be confined to the namespace; write it plainer"
+                "NotConfined", f"{path}.expr: cannot enforce the namespace label; simplify the expression"
             ) from None
     return text
 
 
 def _check_record(rule: Rule, path: str, version: Version) -> None:
     if rule.annotations or rule.for_ or rule.keep_firing_for:
-        raise ConfigError("InvalidRule", f"{path}: a recording rule has no annotations, for or keep_firing_for")
+        raise ConfigError("InvalidRule", f"{path}: a recording rule cannot have annotations, for or keep_firing_for")
     plain = all(LABEL_NAME.fullmatch(part or "_") for part in rule.record.split(":")) and not rule.record[0].isdigit()
-    # 3.x takes any text as a name, but not an expression by mistake.
+    # Prometheus 3 accepts UTF-8 names, except with braces, which suggest a misplaced expression.
     if not plain and (version < UTF8_NAMES_SINCE or "{" in rule.record or "}" in rule.record):
-        raise ConfigError("InvalidRule", f"{path}.record: {rule.record!r} is not a name of a series")
+        raise ConfigError("InvalidRule", f"{path}.record: {rule.record!r} is not a valid metric name")
 
 
 def _check_templates(rule: Rule, path: str, version: Version) -> None:
@@ -185,14 +182,14 @@ def _check_templates(rule: Rule, path: str, version: Version) -> None:
 def _labels(spec: Mapping[str, str], path: str, version: Version) -> dict[str, str]:
     for name in spec:
         if name == "__name__" or not _is_label_name(name, version):
-            raise ConfigError("InvalidLabelName", f"{path}: {name!r} cannot be set")
+            raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not an allowed label name")
     return dict(sorted(spec.items()))
 
 
 def _annotations(spec: Mapping[str, str], path: str, version: Version) -> dict[str, str]:
     for name in spec:
         if not _is_label_name(name, version):
-            raise ConfigError("InvalidAnnotation", f"{path}: {name!r} is not a name")
+            raise ConfigError("InvalidAnnotation", f"{path}: {name!r} is not a valid annotation name")
     return dict(sorted(spec.items()))
 
 
@@ -209,7 +206,7 @@ def _duration(text: str, path: str) -> str:
 def rule_files(
     selected_rules: Iterable[SelectedRule], context: PrometheusContext, skipped: list[Skipped], *, thanos: bool = False
 ) -> tuple[dict[str, str], ...]:
-    """One mapping for each ConfigMap, from names to texts. Rules that are wrong are added to `skipped`."""
+    """Return the data of each rule ConfigMap. Invalid PrometheusRules are appended to `skipped`."""
     files: list[tuple[str, str]] = []
     features = frozenset(",".join(getattr(context.spec, "enable_features", ())).split(","))
     for rules in selected_rules:
@@ -218,7 +215,7 @@ def rule_files(
         if isinstance(outcome, ConfigError):
             skipped.append(Skipped(rules.ref, outcome.code, outcome.message))
         elif len(outcome.encode()) > 2 * CHUNK_BYTES - 64 * 1024:
-            skipped.append(Skipped(rules.ref, "TooLarge", "its rule file does not fit into a ConfigMap; split it"))
+            skipped.append(Skipped(rules.ref, "TooLarge", "the rules exceed the ConfigMap size limit; split them"))
         else:
             files.append((rules.file, outcome))
     return tuple(pack_files(files))

@@ -24,7 +24,7 @@ _TOKEN = re.compile(
     re.VERBOSE | re.DOTALL,
 )
 _ZERO_DURATION = re.compile(r"(?:0+(?:ms|[smhdwy]))+")
-"""As in `offset 0s`, which it takes as `offset 0` alone."""
+"""The parser rejects `offset 0s` but accepts `offset 0`."""
 _NEEDS_REWRITE = re.compile(rf"\d_|\bholt_winters\b|`|\b{_ZERO_DURATION.pattern}")
 _DIGITS = r"\d+(?:_\d+)*"
 _NUMBER = re.compile(
@@ -36,7 +36,7 @@ _STRING = re.compile(
 
 
 class Token(NamedTuple):
-    """A piece of an expression."""
+    """A token and its position in the expression."""
 
     kind: str
     text: str
@@ -45,14 +45,14 @@ class Token(NamedTuple):
 
 
 def tokenize(expression: str) -> list[Token]:
-    """All but spaces and comments, and one more at the end."""
+    """Return the tokens without whitespace and comments, followed by an `end` token."""
     found = _TOKEN.finditer(expression)
     tokens = [Token(str(m.lastgroup), m[0], m.start(), m.end()) for m in found if m.lastgroup != "space"]
     return [*tokens, Token("end", "", -1, -1)]
 
 
 def parse(expression: str) -> promql_parser.Expr:
-    """What an expression says. Raises ValueError for one that is no PromQL."""
+    """Parse an expression, or raise ValueError if it is not valid PromQL."""
     result = _rewrite_for_parser(expression)
     try:
         return _parse_safely(result)
@@ -64,24 +64,24 @@ def parse(expression: str) -> promql_parser.Expr:
 
 
 def walk(expression: promql_parser.Expr) -> Iterator[promql_parser.Expr]:
-    """It and all that is within it.
+    """Yield a node and all its descendants.
 
-    The parser's own `walk` copies at each node what is below: two hundred operators took it half a minute.
+    The library's `walk` copies the subtree at every node, which takes 30 seconds for 200 operators.
     """
-    waiting: list[Any] = [expression]
-    while waiting:
-        node = waiting.pop()
+    stack: list[Any] = [expression]
+    while stack:
+        node = stack.pop()
         match node:
             case promql_parser.BinaryExpr():
-                waiting += (node.rhs, node.lhs)
+                stack += (node.rhs, node.lhs)
             case promql_parser.AggregateExpr():
-                waiting += (node.expr, node.param)
+                stack += (node.expr, node.param)
             case promql_parser.Call():
-                waiting += reversed(node.args)
+                stack += reversed(node.args)
             case promql_parser.ParenExpr() | promql_parser.UnaryExpr() | promql_parser.SubqueryExpr():
-                waiting.append(node.expr)
+                stack.append(node.expr)
             case promql_parser.MatrixSelector():
-                waiting.append(node.vector_selector)
+                stack.append(node.vector_selector)
         if isinstance(node, promql_parser.Expr):
             yield node
 
@@ -91,14 +91,12 @@ def _parse_safely(expression: str) -> promql_parser.Expr:
         return promql_parser.parse(expression)
     except (KeyboardInterrupt, SystemExit):
         raise
-    except BaseException as error:  # where the parser panics, as over `x[1e30]`, no `except Exception` would see it
+    except BaseException as error:  # a Rust panic, as for `x[1e30]`, does not derive from Exception
         raise ValueError(str(error)) from None
 
 
 def _rewrite_for_parser(expression: str) -> str:
-    """Numbers without underscores, no time without its unit, raw strings with escapes, and the name that `holt_winters`
-    has in Prometheus 3.
-    """
+    """Rewrite what the parser rejects: underscores in numbers, zero durations, raw strings and `holt_winters`."""
     if not _NEEDS_REWRITE.search(expression):
         return expression
     result, at = "", 0
@@ -119,10 +117,10 @@ def _rewrite_for_parser(expression: str) -> str:
 
 
 def _escape_patterns(expression: str) -> str | None:
-    """Patterns that RE2 takes as ones that are found everywhere: the parser asks another library, which refuses some.
+    """Escape valid RE2 patterns, some of which the parser's regex library rejects.
 
-    None where there is none, or where one is wrong. Each stays what it is to whoever compares, and matches nothing at
-    all only where it did before: a selector must not match everything.
+    Returns None if there is no pattern or one is invalid. Distinct patterns stay distinct, and each matches the empty
+    string only if the original does, because a selector needs a matcher that excludes the empty string.
     """
     result, at = "", 0
     for sign, token in pairwise(tokenize(expression)):
@@ -139,8 +137,8 @@ def _escape_patterns(expression: str) -> str | None:
 
 
 def _unquote(token: Token) -> str | None:
-    """What a string says; None for one with an escape that Prometheus does not know."""
+    """Return the value of a string token, or None if it has an escape that Prometheus rejects."""
     try:
         return str(ast.literal_eval(token.text)) if _STRING.fullmatch(token.text) else None
-    except SyntaxError:  # no character has that number, or Python takes a raw one for the end of the line
+    except SyntaxError:  # an invalid code point, or a raw character that Python treats as a line ending
         return None

@@ -1,4 +1,4 @@
-"""Durations, sizes and versions as Prometheus writes them."""
+"""Parsing of durations, sizes and versions."""
 
 import pytest
 from hypothesis import given
@@ -69,5 +69,5 @@ def test_versions(text: str, version: tuple[int, int, int] | None) -> None:
 
 
 @given(st.integers(0, 99), st.integers(0, 99), st.integers(0, 99))
-def test_a_version_is_read_back(major: int, minor: int, patch: int) -> None:
+def test_version_round_trips(major: int, minor: int, patch: int) -> None:
     assert parse(str(Version(major, minor, patch))) == (major, minor, patch)

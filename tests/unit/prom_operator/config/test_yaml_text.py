@@ -24,22 +24,22 @@ def load(text: str) -> object:
 
 
 @pytest.mark.parametrize("text", HOSTILE)
-def test_a_string_is_read_back_as_itself(text: str) -> None:
+def test_ambiguous_string_round_trips(text: str) -> None:
     assert load(dump_yaml({"a": text, text: "b"})) == {"a": text, text: "b"}
 
 
 @given(st.text(alphabet=st.characters(exclude_categories=["Cs"])))
-def test_any_string_is_read_back_as_itself(text: str) -> None:
+def test_any_string_round_trips(text: str) -> None:
     assert load(f"a: {scalar(text)}") == {"a": text}
 
 
 @given(st.dictionaries(st.text(), values, max_size=5))
-def test_any_value_is_read_back_as_itself(value: dict[str, object]) -> None:
+def test_any_value_round_trips(value: dict[str, object]) -> None:
     assert load(dump_yaml(value)) == _rounded(value) if value else True
 
 
 def _rounded(value: object) -> object:
-    """YAML 1.1 reads `1e+16` as a string where no dot is in it; Go's reader does not, and nothing here writes one."""
+    """YAML 1.1 reads `1e+16` as a string because it has no dot. Go does not, and no generator writes such a value."""
     if isinstance(value, float):
         return load(repr(value)) if math.isfinite(value) else value
     if isinstance(value, dict):
@@ -53,11 +53,11 @@ def test_lists_can_be_joined(entries: list[dict[str, object]]) -> None:
     assert load(joined) == {"a": _rounded(entries) or None}
 
 
-def test_what_people_read_is_plain() -> None:
+def test_common_values_are_unquoted() -> None:
     assert dump_yaml({"scrape_interval": "31s", "job_name": "serviceMonitor/a/b/0", "names": ["x"]}) == (
         "scrape_interval: 31s\njob_name: serviceMonitor/a/b/0\nnames:\n- x\n"
     )
 
 
-def test_quotes_leave_no_unprintable_character() -> None:
+def test_quote_escapes_unprintable_characters() -> None:
     assert quote("\x85\u2028\ud800") == r'"\u0085\u2028\ud800"'

@@ -1,4 +1,4 @@
-"""Many teams' receivers and routes in one configuration, none in the way of another."""
+"""Merging the receivers and routes of several teams into one Alertmanager configuration."""
 
 import pytest
 import yaml
@@ -18,7 +18,7 @@ from tests.support.prom.observations import Cluster, alertmanager, alertmanager_
 HOOK = [{"url": "http://hook.example.com/"}]
 
 
-def test_a_team_gets_the_alerts_of_its_namespace_and_lets_them_go_on() -> None:
+def test_route_matches_its_namespace_and_continues() -> None:
     result = configured(alertmanager_config("team"))
     assert result["route"] == {
         "receiver": "everybody",
@@ -27,13 +27,13 @@ def test_a_team_gets_the_alerts_of_its_namespace_and_lets_them_go_on() -> None:
     assert result["receivers"] == [{"name": "everybody"}, {"name": "default/team/us", "webhook_configs": HOOK}]
 
 
-def test_teams_come_before_the_own_routes_by_namespace_and_name() -> None:
+def test_fragment_routes_are_sorted_and_precede_base_routes() -> None:
     own = "route: {receiver: x, routes: [{receiver: x, match: {a: b}}]}\nreceivers: [{name: x}]\n"
     result = configured(alertmanager_config("b"), alertmanager_config("a"), own=own)
     assert [r["receiver"] for r in result["route"]["routes"]] == ["default/a/us", "default/b/us", "x"]
 
 
-def test_an_administrator_may_let_teams_see_all_alerts() -> None:
+def test_matcher_strategy_can_disable_namespace_enforcement() -> None:
     for strategy in ("None", "OnNamespaceExceptForAlertmanagerNamespace"):
         result = configured(alertmanager_config(), alertmanagerConfigMatcherStrategy={"type": strategy})
         assert result["route"]["routes"] == [{"receiver": "default/team/us", "continue": True}]
@@ -55,14 +55,14 @@ def test_inhibition_stays_within_the_namespace() -> None:
     ]
 
 
-def test_labels_that_must_be_alike_have_plain_names_until_0_28() -> None:
-    """0.27 takes any name everywhere else, and refuses its whole configuration for one here."""
+def test_equal_labels_require_legacy_names_before_0_28() -> None:
+    """Version 0.27 accepts UTF-8 names everywhere else, but rejects the whole configuration for one in `equal`."""
     team = alertmanager_config(spec={"inhibitRules": [{"equal": ["k8s.pod"]}]})
-    assert "spec.inhibitRules[0].equal: 'k8s.pod' is not a label name" in skipped_message(team, version="v0.27.0")
+    assert "spec.inhibitRules[0].equal: 'k8s.pod' is not a valid label name" in skipped_message(team, version="v0.27.0")
     assert configured(team)["inhibit_rules"][0]["equal"] == ["k8s.pod"]
 
 
-def test_without_a_route_only_the_inhibition_rules_count() -> None:
+def test_config_without_route_adds_only_inhibition_rules() -> None:
     team = alertmanager_config(spec={"route": None, "inhibitRules": [{"equal": ["a"]}]})
     result = configured(team)
     assert "routes" not in result["route"]
@@ -70,7 +70,7 @@ def test_without_a_route_only_the_inhibition_rules_count() -> None:
     assert len(result["inhibit_rules"]) == 1
 
 
-def test_both_versions_name_their_time_intervals() -> None:
+def test_time_intervals_of_both_api_versions_are_qualified() -> None:
     night = {"name": "night", "timeIntervals": [{"times": [{"startTime": "00:00", "endTime": "06:00"}]}]}
     for name in ("muteTimeIntervals", "timeIntervals"):
         spec = {"route": {"receiver": "us", "muteTimeIntervals": ["night"]}, name: [night]}
@@ -84,25 +84,25 @@ def test_both_versions_name_their_time_intervals() -> None:
         ]
 
 
-def test_a_wrong_one_is_left_out_alone() -> None:
+def test_only_the_invalid_config_is_skipped() -> None:
     wrong = alertmanager_config("wrong", {"route": {"receiver": "nobody"}})
     result = skipped_message(alertmanager_config("right"), wrong)
     assert result == (
-        "InvalidRoute: left out: AlertmanagerConfig default/wrong: spec.route.receiver: "
-        "there is no receiver 'default/wrong/nobody'"
+        "InvalidRoute: left out: AlertmanagerConfig default/wrong: spec.route.receiver: undefined receiver "
+        "'default/wrong/nobody'"
     )
     routes = configured(alertmanager_config("right"), wrong)["route"]["routes"]
     assert [r["receiver"] for r in routes] == ["default/right/us"]
 
 
-def test_without_a_selector_the_own_configuration_is_taken_letter_by_letter() -> None:
+def test_base_config_is_used_verbatim_without_a_selector() -> None:
     own = "# ours\nroute: {receiver: x}\nreceivers: [{name: x}]"
-    made = Cluster(alertmanager(), alertmanager_config())
-    made.secret("alertmanager-a", alertmanager_yaml=own)
-    assert config_text(made.plan("a", kind="Alertmanager")) == own
+    world = Cluster(alertmanager(), alertmanager_config())
+    world.secret("alertmanager-a", alertmanager_yaml=own)
+    assert config_text(world.plan("a", kind="Alertmanager")) == own
 
 
-def test_the_own_configuration_keeps_what_python_would_read_otherwise() -> None:
+def test_merge_preserves_ambiguous_scalars() -> None:
     own = """
 route:
   receiver: x
@@ -118,8 +118,8 @@ receivers: [{name: x}]
         assert f"{word}," in text or f"{word}\n" in text or f"{word}}}" in text
 
 
-def test_names_may_be_words_that_mean_something_to_python() -> None:
-    """And a plain `=` is no mistake in YAML."""
+def test_names_can_look_like_booleans_or_numbers() -> None:
+    """An unquoted `=` is also valid YAML."""
     named = """
 route: {receiver: 1, routes: [{receiver: off, mute_time_intervals: [no]}]}
 receivers: [{name: 1}, {name: off}]
@@ -129,32 +129,34 @@ templates: [=]
     assert "receiver: off" in config_text(planned(alertmanager_config(), own=named))
 
 
-def test_nobody_is_told_where_nothing_is_configured() -> None:
-    made = Cluster(alertmanager(**SELECTING))
-    result = yaml.safe_load(config_text(made.plan("a", kind="Alertmanager")))
+def test_default_config_has_a_null_receiver() -> None:
+    world = Cluster(alertmanager(**SELECTING))
+    result = yaml.safe_load(config_text(world.plan("a", kind="Alertmanager")))
     assert result == {"route": {"receiver": "null"}, "receivers": [{"name": "null"}]}
 
 
-def test_who_is_told_stays_when_the_configuration_goes() -> None:
-    """Secrets are deleted by mistake; prometheus-operator then goes on with a configuration that tells nobody."""
-    told = {"status": {"conditions": [{"type": "Configured", "status": "True"}]}}
-    made = Cluster({**alertmanager(**SELECTING), **told})
-    plan = made.plan("a", kind="Alertmanager")
+def test_config_is_kept_when_its_secret_is_deleted() -> None:
+    """After an accidental deletion, prometheus-operator switches to a configuration that sends no notifications."""
+    status = {"status": {"conditions": [{"type": "Configured", "status": "True"}]}}
+    world = Cluster({**alertmanager(**SELECTING), **status})
+    plan = world.plan("a", kind="Alertmanager")
     assert (plan.refused, plan.steps, plan.reasons[0].code) == (True, (), "SecretMissing")
-    made.secret_there("alertmanager-a")
-    assert not made.plan("a", kind="Alertmanager").refused, "it was not read yet"
-    made.secret("alertmanager-a", alertmanager_yaml=BASE_CONFIG)
-    assert "everybody" in config_text(made.plan("a", kind="Alertmanager"))
+    world.secret_there("alertmanager-a")
+    assert not world.plan("a", kind="Alertmanager").refused, "the Secret has not been read yet"
+    world.secret("alertmanager-a", alertmanager_yaml=BASE_CONFIG)
+    assert "everybody" in config_text(world.plan("a", kind="Alertmanager"))
 
 
-def test_an_own_configuration_that_alertmanager_would_refuse_changes_nothing() -> None:
+def test_invalid_base_config_is_rejected() -> None:
     where = "Secret default/alertmanager-a, alertmanager.yaml"
-    assert refusal(own="route: {receiver: x}") == f"InvalidRoute: {where}: route.receiver: there is no receiver 'x'"
-    assert refusal(own="a: [") == f"InvalidYAML: {where}: not YAML in line 2"
-    assert refusal(own="[]") == f"InvalidYAML: {where}: not a mapping"
-    assert refusal(own="route: []") == f"InvalidRoute: {where}: route: needs a receiver for what no other route takes"
+    assert refusal(own="route: {receiver: x}") == f"InvalidRoute: {where}: route.receiver: undefined receiver 'x'"
+    assert refusal(own="a: [") == f"InvalidYAML: {where}: invalid YAML in line 2"
+    assert refusal(own="[]") == f"InvalidYAML: {where}: must be a YAML mapping"
+    assert refusal(own="route: []") == f"InvalidRoute: {where}: route: the root route requires a default receiver"
     assert "$(HOME)" in refusal(own=f"# $(HOME)\n{BASE_CONFIG}")
-    assert "global.pagerduty_url: is not a URL" in refusal(own=f"global: {{pagerduty_url: example.com}}\n{BASE_CONFIG}")
+    assert ("global.pagerduty_url: must be a URL") in refusal(
+        own=f"global: {{pagerduty_url: example.com}}\n{BASE_CONFIG}"
+    )
 
 
 @pytest.mark.parametrize(
@@ -166,12 +168,12 @@ def test_an_own_configuration_that_alertmanager_would_refuse_changes_nothing() -
         ("", "webhook_configs: [{url: 'http://h/{{ .GroupLabels.team }}'}]"),
     ],
 )
-def test_what_later_releases_take_is_taken(settings: str, integration: str) -> None:
+def test_settings_of_newer_versions_are_accepted(settings: str, integration: str) -> None:
     own = f"global: {{{settings}}}\nroute: {{receiver: x}}\nreceivers: [{{name: x, {integration}}}]"
     assert refusal(own=own, version="v0.31.0") == ""
 
 
-def test_an_alertmanager_config_takes_the_place_of_the_own_configuration() -> None:
+def test_alertmanager_config_can_replace_the_base_config() -> None:
     settings = {
         "smtp": {"from": "a@b.c", "smartHost": {"host": "mail", "port": "25"}, "requireTLS": False},
         "slackApiUrl": {"name": "s", "key": "url"},
@@ -180,10 +182,10 @@ def test_an_alertmanager_config_takes_the_place_of_the_own_configuration() -> No
     configuration = {
         "name": "base", "global": settings, "templates": [{"configMap": {"name": "t", "key": "mail.tmpl"}}],
     }  # fmt: skip
-    made = cluster(alertmanager_config("base"), alertmanager_config("team"), alertmanagerConfiguration=configuration)
-    made.secret("s", url="https://hooks.example.com\n")
-    made.config_map("t", mail_tmpl="")
-    result = yaml.safe_load(config_text(made.plan("a", kind="Alertmanager")))
+    world = cluster(alertmanager_config("base"), alertmanager_config("team"), alertmanagerConfiguration=configuration)
+    world.secret("s", url="https://hooks.example.com\n")
+    world.config_map("t", mail_tmpl="")
+    result = yaml.safe_load(config_text(world.plan("a", kind="Alertmanager")))
     assert result["global"] == {
         "smtp_from": "a@b.c", "smtp_smarthost": "mail:25", "smtp_require_tls": False,
         "slack_api_url": "https://hooks.example.com", "telegram_api_url": "https://t.example.com",
@@ -195,8 +197,8 @@ def test_an_alertmanager_config_takes_the_place_of_the_own_configuration() -> No
     assert "there is no AlertmanagerConfig default/gone" in refusal(alertmanagerConfiguration={"name": "gone"})
 
 
-def test_members_wait_for_no_template_that_is_missing() -> None:
-    """A pod that mounts it would never start, and the only member may be the one that gave way to it."""
+def test_missing_template_is_rejected() -> None:
+    """A pod that mounts a missing template never starts, and it may have replaced the only replica."""
     desired = {"name": "base", "templates": [{"configMap": {"name": "t", "key": "mail.tmpl"}}]}
     result = refusal(alertmanager_config("base"), alertmanagerConfiguration=desired)
     assert result.startswith(

@@ -1,4 +1,4 @@
-"""What prometheus-operator wrote for the same resources, setting by setting."""
+"""Compare the generated configuration with recorded output of prometheus-operator."""
 
 from __future__ import annotations
 
@@ -14,27 +14,27 @@ from tests.support.prom.observations import alertmanager_config
 RECORDED = Path(__file__).parents[4] / "golden" / "prom" / "alertmanager-configs.yaml"
 CASES = yaml.load(RECORDED.read_text(), yaml.CSafeLoader)
 CREDENTIALS = {"username": "u", "password": "p", "token": "t", "url": "https://hooks.example.com/x"}
-DROPPED_BY_THEM: dict[str, dict[str, Any]] = {
+UPSTREAM_OMITS: dict[str, dict[str, Any]] = {
     "pushover_configs": {"sound": "s"},
     "telegram_configs": {"disable_notifications": True},
     "rocketchat_configs": {"api_url": "https://r", "channel": "c", "title": "t"},
 }
-"""What users set and prometheus-operator leaves out."""
-SAID_BY_THEM = {"rocketchat_configs": {"short_fields": False, "link_names": False}}
-"""Defaults that it writes out."""
+"""Fields that users set but prometheus-operator omits."""
+UPSTREAM_DEFAULTS = {"rocketchat_configs": {"short_fields": False, "link_names": False}}
+"""Defaults that prometheus-operator writes explicitly."""
 
 
 @pytest.mark.parametrize("title", CASES)
-def test_written_alike(title: str) -> None:
+def test_config_matches_prometheus_operator(title: str) -> None:
     case = CASES[title]
     team = alertmanager_config("c", {"route": None, **case["AlertmanagerConfig"]})
-    made = cluster(team, own=case.get("own", ""), **case.get("Alertmanager", {}))
-    made.secret("credentials", **CREDENTIALS)
-    made.config_map("settings", ca="x")
-    ours = yaml.load(config_text(made.plan("a", kind="Alertmanager")), yaml.CSafeLoader)
+    world = cluster(team, own=case.get("own", ""), **case.get("Alertmanager", {}))
+    world.secret("credentials", **CREDENTIALS)
+    world.config_map("settings", ca="x")
+    ours = yaml.load(config_text(world.plan("a", kind="Alertmanager")), yaml.CSafeLoader)
     for receiver in ours["receivers"]:
-        for kind, dropped in DROPPED_BY_THEM.items():
+        for kind, dropped in UPSTREAM_OMITS.items():
             for item in receiver.get(kind, ()):
                 assert all(item.pop(name) == value for name, value in dropped.items())
-                item |= SAID_BY_THEM.get(kind, {})
+                item |= UPSTREAM_DEFAULTS.get(kind, {})
     assert ours == case["written"]

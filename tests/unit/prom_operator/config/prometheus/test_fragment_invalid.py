@@ -1,4 +1,4 @@
-"""What nobody would write on purpose costs its owner only: no look at the Prometheus fails over it."""
+"""A malformed resource is skipped and never makes the reconcile of its Prometheus fail."""
 
 from typing import Any, cast
 
@@ -40,60 +40,60 @@ def scrape_config(**spec: Any) -> Manifest:
         ({"linodeSDConfigs": [{"region": "r"}]}, "v2.51.0", "v2.52.0"),
     ],
 )
-def test_a_filter_that_the_release_does_not_know_is_told(discovery: Manifest, before: str, since: str) -> None:
-    """Prometheus would refuse its whole file; without the filter it would scrape what is not asked for."""
-    assert "needs Prometheus" in skipped_message(scrape_config(**discovery), version=before)
+def test_unsupported_discovery_filter_is_reported(discovery: Manifest, before: str, since: str) -> None:
+    """With the filter, Prometheus would reject the file; without it, Prometheus would scrape unintended targets."""
+    assert "requires Prometheus" in skipped_message(scrape_config(**discovery), version=before)
     assert not skipped_message(scrape_config(**discovery), version=since)
 
 
-def test_an_empty_authorization_is_none_beside_other_credentials() -> None:
+def test_empty_authorization_does_not_conflict_with_other_credentials() -> None:
     key = {"name": "s", "key": "k"}
-    asked = {"url": "http://a/", "authorization": {}, "basicAuth": {"username": key, "password": key}}
-    cluster = Cluster(prometheus(**EVERYTHING), scrape_config(httpSDConfigs=[asked]))
+    discovery = {"url": "http://a/", "authorization": {}, "basicAuth": {"username": key, "password": key}}
+    cluster = Cluster(prometheus(**EVERYTHING), scrape_config(httpSDConfigs=[discovery]))
     cluster.secret("s", k="v")
     (job,) = parsed_config(cluster.plan())["scrape_configs"]
     assert job["http_sd_configs"] == [{"url": "http://a/", "basic_auth": {"username": "v", "password": "v"}}]
 
 
-def test_one_that_takes_no_new_names_does_not_ask_for_them() -> None:
-    """Prometheus would have it ask, and then refuse its whole file for that."""
+def test_legacy_name_validation_escapes_with_underscores() -> None:
+    """The default escaping scheme would make Prometheus reject the whole file."""
     old = {"nameValidationScheme": "Legacy"}
     assert job_of(scrape_config(**old))["metric_name_escaping_scheme"] == "underscores"
     assert "metric_name_escaping_scheme" not in job_of(scrape_config(**old), version="v3.3.0")
     assert "metric_name_escaping_scheme" not in job_of(scrape_config(**old), nameEscapingScheme="Dots")
     contrary = {**old, "nameEscapingScheme": "AllowUTF8"}
-    assert "AllowUTF8 needs the nameValidationScheme UTF8" in skipped_message(scrape_config(**contrary))
-    assert "AllowUTF8 needs the nameValidationScheme UTF8" in refusal(**contrary)
-    assert "neither UTF8 nor Legacy" in skipped_message(scrape_config(nameValidationScheme="utf-8"))
+    assert "AllowUTF8 requires nameValidationScheme UTF8" in skipped_message(scrape_config(**contrary))
+    assert "AllowUTF8 requires nameValidationScheme UTF8" in refusal(**contrary)
+    assert "must be UTF8 or Legacy" in skipped_message(scrape_config(nameValidationScheme="utf-8"))
 
 
 @pytest.mark.parametrize("expression", ["+".join(["x"] * 600), "(" * 600 + "x" + ")" * 600])
-def test_an_expression_that_would_end_the_parser_is_left_out(expression: str) -> None:
-    well = " or ".join(['sum(rate(x{a="b"}[5m]))'] * 100)
+def test_deeply_nested_expression_is_skipped(expression: str) -> None:
+    valid = " or ".join(['sum(rate(x{a="b"}[5m]))'] * 100)
     result = skipped_message(
-        rules("deep", {"alert": "A", "expr": expression}), rules("well", {"alert": "A", "expr": well})
+        rules("deep", {"alert": "A", "expr": expression}), rules("valid", {"alert": "A", "expr": valid})
     )
-    assert "PrometheusRule default/deep: groups[0].rules[0].expr: it has more than 500" in result
-    assert "default/well" not in result
+    assert "PrometheusRule default/deep: groups[0].rules[0].expr: more than 500" in result
+    assert "default/valid" not in result
 
 
 @pytest.mark.parametrize("expression", ["x[1e30]", "x[1e19]", "x offset 99999999999999999999999"])
-def test_an_expression_over_which_the_parser_panics_is_left_out(expression: str) -> None:
-    """What it raises is no Exception, and ended the operator."""
+def test_expression_that_panics_the_parser_is_skipped(expression: str) -> None:
+    """The panic does not derive from Exception, so it would terminate the operator."""
     assert "rules[0].expr: " in skipped_message(rules("r", {"alert": "A", "expr": expression}))
 
 
-def test_a_template_of_nothing_but_braces_is_read_at_once() -> None:
+def test_template_of_only_braces_is_rejected_quickly() -> None:
     rule = {"alert": "A", "expr": "x", "annotations": {"a": "{{" * 100_000}}
-    assert "an action is opened" in skipped_message(rules("r", rule))
+    assert "unclosed action" in skipped_message(rules("r", rule))
 
 
 @pytest.mark.parametrize(
     ("monitor", "wrong"),
     [
-        (scrape_config(dockerSDConfigs=[{"host": "tcp://[::1"}]), "'tcp://[::1' is no address"),
-        (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "followRedirects": False}]), "need an apiServer"),
-        (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "proxyUrl": "http://p"}]), "need an apiServer"),
+        (scrape_config(dockerSDConfigs=[{"host": "tcp://[::1"}]), "'tcp://[::1' is not an address"),
+        (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "followRedirects": False}]), "require apiServer"),
+        (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "proxyUrl": "http://p"}]), "require apiServer"),
         (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://{{ proxy }}:80"}]), "is not a URL such as"),
         (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://me:50%off@proxy"}]), "is not a URL such as"),
         (service_monitor(spec={"bodySizeLimit": "9" * 400 + "MB"}), "is not a size such as 10MB"),
@@ -101,12 +101,12 @@ def test_a_template_of_nothing_but_braces_is_read_at_once() -> None:
         (service_monitor(endpoints=[{"port": "web", "params": {"a" * 1025: ["b"]}}]), "a name of 1025 characters"),
     ],
 )
-def test_left_out(monitor: Manifest, wrong: str) -> None:
+def test_malformed_monitor_is_skipped(monitor: Manifest, wrong: str) -> None:
     assert wrong in skipped_message(monitor, service_monitor("right"))
 
 
-def test_what_nobody_thought_of_holds_nothing_else_up() -> None:
-    """A mistake of the operator over one resource would else stop every change of all others."""
+def test_unexpected_exception_skips_only_that_resource() -> None:
+    """Otherwise an operator bug triggered by one resource would block changes to all the others."""
     right = [service_monitor("right"), rules("right", {"alert": "A", "expr": "x"}), alertmanager_config("right")]
     cluster = Cluster(prometheus(**EVERYTHING), alertmanager(**SELECTING), *right)
     for resource_, attribute, odd in (
@@ -114,18 +114,18 @@ def test_what_nobody_thought_of_holds_nothing_else_up() -> None:
         (PROMETHEUS_RULE, "rules", SelectedRule("default", "odd", "uid", cast(Any, None))),
         (V1ALPHA1.resource, "am_config", SelectedConfig("default", "odd", cast(Any, None))),
     ):
-        (sound,) = cluster.world.store(resource_).of("default")
-        another = msgspec.structs.replace(sound, metadata=msgspec.structs.replace(sound.metadata, name="odd"))
+        (valid,) = cluster.world.store(resource_).of("default")
+        another = msgspec.structs.replace(valid, metadata=msgspec.structs.replace(valid.metadata, name="odd"))
         vars(another)[attribute] = odd
         cluster.world.store(resource_).put(another)
     for name, kind in (("p", "Prometheus"), ("a", "Alertmanager")):
         plan = cluster.plan(name, kind=kind)
         (result,) = (c.message for c in plan.conditions if c.type == "ConfigurationComplete")
-        assert "default/odd: the operator cannot make sense of it (AttributeError in " in result
+        assert "default/odd: internal operator error (AttributeError in " in result
         assert "default/right" not in result
 
 
-def test_an_older_prometheus_knows_no_own_namespace() -> None:
+def test_own_namespace_requires_2_33() -> None:
     own = scrape_config(kubernetesSDConfigs=[{"role": "Pod", "namespaces": {"ownNamespace": True}}])
     assert skipped_message(own) == ""
-    assert "namespaces.ownNamespace needs Prometheus 2.33" in skipped_message(own, version="v2.32.1")
+    assert "namespaces.ownNamespace requires Prometheus 2.33" in skipped_message(own, version="v2.32.1")

@@ -1,4 +1,4 @@
-"""The whole file: its order, what comes from the Prometheus itself, and what stays the same."""
+"""The Prometheus configuration file: section order, global settings and stable output."""
 
 import gzip
 from typing import Any
@@ -62,13 +62,13 @@ def test_jobs_are_sorted_by_kind_namespace_and_name() -> None:
     ]
 
 
-def test_nothing_is_selected_by_absent_selectors() -> None:
+def test_absent_selectors_select_nothing() -> None:
     selected = prometheus(probeSelector={})
     cluster = Cluster(selected, service_monitor(), pod_monitor(), rules("r", {"record": "a", "expr": "1"}))
     assert "scrape_configs: []" in config_text(cluster.plan())
 
 
-def test_who_selects_nothing_writes_the_configuration() -> None:
+def test_configuration_is_user_managed_without_selectors() -> None:
     cluster = Cluster(prometheus(), service_monitor())
     plan = cluster.plan()
     assert [s.action.secret["metadata"]["name"] for s in plan.steps if isinstance(s.action, CreateConfiguration)] == [
@@ -81,8 +81,8 @@ def test_who_selects_nothing_writes_the_configuration() -> None:
     assert "yours to write" in repr(plan.conditions)
 
 
-def test_a_configuration_that_is_handed_over_stays() -> None:
-    """Selectors are taken away: what the operator wrote last is where the user goes on from."""
+def test_configuration_is_kept_when_selectors_are_removed() -> None:
+    """The last generated configuration becomes the user's starting point."""
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor())
     cluster.settle()
     cluster.put(prometheus())
@@ -90,16 +90,16 @@ def test_a_configuration_that_is_handed_over_stays() -> None:
 
 
 @pytest.mark.parametrize(
-    ("classes", "said"),
+    ("classes", "expected"),
     [
-        ([{"name": "a", "default": True}, {"name": "b", "default": True}], "several are the default one"),
+        ([{"name": "a", "default": True}, {"name": "b", "default": True}], "only one class can be the default"),
         ([{"name": "a", "default": True, "relabelings": [{"action": "replace"}]}], "scrapeClasses[a].relabelings[0]"),
         ([{"name": "a", "tlsConfig": {"certFile": "/c"}}], "scrapeClasses[a].tlsConfig"),
         ([{"name": "a", "authorization": {"type": "basic"}}], "use basicAuth"),
     ],
 )
-def test_a_wrong_scrape_class_takes_no_monitor_away(classes: Any, said: str) -> None:
-    assert said in refusal(service_monitor(), scrapeClasses=classes, **EVERYTHING)
+def test_invalid_scrape_class_rejects_the_prometheus(classes: Any, expected: str) -> None:
+    assert expected in refusal(service_monitor(), scrapeClasses=classes, **EVERYTHING)
 
 
 @pytest.mark.parametrize(
@@ -139,13 +139,13 @@ def test_alertmanagers() -> None:
     assert [s["regex"] for s in manager["relabel_configs"]] == ["am", "web"]
 
 
-def test_traces_are_sent_by_releases_that_can() -> None:
+def test_tracing_is_omitted_before_2_34() -> None:
     collector = {"tracingConfig": {"endpoint": "otel:4317"}}
     assert configured(**collector, version="v2.34.0")["tracing"] == {"endpoint": "otel:4317"}
     assert "tracing" not in configured(**collector, version="v2.33.5")
 
 
-def test_the_first_api_of_alertmanager_is_gone_in_3() -> None:
+def test_alertmanager_api_v1_is_omitted_in_prometheus_3() -> None:
     alerting = {"alertmanagers": [{"name": "am", "port": 9093, "apiVersion": "v1"}]}
     assert "api_version" not in configured(alerting=alerting)["alerting"]["alertmanagers"][0]
     assert configured(alerting=alerting, version="v2.50.0")["alerting"]["alertmanagers"][0]["api_version"] == "v1"
@@ -174,15 +174,15 @@ def test_remote_write() -> None:
     ]
 
 
-def test_the_same_world_gives_the_same_bytes() -> None:
-    def made() -> Any:
+def test_output_is_deterministic() -> None:
+    def secret_data() -> Any:
         cluster = Cluster(prometheus(**EVERYTHING), service_monitor("a"), service_monitor("b"), pod_monitor())
         return find_applied(cluster.plan(), "Secret", "prometheus-p")["data"]
 
-    assert made() == made()
+    assert secret_data() == secret_data()
 
 
-def test_a_second_look_applies_the_same_objects() -> None:
+def test_second_reconcile_applies_the_same_objects() -> None:
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor(), rules("r", {"record": "a", "expr": "1"}))
     first = cluster.settle()
     second = cluster.plan()
@@ -197,21 +197,21 @@ def test_shards_share_one_configuration() -> None:
         assert find_applied(plan, "StatefulSet", f"prometheus-p{shard}")
 
 
-def test_one_wrong_monitor_keeps_nothing_else_out() -> None:
+def test_invalid_monitor_does_not_affect_others() -> None:
     cluster = Cluster(
         prometheus(**EVERYTHING), service_monitor("a"), service_monitor("b", [{"port": "("}]), service_monitor("c")
     )
     assert config_text(cluster.plan()).count("job_name:") == 2
 
 
-def test_many_wrong_monitors_are_counted() -> None:
+def test_long_list_of_skipped_monitors_is_truncated() -> None:
     message = skipped_message(*(service_monitor(f"m{i}", [{"port": "("}]) for i in range(7)))
     assert message.startswith("InvalidRelabeling: left out: ServiceMonitor default/m0: ")
     assert message.endswith("; and 2 more")
 
 
 @pytest.mark.parametrize(
-    ("spec", "said"),
+    ("spec", "expected"),
     [
         ({"version": "latest"}, "InvalidSpec: spec.version: 'latest'"),
         ({"version": "v1.8.0"}, "UnsupportedVersion"),
@@ -225,7 +225,7 @@ def test_many_wrong_monitors_are_counted() -> None:
         ({"remoteWrite": [{"url": "nonsense"}]}, "InvalidURL: spec.remoteWrite[0].url"),
         (
             {"version": "v3.4.0", "remoteWrite": [{"url": "http://w", "azureAd": {"managedIdentity": {}}}]},
-            "InvalidRemote: spec.azureAd.managedIdentity.clientId: is missing, which needs Prometheus 3.5",
+            "InvalidRemote: spec.azureAd.managedIdentity.clientId: required before Prometheus 3.5",
         ),
         ({"additionalArgs": [{"name": "config.file", "value": "/x"}]}, "ArgumentTaken"),
         ({"storage": {"volumeClaimTemplate": {"spec": {}}}}, "storage: Required"),
@@ -235,11 +235,11 @@ def test_many_wrong_monitors_are_counted() -> None:
         ),
     ],
 )
-def test_a_wrong_prometheus_is_refused(spec: dict[str, Any], said: str) -> None:
-    assert said in refusal(**spec)
+def test_invalid_prometheus_is_rejected(spec: dict[str, Any], expected: str) -> None:
+    assert expected in refusal(**spec)
 
 
-def test_a_variable_of_the_reloader_may_be_used() -> None:
+def test_reloader_variables_are_allowed() -> None:
     containers = [{"name": "config-reloader", "env": [{"name": "REGION", "value": "eu"}]}]
     assert refusal(externalLabels={"a": "$(REGION)"}, containers=containers) == ""
     assert refusal(externalLabels={"a": "$(SHARD) $(STATEFULSET_ORDINAL_NUMBER) $(HOSTNAME)"}) == ""
@@ -247,7 +247,7 @@ def test_a_variable_of_the_reloader_may_be_used() -> None:
     assert refusal(externalLabels={"a": "$(ANYTHING)"}, containers=from_a_secret) == ""
 
 
-def test_the_secret_is_small() -> None:
+def test_configuration_compresses_well() -> None:
     cluster = Cluster(prometheus(**EVERYTHING), *(service_monitor(f"m{i}") for i in range(500)))
     text = config_text(cluster.plan()).encode()
     assert len(gzip.compress(text)) < len(text) / 50

@@ -1,4 +1,4 @@
-"""Scrape jobs in the shape and order that users know from prometheus-operator."""
+"""Scrape jobs have the same structure and order as those of prometheus-operator."""
 
 from typing import Any
 
@@ -19,8 +19,8 @@ SHARDING = [
 ]
 
 
-def said(step: dict[str, Any]) -> str:
-    """A step in one line."""
+def format_step(step: dict[str, Any]) -> str:
+    """Format a relabeling step as one line."""
     source = ",".join(step.get("source_labels", []))
     parts = [
         step.get("action", ""),
@@ -32,7 +32,7 @@ def said(step: dict[str, Any]) -> str:
     return " ".join(p.replace("__meta_kubernetes_", "~") for p in parts if p)
 
 
-def test_the_steps_of_a_service_monitor() -> None:
+def test_service_monitor_relabelings() -> None:
     monitor = service_monitor(
         endpoints=[{"port": "web", "relabelings": [{"targetLabel": "mine", "replacement": "x"}]}],
         spec={
@@ -51,7 +51,7 @@ def test_the_steps_of_a_service_monitor() -> None:
         },
     )
     steps = job_of(monitor)["relabel_configs"]
-    assert [said(s) for s in steps[: -len(SHARDING)]] == [
+    assert [format_step(s) for s in steps[: -len(SHARDING)]] == [
         "job __tmp_prometheus_job_name",
         "keep ~service_label_a_x_y,~service_labelpresent_a_x_y (1);true",
         "keep ~service_label_b,~service_labelpresent_b (2);true",
@@ -77,9 +77,9 @@ def test_the_steps_of_a_service_monitor() -> None:
     assert steps[-len(SHARDING) :] == SHARDING
 
 
-def test_the_steps_of_a_pod_monitor() -> None:
+def test_pod_monitor_relabelings() -> None:
     steps = job_of(pod_monitor(namespace="default", spec={"jobLabel": "j"}))["relabel_configs"]
-    assert [said(s) for s in steps[: -len(SHARDING)]] == [
+    assert [format_step(s) for s in steps[: -len(SHARDING)]] == [
         "job __tmp_prometheus_job_name",
         "drop ~pod_phase (Failed|Succeeded)",
         "keep ~pod_label_a,~pod_labelpresent_a (a);true".replace("label_a", "label_app").replace(
@@ -154,7 +154,7 @@ def test_the_order_of_fields() -> None:
         ),
     ],
 )
-def test_ports_of_pods(end: dict[str, Any], step: dict[str, Any]) -> None:
+def test_target_port_by_number_or_name(end: dict[str, Any], step: dict[str, Any]) -> None:
     for job in (job_of(service_monitor(endpoints=[end])), job_of(pod_monitor(endpoints=[end]))):
         assert step in job["relabel_configs"]
         assert {"target_label": "endpoint", "replacement": str(end["targetPort"])} in job["relabel_configs"]
@@ -169,7 +169,7 @@ def test_ports_of_pods(end: dict[str, Any], step: dict[str, Any]) -> None:
         ({"any": True}, {"ignoreNamespaceSelectors": True}, ["default"]),
     ],
 )
-def test_where_targets_are_looked_for(selector: Any, spec: dict[str, Any], names: list[str] | None) -> None:
+def test_discovery_namespaces(selector: Any, spec: dict[str, Any], names: list[str] | None) -> None:
     job = job_of(service_monitor(spec={"namespaceSelector": selector}), **spec)
     assert job["kubernetes_sd_configs"][0].get("namespaces") == (None if names is None else {"names": names})
 
@@ -177,7 +177,7 @@ def test_where_targets_are_looked_for(selector: Any, spec: dict[str, Any], names
 def test_endpoint_slices() -> None:
     job = job_of(service_monitor(), serviceDiscoveryRole="EndpointSlice")
     assert job["kubernetes_sd_configs"][0]["role"] == "endpointslice"
-    assert "keep ~endpointslice_port_name web" in [said(s) for s in job["relabel_configs"]]
+    assert "keep ~endpointslice_port_name web" in [format_step(s) for s in job["relabel_configs"]]
 
 
 @pytest.mark.parametrize(
@@ -186,12 +186,12 @@ def test_endpoint_slices() -> None:
         (10, None, "v3.5.0", 10),
         (10, 5, "v3.5.0", 5),
         (5, 10, "v3.5.0", 5),
-        (None, 10, "v3.5.0", None),  # the global section holds
+        (None, 10, "v3.5.0", None),  # the global limit applies
         (None, 10, "v2.40.0", 10),
         (0, 10, "v2.40.0", 10),
     ],
 )
-def test_the_lower_limit_holds(own: int | None, enforced: int | None, version: str, limit: int | None) -> None:
+def test_lower_limit_applies(own: int | None, enforced: int | None, version: str, limit: int | None) -> None:
     job = job_of(
         service_monitor(spec={"sampleLimit": own} if own is not None else {}),
         enforcedSampleLimit=enforced,
@@ -211,26 +211,24 @@ def test_the_lower_limit_holds(own: int | None, enforced: int | None, version: s
         ("fallbackScrapeProtocol", "PrometheusText0.0.4", "fallback_scrape_protocol", "v3.0.0", "v2.55.0"),
     ],
 )
-def test_a_field_is_left_out_for_a_version_that_lacks_it(
-    field: str, value: Any, name: str, since: str, before: str
-) -> None:
+def test_unsupported_field_is_omitted(field: str, value: Any, name: str, since: str, before: str) -> None:
     monitor = service_monitor(spec={field: value})
     assert job_of(monitor, version=since)[name] == value
     assert name not in job_of(monitor, version=before)
 
 
-def test_the_enforced_namespace_has_the_last_word() -> None:
+def test_enforced_namespace_label_cannot_be_overridden() -> None:
     end = {
         "port": "web",
         "relabelings": [{"targetLabel": "tenant", "replacement": "other"}],
         "metricRelabelings": [{"targetLabel": "tenant", "replacement": "other"}],
     }
     job = job_of(service_monitor(endpoints=[end]), enforcedNamespaceLabel="tenant")
-    assert said(job["relabel_configs"][-4]) == "tenant default"
-    assert said(job["metric_relabel_configs"][-1]) == "tenant default"
+    assert format_step(job["relabel_configs"][-4]) == "tenant default"
+    assert format_step(job["metric_relabel_configs"][-1]) == "tenant default"
     excluded = [{"resource": "servicemonitors", "namespace": "default"}]
     job = job_of(service_monitor(endpoints=[end]), enforcedNamespaceLabel="tenant", excludedFromEnforcement=excluded)
-    assert said(job["metric_relabel_configs"][-1]) == "replace tenant other"
+    assert format_step(job["metric_relabel_configs"][-1]) == "replace tenant other"
 
 
 def test_scrape_classes() -> None:
@@ -246,7 +244,7 @@ def test_scrape_classes() -> None:
     job = job_of(service_monitor(spec={"scrapeClass": "mtls"}), scrapeClasses=classes)
     assert job["tls_config"] == {"ca_file": "/ca", "cert_file": "/c", "key_file": "/k"}
     assert job["kubernetes_sd_configs"][0]["attach_metadata"] == {"node": True}
-    assert "replace class mtls" in [said(s) for s in job["relabel_configs"]]
+    assert "replace class mtls" in [format_step(s) for s in job["relabel_configs"]]
     assert job_of(service_monitor(), scrapeClasses=classes)["fallback_scrape_protocol"] == "PrometheusText0.0.4"
     assert skipped_message(service_monitor(spec={"scrapeClass": "nope"}), scrapeClasses=classes).startswith(
         "UnknownScrapeClass"
@@ -254,31 +252,31 @@ def test_scrape_classes() -> None:
 
 
 @pytest.mark.parametrize(
-    ("end", "said"),
+    ("end", "expected"),
     [
         ({"port": "("}, "InvalidRelabeling"),
         ({"port": "web", "interval": "10s", "scrapeTimeout": "11s"}, "longer than the interval"),
         ({"port": "web", "scrapeTimeout": "31s"}, "longer than the interval 30s"),
         ({"port": "web", "interval": "10 s"}, "interval"),
-        ({"port": "web", "scheme": "ftp"}, "neither http nor https"),
+        ({"port": "web", "scheme": "ftp"}, "must be http or https"),
         ({"port": "web", "proxyUrl": "nonsense"}, "proxyUrl"),
         ({"port": "web", "path": "$(SECRET)"}, "$(SECRET)"),
-        ({"port": "web", "bearerTokenFile": "/t", "authorization": {"type": "X"}}, "keep one of them"),
+        ({"port": "web", "bearerTokenFile": "/t", "authorization": {"type": "X"}}, "are mutually exclusive"),
         ({"port": "web", "authorization": {"type": "Basic"}}, "use basicAuth"),
-        ({"port": "web", "tlsConfig": {"certFile": "/c"}}, "needs its key"),
+        ({"port": "web", "tlsConfig": {"certFile": "/c"}}, "certificate and key must be set together"),
         ({"port": "web", "tlsConfig": {"minVersion": "TLS13", "maxVersion": "TLS12"}}, "minVersion TLS13"),
         ({"port": "web", "tlsConfig": {"minVersion": "SSL3"}}, "Invalid enum value"),
         ({"port": 80}, "endpoints[0].port"),
     ],
 )
-def test_a_wrong_monitor_is_left_out_and_named(end: dict[str, Any], said: str) -> None:
+def test_invalid_monitor_is_skipped_and_reported(end: dict[str, Any], expected: str) -> None:
     message = skipped_message(service_monitor("wrong", [end]), service_monitor("right"))
     assert "ServiceMonitor default/wrong: " in message
-    assert said in message
+    assert expected in message
     assert "default/right" not in message
 
 
-def test_files_are_denied_to_monitors() -> None:
+def test_file_access_can_be_denied() -> None:
     monitor = service_monitor(endpoints=[{"port": "web", "bearerTokenFile": "/var/run/secrets/token"}])
     assert job_of(monitor)["bearer_token_file"] == "/var/run/secrets/token"
-    assert "deny is set" in skipped_message(monitor, arbitraryFSAccessThroughSMs={"deny": True})
+    assert "deny forbids files" in skipped_message(monitor, arbitraryFSAccessThroughSMs={"deny": True})

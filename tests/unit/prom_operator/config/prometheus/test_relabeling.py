@@ -32,49 +32,49 @@ V2 = Version(2, 30, 0)
         ),
     ],
 )
-def test_what_is_written(given: RelabelConfig, written: dict[str, object]) -> None:
+def test_relabeling_is_converted(given: RelabelConfig, written: dict[str, object]) -> None:
     assert steps([given], V3, "r") == [written]
 
 
 @pytest.mark.parametrize(
-    ("given", "version", "said"),
+    ("given", "version", "expected"),
     [
-        (RelabelConfig(), V3, "replace needs a targetLabel"),
+        (RelabelConfig(), V3, "replace requires a targetLabel"),
         (RelabelConfig(action="nonsense"), V3, "unknown action"),
-        (RelabelConfig(action="hashmod", target_label="a"), V3, "needs a modulus"),
+        (RelabelConfig(action="hashmod", target_label="a"), V3, "requires a modulus"),
         (RelabelConfig(action="keep", regex="("), V3, "regex '('"),
         (RelabelConfig(action="keep", regex="(?=a)"), V3, "regex"),
         (RelabelConfig(action="keep", regex=r"a\C"), V3, "invalid escape sequence"),
-        (RelabelConfig(action="labeldrop", regex="a", target_label="b"), V3, "takes a regex only"),
-        (RelabelConfig(action="lowercase", target_label="a", replacement="x"), V3, "takes no replacement"),
-        (RelabelConfig(action="lowercase", target_label="a"), V2, "needs Prometheus 2.36"),
-        (RelabelConfig(action="keepequal", target_label="a", regex="x"), V3, "sourceLabels and targetLabel only"),
-        (RelabelConfig(source_labels=("a.b",), action="keep", regex="x"), V2, "not a label name"),
-        (RelabelConfig(target_label="a-b", replacement="x"), V2, "not a label name"),
-        (RelabelConfig(source_labels=("",), action="keep"), V3, "empty source label"),
-        (RelabelConfig(action="labelmap", regex="a(.*)", replacement="b.$1"), V3_1, "makes no label name"),
-        (RelabelConfig(target_label="a.$1"), V3_1, "makes no label name"),
+        (RelabelConfig(action="labeldrop", regex="a", target_label="b"), V3, "accepts only a regex"),
+        (RelabelConfig(action="lowercase", target_label="a", replacement="x"), V3, "does not accept a replacement"),
+        (RelabelConfig(action="lowercase", target_label="a"), V2, "requires Prometheus 2.36"),
+        (RelabelConfig(action="keepequal", target_label="a", regex="x"), V3, "only sourceLabels and targetLabel"),
+        (RelabelConfig(source_labels=("a.b",), action="keep", regex="x"), V2, "not a valid label name in"),
+        (RelabelConfig(target_label="a-b", replacement="x"), V2, "not a valid label name in"),
+        (RelabelConfig(source_labels=("",), action="keep"), V3, "sourceLabels contains an empty name"),
+        (RelabelConfig(action="labelmap", regex="a(.*)", replacement="b.$1"), V3_1, "not a valid label name template"),
+        (RelabelConfig(target_label="a.$1"), V3_1, "not a valid label name template"),
     ],
 )
-def test_what_prometheus_would_refuse_is_left_out(given: RelabelConfig, version: Version, said: str) -> None:
+def test_invalid_relabeling_is_rejected(given: RelabelConfig, version: Version, expected: str) -> None:
     with pytest.raises(ConfigError) as raised:
         steps([RelabelConfig(target_label="fine"), given], version, "relabelings")
     assert raised.value.code == "InvalidRelabeling"
     assert raised.value.message.startswith("relabelings[1]: ")
-    assert said in raised.value.message
+    assert expected in raised.value.message
 
 
 @pytest.mark.parametrize("regex", [r"a\\C", r"\Qa\C\E.*"])
-def test_a_backslash_of_its_own_is_no_escape(regex: str) -> None:
+def test_literal_backslash_is_not_an_escape(regex: str) -> None:
     assert steps([RelabelConfig(action="keep", regex=regex)], V3, "r")
 
 
 @pytest.mark.parametrize(("given", "version"), [("a.$1", V3), ("a.b", V3_1)])
-def test_a_target_may_be_any_text(given: str, version: Version) -> None:
+def test_utf8_target_label_is_accepted(given: str, version: Version) -> None:
     assert steps([RelabelConfig(target_label=given)], version, "r")
 
 
-def test_a_template_is_a_target_for_replace() -> None:
+def test_replace_accepts_a_template_as_target() -> None:
     assert steps([RelabelConfig(target_label="a_${1}", regex="(.*)")], V2, "r")
 
 
@@ -84,8 +84,8 @@ def test_generated_steps_are_checked_too(step: dict[str, str]) -> None:
         check_generated([step], V3)
 
 
-def test_a_long_name_with_a_hyphen_is_refused_at_once() -> None:
-    """It took all the operator's time, for ever."""
+def test_long_name_with_a_hyphen_is_rejected_quickly() -> None:
+    """A backtracking regex engine would hang the operator on this name."""
     name = "application_of_the_whole_environment-name"
-    with pytest.raises(ConfigError, match="is not a label name"):
+    with pytest.raises(ConfigError, match="is not a valid label name"):
         steps([RelabelConfig(source_labels=("a",), target_label=name)], V2, "")

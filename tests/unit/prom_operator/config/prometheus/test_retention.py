@@ -1,4 +1,4 @@
-"""A handover from prometheus-operator, or an operator upgrade, never shortens how long data is kept."""
+"""Migrating from prometheus-operator or upgrading the operator never shortens the retention."""
 
 import base64
 import gzip
@@ -30,7 +30,7 @@ def retention(configuration):
 
 
 def adopted(**spec):
-    """The StatefulSet is that of prometheus-operator 0.92: Prometheus 3.14 without retention flags."""
+    """Return a cluster with a StatefulSet from prometheus-operator 0.92: Prometheus 3.14 without retention flags."""
     world = AdoptedCluster("Prometheus", {**EVERYTHING, **spec})
     live = world.live["StatefulSet", "prometheus-x"]
     template = live["spec"]["template"]
@@ -95,12 +95,12 @@ def test_an_invalid_percentage_is_refused(value):
     assert refusal(version=NEW, retentionPercentage=value).startswith("InvalidSpec: spec.retentionPercentage")
 
 
-def test_our_pods_keep_the_flags_for_the_way_back_to_an_older_prometheus_operator():
+def test_pods_keep_retention_flags_for_older_prometheus_operators():
     stateful_set = find_applied(Cluster(prometheus(version=NEW, retention="1y")).plan(), "StatefulSet", "prometheus-p")
     assert "--storage.tsdb.retention.time=1y" in stateful_set["spec"]["template"]["spec"]["containers"][0]["args"]
 
 
-def test_the_section_waits_until_no_older_pod_could_fail_on_it():
+def test_retention_section_waits_until_older_pods_are_gone():
     world = Running(version=OLD, **EVERYTHING)
     plan = world.edit(version=NEW, **EVERYTHING)
     assert retention(parsed_config(plan)) is None
@@ -108,7 +108,7 @@ def test_the_section_waits_until_no_older_pod_could_fail_on_it():
     assert retention(parsed_config(world.plan())) == {"time": "24h"}
 
 
-def test_a_percentage_does_not_wait_because_the_flags_would_keep_only_a_day():
+def test_retention_percentage_is_written_immediately():
     plan = Running(version=OLD, retention="1y", **EVERYTHING).edit(version=NEW, retentionPercentage=80, **EVERYTHING)
     assert retention(parsed_config(plan)) == {"percentage": 80}
 
@@ -116,7 +116,7 @@ def test_a_percentage_does_not_wait_because_the_flags_would_keep_only_a_day():
 @pytest.mark.parametrize(
     ("spec", "edit"), [({"version": NEW}, {"version": OLD}), ({}, {"logLevel": "debug"}), ({}, {"shards": 2})]
 )
-def test_older_pods_are_not_started_beside_pods_without_flags(spec, edit):
+def test_older_version_is_rejected_while_pods_have_no_flags(spec, edit):
     world = adopted(retention="1y", **spec)
     world.look()
     world.edit(**edit)

@@ -1,4 +1,4 @@
-"""A configuration that outgrows its Secret."""
+"""Splitting a configuration that is too large for one Secret."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ PARTS = [f"prometheus-p-part-{n}-of-2" for n in range(3)]
 
 
 def monitors(count: int) -> list[Manifest]:
-    """Nine of them fit into a Secret."""
+    """Return large PodMonitors, nine of which fit in one Secret."""
     return [pod_monitor(f"m{n}", [large_monitor(n)]) for n in range(count)]
 
 
@@ -37,7 +37,7 @@ def large(count: int = 10, **spec: Any) -> Cluster:
 
 
 def jobs(plan: Plan) -> dict[str, list[str]]:
-    """The monitors in each Secret."""
+    """Return the names of the monitors in each Secret."""
     secrets = [m["metadata"]["name"] for m in applied(plan) if m["kind"] == "Secret"]
     return {name: re.findall(r"job_name: podMonitor/default/(\w+)", config_text(plan, name)) for name in secrets}
 
@@ -50,7 +50,7 @@ def deleted(plan: Plan) -> list[str]:
     return [s.action.name for s in plan.steps if isinstance(s.action, Delete)]
 
 
-def test_each_job_is_in_one_of_as_few_parts_as_hold_them() -> None:
+def test_jobs_are_spread_over_the_fewest_parts() -> None:
     assert list(jobs(large(9).plan())) == ["prometheus-p"]
     assert list(jobs(large(10).plan())) == PARTS
     many = jobs(large(20).plan())
@@ -58,22 +58,25 @@ def test_each_job_is_in_one_of_as_few_parts_as_hold_them() -> None:
     assert sorted(job for part in many.values() for job in part) == sorted(f"m{n}" for n in range(20))
 
 
-def test_each_part_is_unpacked_where_the_main_file_says_as_the_user_wants_reloaders() -> None:
+def test_each_part_has_a_reloader_with_the_user_overrides() -> None:
     given = {"name": "config-reloader", "image": "mirror/reloader", "env": [{"name": "ZONE", "value": "a"}]}
     plan = large(containers=[given]).plan()
     containers = {c["name"]: c for c in (*pod(plan)["initContainers"], *pod(plan)["containers"])}
     volumes = {v["name"]: v.get("secret", {}).get("secretName") for v in pod(plan)["volumes"]}
     assert volumes["config"] == PARTS[0]
     for n, file in zip((1, 2), parsed_config(plan, "p-part-0-of-2")["scrape_config_files"], strict=True):
-        first, beside = containers[f"init-config-reloader-{n}"], containers[f"config-reloader-{n}"]
-        for container in (first, beside):
+        first, sidecar = containers[f"init-config-reloader-{n}"], containers[f"config-reloader-{n}"]
+        for container in (first, sidecar):
             assert f"--config-envsubst-file={file}" in container["args"]
             assert volumes[container["volumeMounts"][0]["name"]] == PARTS[n]
-        assert (beside["image"], {e["name"] for e in beside["env"]}) == (given["image"], {"POD_NAME", "SHARD", "ZONE"})
-        assert "ports" not in beside
+        assert (sidecar["image"], {e["name"] for e in sidecar["env"]}) == (
+            given["image"],
+            {"POD_NAME", "SHARD", "ZONE"},
+        )
+        assert "ports" not in sidecar
 
 
-def test_a_monitor_more_moves_no_other_and_restarts_nothing() -> None:
+def test_adding_a_monitor_moves_no_job_and_restarts_no_pod() -> None:
     cluster = large()
     before = cluster.settle()
     cluster.put(pod_monitor("a", [large_monitor(99)]))
@@ -82,7 +85,7 @@ def test_a_monitor_more_moves_no_other_and_restarts_nothing() -> None:
     assert pod(after) == pod(before)
 
 
-def test_pods_keep_their_whole_configuration_until_they_have_restarted() -> None:
+def test_unsplit_secret_is_kept_until_pods_have_restarted() -> None:
     cluster = Running(**EVERYTHING)
     cluster.settle()
     cluster.reports("prometheus-p")
@@ -96,7 +99,7 @@ def test_pods_keep_their_whole_configuration_until_they_have_restarted() -> None
     assert deleted(cluster.plan()) == ["prometheus-p"]
 
 
-def test_it_is_one_again_only_when_there_is_much_room() -> None:
+def test_parts_are_merged_only_below_half_a_secret() -> None:
     cluster = large()
     cluster.settle()
     store = cluster.world.store(POD_MONITOR_KIND.resource)
@@ -107,12 +110,12 @@ def test_it_is_one_again_only_when_there_is_much_room() -> None:
     assert list(jobs(cluster.plan())) == ["prometheus-p"]
 
 
-def test_a_release_that_reads_one_file_is_told_which_reads_more() -> None:
+def test_oversized_config_before_2_43_suggests_an_upgrade() -> None:
     result = refusal(*monitors(10), version="2.42.0", **EVERYTHING)
-    assert re.match(r"ConfigurationTooLarge: .* from Prometheus 2\.43 on", result)
+    assert re.match(r"ConfigurationTooLarge: .* Upgrade to Prometheus 2\.43 or later", result)
 
 
-def test_a_monitor_that_no_secret_holds_costs_its_owner_only() -> None:
+def test_only_the_oversized_monitor_is_skipped() -> None:
     huge = pod_monitor("huge", [large_monitor(0, kib=1000)])
     assert "default/huge" in skipped_message(huge)
     assert jobs(Cluster(prometheus(**EVERYTHING), huge, pod_monitor()).plan()) == {"prometheus-p": ["m"]}

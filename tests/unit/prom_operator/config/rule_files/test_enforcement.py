@@ -1,4 +1,4 @@
-"""Rules of an enforced namespace see nothing but its series, and stay as people wrote them."""
+"""Namespace enforcement restricts every selector and preserves the rest of the expression."""
 
 import promql_parser
 import pytest
@@ -60,8 +60,8 @@ def _grown(inner: st.SearchStrategy[str]) -> st.SearchStrategy[str]:
 
 @settings(max_examples=400, deadline=None)
 @given(st.recursive(selectors, _grown, max_leaves=6))
-def test_nothing_escapes(written: str) -> None:
-    """Whatever the parser takes is confined, or refused: `NotConfined` is safe, and rare."""
+def test_no_selector_escapes_enforcement(written: str) -> None:
+    """Every valid expression is either restricted or rejected with EnforcementError, which is safe and rare."""
     try:
         promql_parser.parse(written)
     except ValueError:

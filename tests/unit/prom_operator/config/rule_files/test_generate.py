@@ -39,14 +39,14 @@ def files_of(*manifests: Any, **spec: Any) -> dict[str, Any]:
     return found
 
 
-def test_a_rule_file() -> None:
+def test_rule_file_is_rendered() -> None:
     files = files_of(rules("r", ALERT, {"record": "a:b", "expr": 1}))
     assert files == {
         "default-r-uid-r.yaml": {"groups": [{"name": "g", "rules": [ALERT, {"record": "a:b", "expr": "1"}]}]}
     }
 
 
-def test_the_configuration_names_the_folders() -> None:
+def test_reloader_watches_the_rule_directory() -> None:
     plan = Cluster(prometheus(**EVERYTHING)).plan()
     assert find_applied(plan, "ConfigMap", "prometheus-p-rulefiles-0")["data"] == {}
     pods = find_applied(plan, "StatefulSet", "prometheus-p")["spec"]["template"]["spec"]
@@ -59,7 +59,7 @@ def test_no_rules_are_mounted_where_none_are_selected() -> None:
     assert not [m for m in applied(plan) if m["kind"] == "ConfigMap"]
 
 
-def test_the_enforced_namespace_is_a_label() -> None:
+def test_enforced_namespace_label_is_set() -> None:
     files = files_of(
         rules("r", {"record": "a", "expr": "b", "labels": {"tenant": "x"}}), enforcedNamespaceLabel="tenant"
     )
@@ -67,29 +67,29 @@ def test_the_enforced_namespace_is_a_label() -> None:
 
 
 @pytest.mark.parametrize(
-    ("rule", "said"),
+    ("rule", "expected"),
     [
         ({"record": "a", "expr": "foo{"}, "groups[0].rules[0].expr: unexpected end of input"),
         ({"record": "a", "expr": "sum(rate(x))"}, "expected type matrix"),
-        ({"record": "a", "expr": ""}, "it is empty"),
+        ({"record": "a", "expr": ""}, "must not be empty"),
         ({"record": "a", "expr": "nosuch(x)"}, "unknown function"),
         ({"record": "a", "expr": 'rate(x{a=~".*+"}[5m])'}, "bad repetition operator"),
         ({"record": "a", "expr": r'x{a!~"\\u002F"}'}, "invalid escape sequence"),
         ({"expr": "up"}, "exactly one of record and alert"),
         ({"record": "a", "alert": "b", "expr": "up"}, "exactly one of record and alert"),
-        ({"record": "a", "expr": "up", "for": "5m"}, "a recording rule has no"),
-        ({"record": "a{b}", "expr": "up"}, "is not a name of a series"),
+        ({"record": "a", "expr": "up", "for": "5m"}, "a recording rule cannot have"),
+        ({"record": "a{b}", "expr": "up"}, "is not a valid metric name"),
         ({"alert": "a", "expr": "up", "for": "5 minutes"}, "for"),
-        ({"alert": "a", "expr": "up", "labels": {"__name__": "x"}}, "'__name__' cannot be set"),
-        ({"alert": "a", "expr": "up", "annotations": {"x": "{{ $value "}}, "annotations.x: an action is opened"),
+        ({"alert": "a", "expr": "up", "labels": {"__name__": "x"}}, "'__name__' is not an allowed label name"),
+        ({"alert": "a", "expr": "up", "annotations": {"x": "{{ $value "}}, "annotations.x: unclosed action"),
         ({"alert": "a", "expr": "up", "labels": {"x": "{{ nosuch }}"}}, "unknown function nosuch"),
         ({"alert": "a"}, "expr: Required, but missing"),
     ],
 )
-def test_a_wrong_rule_is_left_out_and_named(rule: dict[str, Any], said: str) -> None:
+def test_invalid_rule_is_skipped_and_reported(rule: dict[str, Any], expected: str) -> None:
     message = skipped_message(rules("wrong", rule), rules("right", ALERT))
     assert "PrometheusRule default/wrong: " in message
-    assert said in message
+    assert expected in message
     assert list(files_of(rules("wrong", rule), rules("right", ALERT))) == ["default-right-uid-right.yaml"]
 
 
@@ -104,15 +104,17 @@ def test_a_wrong_rule_is_left_out_and_named(rule: dict[str, Any], said: str) -> 
         ("info(x)", {"enableFeatures": ["promql-experimental-functions"]}, {"version": "v2.53.0"}),
     ],
 )
-def test_what_a_prometheus_knows(expression: str, takes: dict[str, Any], refuses: dict[str, Any]) -> None:
-    """It takes no rule at all any more for one function that it lacks, or that is not turned on."""
+def test_syntax_depends_on_version_and_features(
+    expression: str, takes: dict[str, Any], refuses: dict[str, Any]
+) -> None:
+    """One unknown or disabled function makes Prometheus reject all rules."""
     rule = rules("r", {"record": "a", "expr": expression})
     assert skipped_message(rule, **takes) == ""
     assert "rules[0].expr: " in skipped_message(rule, **refuses)
 
 
 @pytest.mark.parametrize("expression", ["sum by (info) (x @ start())", "info{start='1'}", 'x{a="holt_winters(1_000"}'])
-def test_words_that_only_look_like_functions(expression: str) -> None:
+def test_function_names_in_other_positions_are_accepted(expression: str) -> None:
     assert skipped_message(rules("r", {"record": "a", "expr": expression}), version="v2.53.0") == ""
 
 
@@ -127,26 +129,26 @@ def test_words_that_only_look_like_functions(expression: str) -> None:
         "x offset 0s",
     ],
 )
-def test_what_the_parser_alone_would_refuse(expression: str) -> None:
-    """It reads escapes in raw strings, and patterns by the rules of another library than Prometheus; and more."""
+def test_valid_promql_that_the_parser_rejects_is_accepted(expression: str) -> None:
+    """For example, the parser interprets escapes in raw strings and uses a different regex library."""
     rule = rules("r", {"record": "a", "expr": expression})
     assert skipped_message(rule) == ""
     assert skipped_message(rule, enforcedNamespaceLabel="namespace") == ""
 
 
 @pytest.mark.parametrize("expression", [r'x{a=~"\d-[^[]+"}', '{a=~"[^[]*"}', 'x{a=~"[^[]+", b=~"("}'])
-def test_what_prometheus_would_refuse_too(expression: str) -> None:
+def test_invalid_regex_matcher_is_rejected(expression: str) -> None:
     assert "rules[0].expr: " in skipped_message(rules("r", {"record": "a", "expr": expression}))
 
 
 @pytest.mark.parametrize("number", ["1__0", "1_", "1_ + 1", "1_.5", "1_e5", "1_000m", "x[1_0m]"])
-def test_numbers_with_an_underscore_too_many(number: str) -> None:
+def test_misplaced_underscore_in_number_is_rejected(number: str) -> None:
     assert "bad number" in skipped_message(rules("r", {"record": "a", "expr": number}))
 
 
-def test_names_of_groups_are_unique() -> None:
+def test_duplicate_group_name_is_rejected() -> None:
     twice = resource("PrometheusRule", "r", {"groups": [{"name": "g", "rules": []}, {"name": "g", "rules": []}]})
-    assert "'g' stands there twice" in skipped_message(twice)
+    assert "duplicate group name 'g'" in skipped_message(twice)
 
 
 @pytest.mark.parametrize(
@@ -179,7 +181,7 @@ def test_names_of_groups_are_unique() -> None:
         "{{/* don't */}}{{ $value }}",
     ],
 )
-def test_sound_templates(text: str) -> None:
+def test_valid_templates(text: str) -> None:
     assert template.template_error(text, LATEST) is None
 
 
@@ -208,26 +210,29 @@ def test_sound_templates(text: str) -> None:
         "{{ printf () }}",
     ],
 )
-def test_wrong_templates(text: str) -> None:
+def test_invalid_templates(text: str) -> None:
     assert template.template_error(text, LATEST) is not None
 
 
-def test_functions_of_templates_that_came_later() -> None:
-    assert template.template_error("{{ toTime $value }}", Version(2, 37, 0)) == "toTime needs Prometheus 2.38"
-    assert template.template_error("{{ now }}", Version(3, 5, 0)) == "now needs Prometheus 3.6"
+def test_template_functions_depend_on_version() -> None:
+    assert (
+        template.template_error("{{ toTime $value }}", Version(2, 37, 0))
+        == "function toTime requires Prometheus 2.38 or later"
+    )
+    assert template.template_error("{{ now }}", Version(3, 5, 0)) == "function now requires Prometheus 3.6 or later"
     assert template.template_error("{{ now }}", LATEST) is None
 
 
 @given(st.lists(st.integers(1, CHUNK_BYTES // 3), max_size=12))
-def test_every_file_is_packed_once_and_no_portion_overflows(lengths: list[int]) -> None:
+def test_every_file_is_packed_once_and_no_chunk_overflows(lengths: list[int]) -> None:
     files = [(f"f{i:02}", "x" * length) for i, length in enumerate(lengths)]
-    portions = pack_files(files)
-    assert [f for p in portions for f in p.items()] == files
-    assert all(sum(map(len, p.values())) <= CHUNK_BYTES for p in portions)
-    assert portions
+    chunks = pack_files(files)
+    assert [f for p in chunks for f in p.items()] == files
+    assert all(sum(map(len, p.values())) <= CHUNK_BYTES for p in chunks)
+    assert chunks
 
 
-def test_many_rules_take_several_config_maps() -> None:
+def test_large_rules_use_several_config_maps() -> None:
     long = "a" * (CHUNK_BYTES // 2)
     sets = [rules(f"r{i}", {"alert": "a", "expr": "up", "annotations": {"x": long}}) for i in range(3)]
     plan = Cluster(prometheus(**EVERYTHING), *sets).plan()
@@ -242,7 +247,7 @@ def test_an_expression_may_be_long() -> None:
 
 
 def test_an_expression_of_hundreds_of_operators() -> None:
-    """Written by a program. With the parser's own way through its tree, this test would not end."""
+    """Generated expressions can be this large. With the library's own `walk`, this test would not finish."""
     text = " or ".join(f'sum(rate(x{{a=~"{i}"}}[5m]))' for i in range(400))
     rule = rules("long", {"alert": "A", "expr": text})
     assert skipped_message(rule, enforcedNamespaceLabel="namespace") == ""

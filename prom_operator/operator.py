@@ -1,4 +1,4 @@
-"""The Prometheus operator, wired."""
+"""Wire the watches and reconcilers of the Prometheus operator."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ WATCHES: tuple[Watch[Any], ...] = (
 
 
 def operator(cache: ReferenceCache | None = None) -> Operator:
-    """A new one, which has read nothing yet but what is in `cache`."""
+    """Build the operator, with an empty reference cache unless `cache` is given."""
     cache = ReferenceCache() if cache is None else cache
 
     def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:

@@ -24,12 +24,12 @@ from prom_operator.server.observe.views import REFERENCE_KINDS, SelectableView, 
 
 Spec = TypeVar("Spec")
 Selectors = tuple[Key, LabelSelector | None, LabelSelector | None]
-"""A resource that selects others: by their labels, and by those of their namespaces."""
+"""The key of a resource, its object selector and its namespace selector."""
 _KIND_BY_APPLICATION = {names.application: names.kind.key for names in (*BY_KIND.values(), ALERTMANAGER, RULER)}
 
 
 def affected_prometheuses(resource: Resource, old: Any, new: Any, world: World, cache: ReferenceCache) -> Iterable[Key]:
-    """Their keys. A change of no consequence affects none (prometheus-operator #7873: any ConfigMap woke it up)."""
+    """Return the affected Prometheuses and agents. Irrelevant changes affect none (prometheus-operator #7873)."""
     if is_selectable(resource):
         selectors = [(key, *selectors_for(resource, spec)) for key, spec in _specs(world, CommonSpec, *BY_KIND)]
         return keys_selecting(old, new, world, selectors)
@@ -62,7 +62,7 @@ def _specs(world: World, spec_type: type[Spec], *kinds: str) -> list[tuple[Key, 
 def keys_selecting(
     old: SelectableView | None, new: SelectableView | None, world: World, selectors: Iterable[Selectors]
 ) -> list[Key]:
-    """Those that took it before or take it now."""
+    """Return the resources that select the old or the new state of an object."""
     if old is not None and new is not None and new.has_same_inputs(old):
         return []
     states = [state for state in (old, new) if state is not None]
@@ -80,14 +80,14 @@ def keys_selecting(
 def keys_selecting_namespaces(
     old: Object | None, new: Object | None, within: Iterable[tuple[Key, Sequence[LabelSelector | None]]]
 ) -> list[Key]:
-    """Those that select namespaces by labels, when labels change or a namespace comes or goes."""
+    """Return the resources with a namespace selector when a namespace is created, deleted or relabeled."""
     if old is not None and new is not None and old.metadata.labels == new.metadata.labels:
         return []
     return [key for key, selectors_ in within if any(item is not None for item in selectors_)]
 
 
 def keys_sharing_service(old: Object | None, new: Object | None, service: str, keys: Iterable[Key]) -> list[Key]:
-    """The Service of a namespace: all that share it when it is gone, one of them when it was changed."""
+    """Return all resources that share a deleted governing Service, or one of them if it only changed."""
     meta = (new or old).metadata  # type: ignore[union-attr]
     if meta.name != service:
         return []
@@ -96,7 +96,7 @@ def keys_sharing_service(old: Object | None, new: Object | None, service: str, k
 
 
 def affected_alertmanagers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-    """Their keys. What they refer to is tracked by the ReferenceCache."""
+    """Return the affected Alertmanagers. The ReferenceCache tracks their Secrets and ConfigMaps."""
     found = _specs(world, AlertmanagerSpec, alertmanager.KIND.key)
     if resource == V1ALPHA1.resource:
         selectors = [(k, s.alertmanager_config_selector, s.alertmanager_config_namespace_selector) for k, s in found]
@@ -109,7 +109,7 @@ def affected_alertmanagers(resource: Resource, old: Any, new: Any, world: World)
 
 
 def _keys_with_base_config(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpec]]) -> Iterator[Key]:
-    """Those that take it in place of a configuration of their own."""
+    """Yield the Alertmanagers whose spec.alertmanagerConfiguration names this AlertmanagerConfig."""
     for key, spec in found:
         base = spec.alertmanager_configuration
         if base is not None and (key.namespace, base.name) == (meta.namespace, meta.name):
@@ -117,14 +117,14 @@ def _keys_with_base_config(meta: Any, found: Iterable[tuple[Key, AlertmanagerSpe
 
 
 def workload_owner(observed: Object) -> Key | None:
-    """The resource that a pod, a PVC or a StatefulSet belongs to, whichever operator made it."""
+    """Return the resource that a pod, PVC or StatefulSet belongs to, whichever operator created it."""
     labels = observed.metadata.labels
     kind, name = _KIND_BY_APPLICATION.get(labels.get(APPLICATION, "")), labels.get(INSTANCE)
     return owner_key(observed) or (Key(kind, observed.metadata.namespace, name) if kind and name else None)
 
 
 def affected_rulers(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-    """Their keys. What they refer to is tracked by the ReferenceCache."""
+    """Return the affected ThanosRulers. The ReferenceCache tracks their Secrets and ConfigMaps."""
     found = _specs(world, ThanosRulerSpec, thanos_ruler.KIND.key)
     if resource == PROMETHEUS_RULE:
         return keys_selecting(old, new, world, [(k, s.rule_selector, s.rule_namespace_selector) for k, s in found])

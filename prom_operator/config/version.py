@@ -1,4 +1,4 @@
-"""Prometheus versions: what a version can do decides what its configuration may say."""
+"""Parse the versions of Prometheus, Alertmanager and Thanos."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ _SYNTAX = re.compile(r"v?(\d{1,5})\.(\d{1,5})(?:\.(\d{1,5}))?(-[0-9A-Za-z.-]+)?(
 
 
 def parse(text: str) -> Version | None:
-    """The version that a text names, with or without v; None when it names none."""
+    """Parse a version with or without a leading v. Return None if it is invalid."""
     match = _SYNTAX.fullmatch(text)
     if match is None:
         return None
@@ -18,6 +18,6 @@ def parse(text: str) -> Version | None:
 
 
 def image_tag(text: str) -> str:
-    """A version as upstream's images are tagged: with a v, all three numbers, and what makes it a pre-release."""
+    """Return the upstream image tag of a version: a v, three numbers and any pre-release suffix."""
     match = _SYNTAX.fullmatch(text)
     return text if match is None else f"v{match[1]}.{match[2]}.{match[3] or 0}{match[4] or ''}"

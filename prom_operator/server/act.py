@@ -35,7 +35,7 @@ _RESOURCES = {kind.resource.kind: kind.resource for kind in SELECTABLE_KINDS}
 
 
 async def act(call: Call, key: Key, world: World, client: Client, cache: ReferenceCache) -> None:
-    """Carry out one call."""
+    """Execute one call."""
     match call:
         case calls.ReadReferences(references=references):
             await _read_references(references, world, client, cache)
@@ -69,7 +69,7 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.ResumeRollout(partition=partition):
             await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
         case _:
-            raise TypeError(f"not a call of this operator: {type(call).__name__}")
+            raise TypeError(f"Unknown call: {type(call).__name__}")
 
 
 async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:
@@ -91,7 +91,7 @@ def _rollout_patch(
 
 
 async def _patch(resource: Resource, name: str, patch: Any, key: Key, world: World, client: Client) -> None:
-    """A merge patch, whose answer is known at once: the next look rests on it."""
+    """Send a merge patch and cache the response, because the next reconcile depends on it."""
     world.remember(resource, await client.merge_patch(resource, key.namespace, name, patch))
 
 
@@ -115,13 +115,13 @@ async def _read_object(
 
 
 class BindingsStatus(msgspec.Struct):
-    """Bindings as they are, so that those of others are written back as they were."""
+    """Undecoded bindings, so that those of other servers are written back unchanged."""
 
     bindings: list[dict[str, Any]] | None = None
 
 
 class BoundResource(Object, kw_only=True):
-    """The resource as it is now."""
+    """The live state of a selected resource."""
 
     status: BindingsStatus = field(default_factory=BindingsStatus)
 
@@ -129,7 +129,7 @@ class BoundResource(Object, kw_only=True):
 async def write_binding(
     key: Key, ref: ResourceRef, state: BindingState | None, client: Client, cache: ReferenceCache, now: float
 ) -> None:
-    """Write it, unless it stands there already. `now` in seconds since the epoch."""
+    """Write the binding unless it is up to date. `now` is in seconds since the epoch."""
     resource = _RESOURCES[ref.kind]
     live = await client.get_as(resource, ref.namespace, ref.name, BoundResource)
     remembered = cache.bindings.get(key, {})
@@ -143,10 +143,10 @@ async def write_binding(
     patch = {"metadata": {"resourceVersion": live.metadata.resource_version}, "status": status}
     try:
         await client.merge_patch(resource, ref.namespace, ref.name, patch, "status")
-    except (NotFound, Forbidden, Invalid):  # its type has no status, or somebody keeps us out: it fails for ever
+    except (NotFound, Forbidden, Invalid):  # no status subresource or no permission: a retry would fail too
         _cache_binding(key, ref, state, cache)
     else:
-        remembered.pop(ref, None)  # the status says it now
+        remembered.pop(ref, None)
     if state is not None and not state.accepted:
         await _record_event(key, resource, live, state, client, now)
 
@@ -162,9 +162,9 @@ def _cache_binding(key: Key, ref: ResourceRef, state: BindingState | None, cache
 async def _record_event(
     key: Key, resource: Resource, live: BoundResource, state: BindingState, client: Client, now: float
 ) -> None:
-    note = f"left out of {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
+    note = f"Skipped by {names.SELECTING_RESOURCES[key.kind].kind} {key.namespace}/{key.name}: {state.message}"
     written = event_manifest(names.OPERATOR, resource, live.metadata, "Warning", state.reason, "Configure", note, now)
     try:
         await client.create(written)
     except ApiError:
-        return  # the status says the same
+        return  # the status has the same information

@@ -49,7 +49,7 @@ def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Obs
 
 
 def _as_deployed(observed: Observed) -> Observed:
-    """The observation with the numbers of replicas and shards that are deployed, since the rejected ones are not."""
+    """Replace the rejected replica and shard counts with the deployed ones."""
     spec = replace(
         observed.spec, replicas=max((shard.desired for shard in observed.shards), default=observed.spec.replicas)
     )
@@ -65,7 +65,7 @@ def run_rules(
     apply: Callable[[Observed], Plan],
     conditions: Iterable[Condition] = (),
 ) -> Plan:
-    """What is done next. `conditions` are said while it is paused too. Raises Refused where only a person can go on."""
+    """Return the next plan, or raise Refused. `conditions` are reported while the resource is paused."""
     if (plan := namespace_terminating(observed)) is not None:
         return plan
     if (plan := paused(observed)) is not None:
@@ -74,17 +74,16 @@ def run_rules(
     refuse_invalid(observed)
     plan = record_adoption(observed) or read_references(observed)
     if plan is None:
-        full = apply(observed)  # first: what it refuses must not have cost a StatefulSet, which nobody would make anew
+        full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
         plan = recreate(observed) or full
         plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
     return protect_terminating_pvcs(observed, combine_plans(plan, expand_pvcs(observed)))
 
 
 def _with_successor(observed: Observed, step: Step, apply: Callable[[Observed], Plan]) -> Step:
-    """A StatefulSet that is made anew goes only if the API server would take the next one.
+    """Attach the replacement to a StatefulSet deletion, so that the API server validates it first.
 
-    What cannot be applied over it was never seen by that server: a volume or a policy that it refuses would leave the
-    pods without anybody who makes them anew.
+    If the replacement were rejected after the deletion, the pods would be left without a controller.
     """
     gone = step.action
     if not isinstance(gone, Delete) or gone.kind != STATEFUL_SET.kind:

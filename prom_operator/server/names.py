@@ -14,21 +14,20 @@ SHARD = "operator.prometheus.io/shard"
 NAME = "operator.prometheus.io/name"
 MODE = "operator.prometheus.io/mode"
 MANAGED_BY_LABEL = "managed-by"
-"""Label of everything that prometheus-operator creates, by which it finds StatefulSets again. Ours have it too, or it
-could not be gone back to: it would try to create what is there, for ever."""
+"""prometheus-operator finds its StatefulSets by this label. Without it, migrating back would fail to recreate them."""
 RULES_LABEL = "prometheus-name"
-"""Label by which it finds ConfigMaps with rules, likewise."""
+"""prometheus-operator finds its rule ConfigMaps by this label."""
 CONFIG_ANNOTATION = "triad.dev/configuration"
-"""Annotation of pods: what their kubelet was told to fetch (see told.py)."""
+"""Pod annotation: the last requested volume refresh."""
 VERSION_ANNOTATION = "triad.dev/version"
-"""Annotation of StatefulSets: version of Prometheus that their pods run."""
+"""StatefulSet annotation: the application version of its pods."""
 TEMPLATE_ANNOTATION = "triad.dev/template"
-"""Annotation of StatefulSets: digest of their pod template, by which a changed one is known before it is applied."""
+"""StatefulSet annotation: the digest of the pod template, used to detect a change before applying it."""
 
 PVC_ANNOTATION = "triad.dev/claim"
-"""Annotation of StatefulSets: digest of the claim of each replica, for the same reason."""
+"""StatefulSet annotation: the digest of the PVC template."""
 PAUSED_ROLLOUT = "triad.dev/partition-before-pause"
-"""Annotation of a StatefulSet whose rollouts are paused for a Terminating PVC: the partition to restore."""
+"""StatefulSet annotation: the partition to restore after rollouts were paused for a Terminating PVC."""
 
 
 class ServerNames(Struct, frozen=True, kw_only=True):
@@ -97,9 +96,9 @@ class PrometheusNames(ServerNames, frozen=True, kw_only=True):
     mode: str
 
     def config_secrets(self, name: str, job_files: int) -> list[str]:
-        """The Secret with the main file, then those with the job files.
+        """The Secret with the main file, followed by those with the job files.
 
-        Each number of files has its own Secrets, so that pods that have not restarted yet keep a whole configuration.
+        The names include the number of files, so that pods that have not restarted yet keep a complete configuration.
         """
         full = self.config_secret(name)
         return [f"{full}-part-{n}-of-{job_files}" for n in range(job_files + 1)] if job_files else [full]
@@ -143,6 +142,5 @@ RULER = ServerNames(
     volume_suffix="-data",
 )
 BY_KIND = {names.kind.key: names for names in (SERVER, AGENT)}
-"""By the kind's key."""
 SELECTING_RESOURCES = {names.kind.key: names.resource for names in (SERVER, AGENT, RULER)}
-"""The types that take monitors or rules, by the kind's key."""
+"""The resource types that select monitors or rules, by kind key."""

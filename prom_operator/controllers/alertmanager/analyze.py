@@ -1,4 +1,4 @@
-"""From what is seen of an Alertmanager to what is done next."""
+"""Turn the observed state of an Alertmanager into a plan."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from prom_operator.server.rules.status import workload_status
 
 
 def analyze(observed: Observation) -> Plan:
-    """The plan for one Alertmanager. Pure."""
+    """Return the plan for one Alertmanager."""
     return analyze_workload(
         observed, refuse_invalid, apply, lambda item: workload_status(item, ALERTMANAGER.selector(item.name))
     )

@@ -1,4 +1,4 @@
-"""What is seen of one Alertmanager at one moment, and the questions that rules ask of it."""
+"""The observed state of an Alertmanager."""
 
 from __future__ import annotations
 
@@ -17,35 +17,35 @@ CONFIG_KEY = "alertmanager.yaml"
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
-    """One Alertmanager at one moment."""
+    """One Alertmanager, with the AlertmanagerConfigs that it selects."""
 
     DEFAULT_VERSION = DEFAULT_VERSION
 
     names: ServerNames = ALERTMANAGER
     spec: AlertmanagerSpec
     am_configs: tuple[SelectedConfig, ...] = ()
-    """Selected AlertmanagerConfigs, by namespace and name."""
+    """Sorted by namespace and name."""
     base: SelectedConfig | ConfigError | None = None
-    """The AlertmanagerConfig that takes the place of the configuration Secret; None where none is asked for."""
+    """The AlertmanagerConfig that spec.alertmanagerConfiguration names, if any."""
     mounted: str = ""
-    """State of the Secret that is mounted as it is, with templates in it."""
+    """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
 
     @property
     def configuration(self) -> SecretKey:
-        """Where the user's configuration is."""
+        """The Secret key that contains the user's configuration."""
         return config_secret_key(self.name, self.spec)
 
     @cached_property
     def user_config(self) -> str:
-        """The user's configuration; empty where there is none."""
+        """The user's configuration; empty if there is none."""
         (reference,) = references_in(self.configuration, self.meta.namespace)
         text = self.values.get(reference) or ""
         return text if text.strip() else ""
 
     @cached_property
     def context(self) -> AlertmanagerContext:
-        """What AlertmanagerConfigs take over from the Alertmanager. Only for a version that is known."""
-        assert self.version is not None  # noqa: S101 - refused before
+        """The inputs of the configuration generator. Requires a valid version."""
+        assert self.version is not None  # noqa: S101 - validated earlier
         return AlertmanagerContext(
             namespace=self.meta.namespace,
             version=self.version,
@@ -56,5 +56,5 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
 
 
 def config_secret_key(name: str, spec: AlertmanagerSpec) -> SecretKey:
-    """The Secret with the user's configuration."""
+    """Return the Secret key that contains the user's configuration."""
     return SecretKey(name=spec.config_secret or ALERTMANAGER.stateful_set(name), key=CONFIG_KEY, optional=True)

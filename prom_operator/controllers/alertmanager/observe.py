@@ -1,4 +1,4 @@
-"""Observe one Alertmanager: what it selects, what that refers to, and what runs. Reads caches only."""
+"""Observe an Alertmanager from the caches: what it selects, what it references, and what runs."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ ALERTMANAGER_CONFIG = V1ALPHA1.resource
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
-    """Look at one Alertmanager."""
+    """Observe one Alertmanager."""
     spec: AlertmanagerSpec = resource.hub.spec
     am_configs: list[SelectedConfig] = []
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
@@ -51,7 +51,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
 
 
 def _selected(key: Key, spec: AlertmanagerSpec, world: World) -> Iterator[AlertmanagerConfigView]:
-    """What the selector takes, in the order in which prometheus-operator has their routes."""
+    """Yield the selected AlertmanagerConfigs in prometheus-operator's route order."""
     if spec.alertmanager_config_selector is None:
         return
     known = selection.all_namespace_labels(world, ALERTMANAGER_CONFIG)
@@ -69,18 +69,18 @@ def _base_config(key: Key, spec: AlertmanagerSpec, world: World) -> SelectedConf
     name = spec.alertmanager_configuration.name
     found: AlertmanagerConfigView | None = world.store(ALERTMANAGER_CONFIG).get(key.namespace, name)
     if found is None:
-        return ConfigError("ReferenceMissing", f"there is no AlertmanagerConfig {key.namespace}/{name}")
+        return ConfigError("ReferenceMissing", f"AlertmanagerConfig {key.namespace}/{name} not found")
     return found.am_config
 
 
 def _references(key: Key, spec: AlertmanagerSpec) -> Iterator[Reference]:
-    """What the Alertmanager itself refers to."""
+    """Yield the references in the Alertmanager's own spec."""
     if spec.alertmanager_configuration is None:
         yield from references_in(config_secret_key(key.name, spec), key.namespace)
     yield from references_in((spec.alertmanager_configuration, spec.web, spec.cluster_tls), key.namespace)
 
 
 def _secret_revision(key: Key, spec: AlertmanagerSpec, world: World) -> str:
-    """A changed state of it makes the pods' kubelets fetch it."""
+    """Return the revision of the user's configuration Secret. A change triggers a volume refresh."""
     found = find_referenced("Secret", key.namespace, config_secret_key(key.name, spec).name, world)
     return "" if found is None else f"{found.metadata.uid} {found.metadata.resource_version}"

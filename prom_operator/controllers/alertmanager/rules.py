@@ -21,13 +21,13 @@ from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_headers, refuse_name
 
 MIN_VERSION = Version(0, 22, 0)
-"""Matchers as they are written since then; before, one label could have one condition."""
+"""The first release with the current matcher syntax, which allows several matchers for one label."""
 HEADERS_SINCE = Version(0, 24, 0)
 CONFIGURED = "Configured"
 
 
 def refuse_invalid(observed: Observation) -> None:
-    """Raises Refused for the first thing that is wrong."""
+    """Raise Refused for the first problem in the spec."""
     refuse_name(observed, ALERTMANAGER.stateful_set(observed.name))
     for check in (_check_version, _check_durations, refuse_shrinking):
         check(observed)
@@ -38,7 +38,8 @@ def _check_version(observed: Observation) -> None:
         raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.28.1")
     if observed.version < MIN_VERSION or observed.version.major > 0:
         raise Refused(
-            "UnsupportedVersion", f"spec.version: {observed.version} is not supported; ask for {MIN_VERSION} or later"
+            "UnsupportedVersion",
+            f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release",
         )
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
 
@@ -56,25 +57,24 @@ def _check_durations(observed: Observation) -> None:
 
 
 def refuse_missing_config(observed: Observation) -> None:
-    """Raises Refused where the user's configuration was there and is gone.
+    """Raise Refused if the user's configuration existed and has been deleted.
 
-    prometheus-operator goes back to a configuration that tells nobody, which is found out when somebody should have
-    been told. What runs goes on as it was; who wants it otherwise can write that into the Secret.
+    prometheus-operator falls back to a configuration without receivers, which silently drops notifications.
     """
     had = any((c.type, c.status) == (CONFIGURED, "True") for c in observed.reported)
     if had and not _has_config(observed):
         raise Refused(
             "SecretMissing",
-            f"{_config_location(observed)} is gone: create it again. "
-            "Until then all goes on with the configuration from before",
+            f"{_config_location(observed)} is missing; recreate it. The previous configuration stays in effect "
+            "until then.",
         )
 
 
 def configured_condition(observed: Observation) -> Condition:
-    """Whether anybody is told of alerts, as far as the Alertmanager itself says. At first the Secret may come later."""
+    """Return the Configured condition. A new Alertmanager may start before its configuration Secret exists."""
     if _has_config(observed):
-        return Condition(CONFIGURED, "True", "AsWritten", "the configuration is the one that was written")
-    message = f"{_config_location(observed)} is not there: alerts are kept and shown, and nobody is told of them"
+        return Condition(CONFIGURED, "True", "AsWritten", "The provided configuration is in use")
+    message = f"{_config_location(observed)} not found; alerts are received, but no notifications are sent"
     return Condition(CONFIGURED, "False", "SecretMissing", message)
 
 
@@ -83,15 +83,14 @@ def _has_config(observed: Observation) -> bool:
 
 
 def _config_location(observed: Observation) -> str:
-    return f"Secret {observed.meta.namespace}/{observed.configuration.name} with a key {observed.configuration.key}"
+    return f"Secret {observed.meta.namespace}/{observed.configuration.name} with key {observed.configuration.key}"
 
 
 def apply(observed: Observation) -> Plan:
-    """Apply every object; where nothing differs nothing is written. Raises Refused where only a person can go on."""
+    """Return the plan that applies every object, or raise Refused. Unchanged objects are not written."""
     refuse_missing_config(observed)
     rendered = build_files(observed)
     files, web_files = list(manifests.files(observed, rendered)), list(manifests.web_files(observed, rendered))
-    # The Service comes first: without it, members that start do not find each other.
     members = manifests.stateful_set(observed, rendered)
     adoption = plan_adoption(observed, [members], files, [*web_files, *_copied_secret_revision(observed, files)])
     if (plan := replace_adopted(observed, adoption)) is not None:
@@ -104,7 +103,7 @@ def apply(observed: Observation) -> Plan:
     )
     conditions = (
         available_condition(observed),
-        Condition("Reconciled", "True", "Applied", f"{rendered.merged} AlertmanagerConfigs are merged in"),
+        Condition("Reconciled", "True", "Applied", f"Merged {rendered.merged} AlertmanagerConfigs"),
         config_complete(rendered.skipped, "AlertmanagerConfig"),
         configured_condition(observed),
     )
@@ -112,9 +111,9 @@ def apply(observed: Observation) -> Plan:
 
 
 def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) -> Iterator[str]:
-    """The state of the user's Secret, where prometheus-operator has copied templates for notifications out of it.
+    """Yield the revision of the user's Secret if prometheus-operator copied notification templates from it.
 
-    Its pods do not see that Secret itself, so when it changes they have to give way to ours, which do.
+    Adopted pods mount only the copy, so they must be replaced when the Secret changes.
     """
     generated = next(f for f in files if f["metadata"]["name"] == ALERTMANAGER.config_secret(observed.name))
     if any(

@@ -1,4 +1,4 @@
-"""From what is seen of a Prometheus to what is done next."""
+"""Turn the observed state of a Prometheus into a plan."""
 
 from __future__ import annotations
 
@@ -9,7 +9,7 @@ from prom_operator.server.analyze import analyze_workload
 
 
 def analyze(observed: Observation) -> Plan:
-    """The plan for one Prometheus. Pure."""
+    """Return the plan for one Prometheus or PrometheusAgent."""
     return analyze_workload(
         observed, rules.refuse_invalid, rules.apply, rules.prometheus_status, rules.ignored_field_conditions(observed)
     )

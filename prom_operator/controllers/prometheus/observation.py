@@ -1,4 +1,4 @@
-"""What is seen of one Prometheus at one moment, and the questions that rules ask of it."""
+"""The observed state of a Prometheus or PrometheusAgent."""
 
 from __future__ import annotations
 
@@ -20,47 +20,46 @@ from prom_operator.server.names import AGENT, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
 from prom_operator.server.observation.workload import Workload
 
-MAX_SHARDS = 1000  # each is a StatefulSet, and is looked at every time
+MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
-    """One Prometheus at one moment."""
+    """One Prometheus or PrometheusAgent, with the monitors and rules that it selects."""
 
     DEFAULT_VERSION = DEFAULT_VERSION
     GOVERNING_SERVICE = ""  # unused; public since 0.1.0
 
     names: PrometheusNames = SERVER
-    """Of its objects; they say too whether it is a server or an agent."""
     spec: PrometheusSpec
     mode: str = ""
-    """Of an agent: what runs its pods, where something is said."""
+    """The spec.mode of an agent."""
     monitors: tuple[Monitor, ...] = ()
-    """Selected; ServiceMonitors before PodMonitors, each by namespace and name."""
+    """The selected monitors, sorted by kind, namespace and name."""
     rule_sets: tuple[SelectedRule, ...] = ()
     told: Mapping[ResourceRef, BindingState] = {}
-    """What this Prometheus has said of monitors and rules, as it stands in their statuses."""
+    """The bindings that this Prometheus has reported on monitors and rules."""
     sidecars: bool = False
-    """A Prometheus of this namespace has a Thanos sidecar: the Service that they share leads to those too."""
+    """A Prometheus in this namespace has a Thanos sidecar, so the shared Service must expose its port."""
     configured: bool = False
-    """The Secret with its configuration is there, whoever wrote it."""
+    """The configuration Secret exists."""
 
     @cached_property
     def shard_count(self) -> int:
-        """At least one, and never so many that a slip of the hand takes all memory: that is refused later."""
+        """spec.shards, clamped so that a typo cannot exhaust memory before validation rejects it."""
         return min(max(1, self.spec.shards), MAX_SHARDS + 1)
 
     @cached_property
     def context(self) -> PrometheusContext:
-        """What the configuration takes over from the Prometheus. Only for a version that is known."""
-        assert self.version is not None  # noqa: S101 - refused before
+        """The inputs of the configuration generator. Requires a valid version."""
+        assert self.version is not None  # noqa: S101 - validated earlier
         own = reloader_variables(self.spec.containers) | {"SHARD"}
         return PrometheusContext(self.meta.namespace, self.version, self.shard_count, self.spec, own)
 
     @cached_property
     def version_without_retention_flags(self) -> Version | None:
-        """The newest version among prometheus-operator's pods that may have their retention in the file only.
+        """The newest version among adopted pods that may have their retention only in the configuration file.
 
-        It can differ from `version`: where spec.version is not set, each operator has its own default.
+        It can differ from `version`, because each operator has its own default for spec.version.
         """
         adopted = (parse(item.version) for item in self.running if item.adopted and not self.is_agent)
         return max((item for item in adopted if item is not None and item >= RETENTION_IN_FILE_SINCE), default=None)
@@ -79,7 +78,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
 
     @property
     def job_files(self) -> int:
-        """Over how many files its jobs are divided so far; 0 where one Secret holds the configuration."""
+        """The number of job files in use; 0 if one Secret holds the whole configuration."""
         existing = {item.name for item in self.owned}
         return max(
             (n for n in JOB_FILE_COUNTS if not existing.isdisjoint(self.names.config_secrets(self.name, n))), default=0
@@ -87,10 +86,10 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
 
     @property
     def is_agent(self) -> bool:
-        """It scrapes and sends on: there are no rules, and nothing is kept to be asked for."""
+        """Whether this is a PrometheusAgent, which has no rules and no queryable storage."""
         return self.names is AGENT
 
     @property
     def pod_management(self) -> str:
-        """Whether pods of a StatefulSet start together: replicas do not know each other, so they may."""
+        """The desired podManagementPolicy. Replicas are independent, so they start in parallel by default."""
         return self.spec.pod_management_policy or "Parallel"

@@ -23,7 +23,7 @@ from prom_operator.server.observe.views import effective_resources, find_referen
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
-    """Look at one Prometheus, be it a server or an agent."""
+    """Observe one Prometheus or PrometheusAgent."""
     names, desired = BY_KIND[key.kind], resource.hub.spec
     spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
     known = selection.namespace_labels(spec, world)
@@ -72,7 +72,7 @@ def _has_config_secret(key: Key, names: PrometheusNames, world: World) -> bool:
 
 
 def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]]:
-    """Its PVCs, and the configuration Secret if the user writes it."""
+    """Yield the PVCs of a resource, and its configuration Secret if the user manages it."""
     for pvc in world.owned(key, PVC):
         yield PVC, pvc
     resource = world.resource(key)

@@ -35,11 +35,11 @@ HEADERS_SINCE = Version(2, 31, 0)
 AGENT_SINCE = Version(2, 32, 0)
 MAX_MAJOR = 3
 MIN_DOWNGRADE_FROM_V3 = Version(2, 55, 0)
-"""The first release that is promised to read what 3.x writes. Source: Prometheus, "Prometheus 3.0 migration guide"."""
+"""The first release guaranteed to read data written by 3.x. Source: "Prometheus 3.0 migration guide"."""
 
 
 def refuse_invalid(observed: Observation) -> None:
-    """Raises Refused for the first thing that is wrong."""
+    """Raise Refused for the first problem in the spec."""
     for check in (
         _check_shards,
         _check_name,
@@ -57,9 +57,7 @@ def refuse_invalid(observed: Observation) -> None:
 
 def _check_shards(observed: Observation) -> None:
     if observed.spec.shards > MAX_SHARDS:
-        raise Refused(
-            "InvalidSpec", f"spec.shards: {observed.spec.shards} are more than the {MAX_SHARDS} that are possible"
-        )
+        raise Refused("InvalidSpec", f"spec.shards: {observed.spec.shards} exceeds the maximum of {MAX_SHARDS}")
 
 
 def _check_name(observed: Observation) -> None:
@@ -71,43 +69,44 @@ def _check_version(observed: Observation) -> None:
     if version is None:
         raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v3.5.0")
     if version < MIN_VERSION or version.major > MAX_MAJOR:
-        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; ask for 2.x or 3.x")
+        raise Refused("UnsupportedVersion", f"spec.version: {version} is not supported; use 2.x or 3.x")
 
 
 def _check_agent(observed: Observation) -> None:
-    assert observed.version is not None  # noqa: S101 - checked before
+    assert observed.version is not None  # noqa: S101 - validated earlier
     if observed.is_agent and observed.version < AGENT_SINCE:
         raise Refused(
-            "UnsupportedVersion", f"spec.version: {observed.version} has no agent; ask for {AGENT_SINCE} or later"
+            "UnsupportedVersion", f"spec.version: agent mode requires {AGENT_SINCE} or later, not {observed.version}"
         )
     if observed.mode not in ("", "StatefulSet"):
-        raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; leave it out for StatefulSets")
+        raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; use StatefulSet")
 
 
 def _check_web(observed: Observation) -> None:
-    """An older release would answer by HTTP, and say nothing."""
-    assert observed.version is not None  # noqa: S101 - checked before
+    """Refuse web settings for a release that would silently serve plain HTTP."""
+    assert observed.version is not None  # noqa: S101 - validated earlier
     web = observed.spec.web
     if web is not None and (web.tls_config or web.http_config) and observed.version < WEB_CONFIG_SINCE:
         raise Refused(
             "UnsupportedVersion",
-            f"spec.version: {observed.version} knows neither web.tlsConfig nor web.httpConfig; "
-            f"ask for {WEB_CONFIG_SINCE}",
+            f"spec.version: web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not "
+            f"{observed.version}",
         )
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
 
 
 def _check_downgrade(observed: Observation) -> None:
-    """3.x may write an index that a release before 2.55 cannot read: it would not start, with all its data there.
+    """Refuse a downgrade from 3.x to a release before 2.55, which may be unable to read the index and start.
 
-    None up to 3.16 does so yet, and 2.53 was seen to read all of 3.5's; which later one will, nobody has said.
+    This is a precaution: releases up to 3.16 still write the old format, and 2.53 can read data from 3.5.
     """
-    assert observed.version is not None  # noqa: S101 - checked before
+    assert observed.version is not None  # noqa: S101 - validated earlier
     runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
     if runs is not None and runs.major >= 3 and observed.version < MIN_DOWNGRADE_FROM_V3:
         raise Refused(
             "DowngradeNotPossible",
-            f"spec.version: {observed.version} cannot read what {runs} wrote; go back to {MIN_DOWNGRADE_FROM_V3} first",
+            f"spec.version: {observed.version} cannot read data written by {runs}; use {MIN_DOWNGRADE_FROM_V3} or "
+            "later",
         )
 
 
@@ -153,8 +152,8 @@ def refuse_invalid_percentage(observed: Observation) -> None:
 def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None:
     """Raise Refused if pods before 3.11 would share the configuration file with pods that have no retention flags.
 
-    The former do not start if the file sets the retention. The latter delete all but 15 days if it does not.
-    `kept` are the StatefulSets whose pods stay as prometheus-operator made them.
+    The former do not start if the file sets the retention, and the latter keep only 15 days of data if it does not.
+    `kept` names the StatefulSets whose adopted pods keep running.
     """
     adopted = observed.version_without_retention_flags
     if (
@@ -173,18 +172,18 @@ def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None
 
 
 def prometheus_status(observed: Observation) -> dict[str, Any]:
-    """The status without conditions."""
+    """Return the status fields other than conditions."""
     selector = {k: v for k, v in observed.names.pod_selector(observed.name, 0).items() if k != names.SHARD}
     shards = [{"shardID": str(n), **status.shard_counts(observed, n)} for n in range(observed.shard_count)]
     return {**status.workload_status(observed, selector), "shards": observed.shard_count, "shardStatuses": shards}
 
 
 def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> Iterator[Condition]:
-    """How it is, then what a person should know."""
+    """Yield the conditions of a Prometheus whose objects are applied."""
     yield available_condition(observed)
     if not rendered.configuration:
         secret = observed.names.config_secret(observed.name)
-        message = f"no selector for monitors is set, so Secret {secret} is yours to write"
+        message = f"No monitor selector is set, so you manage the configuration in Secret {secret}"
         yield Condition("Reconciled", "True", "ConfigurationUnmanaged", message)
     else:
         yield Condition(
@@ -195,25 +194,25 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
 
 
 def ignored_field_conditions(observed: Observation) -> Iterator[Condition]:
-    """Fields that are set and that nothing is done with."""
+    """Yield the FieldsNotActedOn condition if the spec sets unsupported fields."""
     ignored = ignored_fields(observed)
     if ignored:
-        message = f"set, and not acted on by this release: {', '.join(ignored)}"
+        message = f"This release ignores these fields: {', '.join(ignored)}"
         yield Condition("FieldsNotActedOn", "True", "NotActedOn", message)
 
 
 def ignored_fields(observed: Observation) -> tuple[str, ...]:
-    """Their paths."""
+    """Return the paths of the unsupported fields that are set."""
     return ("spec.shardRetentionPolicy.retain",) if (observed.spec.shard_retention_policy or {}).get("retain") else ()
 
 
 def apply(observed: Observation) -> Plan:
-    """Apply every object; where nothing differs nothing is written."""
+    """Return the plan that applies every object. Unchanged objects are not written."""
     rendered = build_files(observed)
     files = list(manifests.files(observed, rendered))
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     desired = list(manifests.stateful_sets(observed, rendered))
-    # A shard more would be ours, and could not share that file with theirs.
+    # A new shard would run our pods, which cannot share the web configuration with adopted ones.
     adoption = plan_adoption(observed, desired, files, [*web_files, observed.shard_count] if web_files else [])
     refuse_mixed_retention(observed, adoption.kept)
     if (plan := replace_adopted(observed, adoption)) is not None:
@@ -238,7 +237,7 @@ def apply(observed: Observation) -> Plan:
 
 
 def _create_empty_config(observed: Observation, rendered: PrometheusFiles) -> Iterator[Step]:
-    """Where nothing is selected the user writes the configuration; the pods need it to be there all the same."""
+    """Create an empty Secret for a user-managed configuration, because the pods cannot start without one."""
     if not rendered.configuration and not observed.configured:
         empty = manifests.config_secret(observed, observed.names.config_secret(observed.name), compress(""))
-        yield Step(CreateConfiguration(empty), "make room for a configuration of yours")
+        yield Step(CreateConfiguration(empty), "Creating an empty Secret for the user-managed configuration")

@@ -1,4 +1,4 @@
-"""From what is seen of a ThanosRuler to what is done next."""
+"""Turn the observed state of a ThanosRuler into a plan."""
 
 from __future__ import annotations
 
@@ -11,7 +11,7 @@ from prom_operator.server.rules.status import workload_status
 
 
 def analyze(observed: Observation) -> Plan:
-    """The plan for one ThanosRuler. Pure."""
+    """Return the plan for one ThanosRuler."""
     return analyze_workload(
         observed, refuse_invalid, apply, lambda item: workload_status(item, RULER.selector(item.name))
     )

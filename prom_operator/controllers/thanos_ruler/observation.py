@@ -1,4 +1,4 @@
-"""What is seen of one ThanosRuler at one moment, and the questions that rules ask of it."""
+"""The observed state of a ThanosRuler."""
 
 from __future__ import annotations
 
@@ -21,29 +21,26 @@ _EMBEDDED_PROMETHEUS = (
     ((0, 36), Version(2, 52, 2)), ((0, 32), Version(2, 48, 0)), ((0, 31), Version(2, 42, 0)),
     ((0, 30), Version(2, 40, 7)), ((0, 28), Version(2, 38, 0)),
 )  # fmt: skip
-"""Releases of Thanos, and the Prometheus whose code is in them: it decides what rules and remote writes may say.
-
-Source: Thanos, go.mod of each release, as prometheus-operator has them.
-"""
+"""The Prometheus version in each Thanos release's go.mod, as listed by prometheus-operator."""
 _OLDEST_EMBEDDED = Version(2, 32, 0)
 
 
 class Observation(Workload, frozen=True, kw_only=True, dict=True):
-    """One ThanosRuler at one moment."""
+    """One ThanosRuler, with the PrometheusRules that it selects."""
 
     DEFAULT_VERSION = DEFAULT_VERSION
 
     names: ServerNames = RULER
     spec: ThanosRulerSpec
     rule_sets: tuple[SelectedRule, ...] = ()
-    """Selected PrometheusRules, by namespace and name."""
+    """Sorted by namespace and name."""
     told: Mapping[ResourceRef, BindingState] = {}
-    """What this ruler has said of rules, as it stands in their statuses."""
+    """The bindings that this ruler has reported on rules."""
 
     @cached_property
     def context(self) -> PrometheusContext:
-        """The ruler as a Prometheus that evaluates the same rules. Only for a version that is known."""
-        assert self.version is not None  # noqa: S101 - refused before
+        """The generator inputs for the Prometheus version that this Thanos embeds. Requires a valid version."""
+        assert self.version is not None  # noqa: S101 - validated earlier
         as_prometheus = next(
             (inside for thanos, inside in _EMBEDDED_PROMETHEUS if self.version >= thanos), _OLDEST_EMBEDDED
         )

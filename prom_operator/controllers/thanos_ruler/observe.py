@@ -1,4 +1,4 @@
-"""Observe one ThanosRuler: what it selects, what it refers to, and what runs. Reads caches only."""
+"""Observe a ThanosRuler from the caches: what it selects, what it references, and what runs."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from prom_operator.server.observe.references import ReferenceCache
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
-    """Look at one ThanosRuler."""
+    """Observe one ThanosRuler."""
     spec: ThanosRulerSpec = resource.hub.spec
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
     known = selection.namespace_labels(spec, world)

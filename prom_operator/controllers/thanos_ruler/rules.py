@@ -23,7 +23,7 @@ WEB_CONFIG_SINCE = Version(0, 21, 0)
 
 
 def refuse_invalid(observed: Observation) -> None:
-    """Raises Refused for the first thing that is wrong."""
+    """Raise Refused for the first problem in the spec."""
     refuse_name(observed, RULER.stateful_set(observed.name))
     for check in (_check_version, _check_query_endpoints, _check_durations, refuse_shrinking):
         check(observed)
@@ -37,13 +37,15 @@ def _check_version(observed: Observation) -> None:
         (observed.spec.web, "web", WEB_CONFIG_SINCE),
     ):
         if desired and observed.version < least:
-            raise Refused("UnsupportedVersion", f"spec.version: {observed.version} knows no {field}; ask for {least}")
+            raise Refused(
+                "UnsupportedVersion", f"spec.version: {field} requires {least} or later, not {observed.version}"
+            )
 
 
 def _check_query_endpoints(observed: Observation) -> None:
-    """It has no data of its own: a ruler without anybody to ask does not start."""
+    """Require a query endpoint. A ruler has no data of its own and does not start without one."""
     if observed.spec.query_config is None and not observed.spec.query_endpoints:
-        raise Refused("InvalidSpec", "spec: set queryConfig or queryEndpoints, so that it can ask somebody")
+        raise Refused("InvalidSpec", "spec: queryConfig or queryEndpoints is required")
 
 
 def _check_durations(observed: Observation) -> None:
@@ -61,7 +63,7 @@ def _check_durations(observed: Observation) -> None:
 
 
 def apply(observed: Observation) -> Plan:
-    """Apply every object; where nothing differs nothing is written."""
+    """Return the plan that applies every object. Unchanged objects are not written."""
     rendered = build_files(observed)
     files = list(manifests.files(observed, rendered))
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []

@@ -19,10 +19,10 @@ TEMPLATES = Templates("prom_operator.server.objects")
 
 
 UNPROPAGATED_PREFIXES = ("kubectl.kubernetes.io/", "triad.dev/")
-"""What annotations of a resource begin with that are about itself."""
+"""Annotations with these prefixes are not copied from a resource to its StatefulSets."""
 Manifest = dict[str, Any]
 OWNER_DELAY_SECONDS = 3.0
-"""Seconds after which a new resource is made an owner of the Service: many that come together are written at once."""
+"""Delay before a new resource becomes an owner of the Service, so that one write covers many new resources."""
 
 
 def files_digest(chunks: Iterable[Mapping[str, str]], prefix: bytes = b"") -> str:
@@ -75,7 +75,7 @@ def render_stateful_set(
 
 
 def secret(observed: Workload, name: str, data: Mapping[str, str | bytes]) -> dict[str, Any]:
-    """A Secret with these files."""
+    """Build an owned Secret with these files."""
     full = {key: value.encode() if isinstance(value, str) else value for key, value in data.items()}
     encoded = {key: base64.b64encode(value).decode() for key, value in full.items()}
     return TEMPLATES.render("config_secret", object=name, data=encoded, **_owned_metadata(observed))
@@ -119,7 +119,7 @@ def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any
         if owns_service(observed) or (service.owners and seconds_until_owner(observed) > 0)
         else service.sharers
     )
-    # In one order, whatever order the live Service has: else each would find it different.
+    # Sorted, so that every owner generates the same list.
     return [
         {"apiVersion": resource.api_version, "kind": resource.kind, "name": name, "uid": uid}
         for name, uid in sorted(known)
@@ -127,18 +127,18 @@ def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any
 
 
 def owns_service(observed: Workload) -> bool:
-    """Whether the Service belongs to this resource too."""
+    """Whether the resource is an owner of the governing Service, or uses a Service of its own."""
     return bool(observed.spec.service_name) or (observed.name, observed.meta.uid) in observed.service.owners
 
 
 def seconds_until_owner(observed: Workload) -> float:
-    """Seconds until it may be made an owner: not all at one moment, so that the first one writes for the rest."""
+    """Return the delay until the resource may become an owner. Jitter lets the first one write for all others."""
     share = zlib.crc32(observed.meta.uid.encode()) / 2**32
     return max(0.0, observed.created + OWNER_DELAY_SECONDS * (1 + share) - observed.now)
 
 
 def requeue_for_ownership(observed: Workload, due: float | None) -> float | None:
-    """Seconds until the next look, where the resource has still to be made an owner."""
+    """Shorten the requeue delay `due` if the resource is not yet an owner of the Service."""
     if owns_service(observed) or not observed.service.owners:
         return due
     return min(seconds_until_owner(observed) or OWNER_DELAY_SECONDS, due or 2 * OWNER_DELAY_SECONDS)

@@ -13,14 +13,14 @@ from prom_operator.config.version import image_tag
 from prom_operator.server.observation.workload import data_volume_name
 
 USER, GROUP = 1000, 2000
-"""Whom the servers run as where nothing is said; kube-prometheus' choice, so that their volumes stay readable."""
+"""The default user and group. They match kube-prometheus, so that its volumes stay readable."""
 DEFAULT_MEMORY = "200Mi"  # the request of Alertmanagers and rulers, as in prometheus-operator
 THANOS_REPOSITORY = "quay.io/thanos/thanos"
 Arguments = Iterator[tuple[str, str | None]]
 
 
 def image(spec: Any, version: str, repository: str) -> str:
-    """The image to run: the user's, or upstream's of that version."""
+    """Return the configured image, or the upstream image of the version."""
     if spec.image:
         return str(spec.image)
     repository = spec.base_image or repository
@@ -66,7 +66,7 @@ def assets_volume(secrets: Iterable[str]) -> dict[str, Any]:
 
 
 def pod_overrides(spec: Any) -> dict[str, Any]:
-    """The resource's fields for its pods, as a patch of the generated template."""
+    """Return the pod fields of the spec as a patch for the generated template."""
     on_host = getattr(spec, "host_network", False)
     pod: dict[str, Any] = {
         "nodeSelector": spec.node_selector,
@@ -96,7 +96,7 @@ def pod_overrides(spec: Any) -> dict[str, Any]:
 
 
 def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
-    """Volumes and mounts of the Secrets and ConfigMaps that the resource names, below `directory`."""
+    """Return the volumes and mounts for spec.secrets and spec.configMaps, under `directory`."""
     volumes: list[Any] = []
     mounts: list[Any] = []
     for name in secrets:
@@ -111,12 +111,12 @@ def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory:
 
 
 def _volume_name(prefix: str, name: str) -> str:
-    """A volume's name: at most 63 characters, no dots."""
+    """Return a valid volume name: at most 63 characters and no dots."""
     return f"{prefix}-{name.replace('.', '-')}"[:63].rstrip("-")
 
 
 def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
-    """The pod's volume for the data, where no claim brings it."""
+    """Return the data volume, unless a PVC template provides it."""
     name = data_volume_name(storage, default)
     if storage is None or storage.empty_dir is not None:
         return [{"name": name, "emptyDir": (storage and storage.empty_dir) or {}}]
@@ -124,7 +124,7 @@ def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
 
 
 def data_mount(storage: Storage | None, default: str, path: str, directory: str) -> dict[str, Any]:
-    """The container's mount; `directory` on the volume, so that lost+found is not taken for data."""
+    """Return the data mount. It uses `directory` as the subPath, so that lost+found is not mistaken for data."""
     result: dict[str, Any] = {"name": data_volume_name(storage, default), "mountPath": path}
     if storage is not None and not storage.disable_mount_sub_path:
         result["subPath"] = directory
@@ -132,17 +132,13 @@ def data_mount(storage: Storage | None, default: str, path: str, directory: str)
 
 
 def command_line(generated: Sequence[tuple[str, str | None]], users: Sequence[Argument]) -> list[str]:
-    """A command line. Raises Refused where the user's arguments repeat generated ones: the server would take one of the
-    two, unsaid which.
-    """
+    """Return the generated flags followed by the user's. Raise Refused if the user repeats a generated flag."""
     used = {name for name, _ in generated}
     for item in users:
         name = item.name.lstrip("-")
         if name in used or name.removeprefix("no-") in used:
-            raise Refused(
-                "ArgumentTaken", f"spec.additionalArgs: --{name} is set by the operator; use the field for it"
-            )
-    # A user's empty value is none, as with prometheus-operator: a flag that is only there would not take it.
+            raise Refused("ArgumentTaken", f"spec.additionalArgs: the operator sets --{name}; use its spec field")
+    # As in prometheus-operator, an empty value means no value, because boolean flags do not accept one.
     result = ((item.name.lstrip("-"), item.value or None) for item in users)
     return [_flag(name, value) for name, value in (*generated, *result)]
 
@@ -152,7 +148,7 @@ def _flag(name: str, value: str | None) -> str:
 
 
 def grpc_tls_flags(tls: TlsConfig | None) -> Arguments:
-    """How any part of Thanos answers by gRPC: files in its container."""
+    """Yield the TLS flags for the gRPC server of a Thanos component."""
     if tls is not None:
         for name, path in (("cert", tls.cert_file), ("key", tls.key_file), ("client-ca", tls.ca_file)):
             if path:

@@ -1,4 +1,4 @@
-"""The config reloader beside a server: it unpacks the configuration, and makes the server read a changed one."""
+"""The config reloader sidecar, which unpacks the configuration and reloads the server when it changes."""
 
 from __future__ import annotations
 
@@ -14,44 +14,40 @@ RELOADER_IMAGE = "quay.io/prometheus-operator/prometheus-config-reloader:v0.85.0
 
 
 class Reloader(Struct, frozen=True, kw_only=True):
-    """What it needs to know of the server."""
+    """The settings of a config reloader."""
 
     config_file: str = ""
-    """The file as it is mounted; empty for a server that has rules alone."""
+    """The mounted file; empty for a server that has only rules."""
     output_file: str = ""
-    """The file that the server reads, with variables put in."""
+    """The file that the server reads, with variables substituted."""
     url: str
-    """Where the server is told to reload; by a signal, where it says whether it has."""
+    """The reload endpoint or, with `by_signal`, the endpoint that reports the reload status."""
     by_signal: bool = False
     watched: Sequence[str] = ()
-    """Further folders whose files make the server reload."""
+    """Additional directories in which a change triggers a reload."""
     mounts: Sequence[dict[str, Any]]
     pull_policy: str = "IfNotPresent"
     log_level: str = ""
     log_format: str = ""
     listens: bool = True
-    """For those who want its metrics; of several in a pod only one can."""
+    """Whether it serves metrics. Only one reloader in a pod can."""
     listen_local: bool = False
     shard: int | None = None
     web: str = ""
-    """The file that says how the server answers, and so the reloader too: charts have one scheme for both ports.
-
-    Empty for plain HTTP.
-    """
+    """The server's web configuration file, shared because charts use one scheme for both ports. Empty for HTTP."""
 
     def container(self) -> dict[str, Any]:
-        """Runs beside the server."""
+        """Build the sidecar container."""
         port = {"name": "reloader-web", "containerPort": 8080, "protocol": "TCP"}
         return self._render(
             "config-reloader",
             [
                 *([f"--listen-address={'127.0.0.1' if self.listen_local else ''}:8080"] if self.listens else []),
-                # It reads the files once, then tries to reload until the server answers, and only then begins to watch
-                # them: a change in between it sees at its next regular look, after three minutes unless said otherwise.
+                # The reloader starts watching only after its first successful reload. It misses earlier changes until
+                # the next periodic check, which defaults to three minutes.
                 "--retry-interval=1s",
                 "--watch-interval=10s",
-                # Of the configuration file it watches what the link points to, which is gone with the first change: so
-                # it would hear of one change and no other. It is told of the folder too.
+                # A watch on the file follows the symlink and ends with the first change, so watch the directory too.
                 *([f"--watched-dir={self.config_file.rpartition('/')[0]}"] if self.config_file else []),
                 *([f"--web-config-file={self.web}"] if self.web else []),
                 *(["--reload-method=signal"] if self.by_signal else []),
@@ -63,7 +59,7 @@ class Reloader(Struct, frozen=True, kw_only=True):
         )
 
     def init_container(self) -> dict[str, Any]:
-        """Unpacks the files before the server starts."""
+        """Build the init container that unpacks the files before the server starts."""
         return self._render(
             "init-config-reloader", ["--watch-interval=0", "--listen-address=:8081", *self._files()], ports=[]
         )

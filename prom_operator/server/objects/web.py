@@ -1,7 +1,7 @@
-"""How servers answer: the web configuration file, and the certificates that it names.
+"""Build the web configuration file and the volume with its certificates.
 
-Certificates are mounted from the user's own Secrets, so that a renewed one reaches the servers without an operator:
-they read it anew at each handshake. Source: prometheus/exporter-toolkit, docs/web-configuration.md.
+Certificates are mounted from the user's Secrets and read at each handshake, so renewal does not need the operator.
+Source: prometheus/exporter-toolkit, docs/web-configuration.md.
 """
 
 from __future__ import annotations
@@ -32,27 +32,23 @@ _HEADERS = {
 
 
 class WebConfig(Struct, frozen=True):
-    """A section of a configuration file, and what has to be mounted beside that file."""
+    """A configuration section, and the projected volume sources of the files that it names."""
 
     content: Section
     sources: tuple[Mapping[str, Any], ...] = ()
-    """Of a projected volume."""
 
     @property
     def text(self) -> str:
-        """The file. An empty one means plain HTTP."""
+        """The file content. An empty file means plain HTTP."""
         return dump_yaml(self.content) if self.content else ""
 
     @property
     def scheme(self) -> str:
-        """Of the URLs of a server that answers so."""
+        """The URL scheme of the server."""
         return "https" if self._tls else "http"
 
     def for_reloader(self, directory: str) -> tuple[str, list[dict[str, Any]]]:
-        """The file by which the config reloader answers so too, and its mount.
-
-        It ends for a path that only the server's container has: there it has neither.
-        """
+        """Return the file and its mounts for the reloader, or neither if it names paths in the server's container."""
         if not self.content or any("/" in str(path) for name, path in self._tls.items() if name in _PATH_FIELDS):
             return "", []
         return f"{directory}/{WEB_CONFIG_FILE}", [web_mount(directory)]
@@ -64,12 +60,12 @@ class WebConfig(Struct, frozen=True):
 
 
 def web_mount(directory: str) -> dict[str, Any]:
-    """Of the file and its certificates, into a container."""
+    """Return the mount of the file and its certificates."""
     return {"name": "web-config", "mountPath": directory, "readOnly": True}
 
 
 def web_config(observed: Workload) -> WebConfig:
-    """How the servers of a resource answer. Raises LeftOut for a certificate that is not there, or without its key."""
+    """Return the web configuration of a resource. Raise ConfigError if a certificate or key is missing."""
     spec = observed.spec.web
     if spec is None:
         return WebConfig({})
@@ -78,16 +74,14 @@ def web_config(observed: Workload) -> WebConfig:
 
 
 def require_references(observed: Workload, part: Any, path: str = "") -> None:
-    """Raises LeftOut for a file that is not there: pods would wait for it for ever."""
+    """Raise ConfigError for a missing Secret or ConfigMap key, which would keep the pods from starting."""
     for reference in references_in(part, observed.meta.namespace):
         if observed.values.get(reference) is None:
-            raise ConfigError(
-                "ReferenceMissing", f"{path}{reference}: it is not there; create it or remove the reference"
-            )
+            raise ConfigError("ReferenceMissing", f"{path}{reference} not found; create it or remove the reference")
 
 
 def build_web_config(tls: ServerTls | None, http: HttpServer | None) -> WebConfig:
-    """The web configuration. Raises LeftOut for a certificate without its key."""
+    """Build the web configuration. Raise ConfigError for a certificate without a key."""
     tls_config = WebConfig({}) if tls is None else server_tls(tls, "", "web.tlsConfig")
     content: Section = {"tls_server_config": tls_config.content} if tls_config.content else {}
     if http is not None and (settings := dict(_http(http))):
@@ -109,12 +103,12 @@ def _headers(spec: Headers) -> Iterator[tuple[str, str]]:
 
 
 def server_tls(spec: ServerTls, prefix: str, path: str) -> WebConfig:
-    """A tls_server_config; its files are named relative to the configuration file, and begin with `prefix`."""
+    """Build a tls_server_config. File names start with `prefix` and are relative to the configuration file."""
     files, sources = _files(
         (("cert", spec.cert, spec.cert_file), ("key", spec.key_secret, spec.key_file)), prefix, path
     )
     if len(files) < 2:
-        raise ConfigError("InvalidTLS", f"{path}: needs a certificate and its key")
+        raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
     ca, more = _files((("client_ca", spec.client_ca, spec.client_ca_file),), prefix, path)
     settings = {
         "client_auth_type": spec.client_auth_type,
@@ -129,10 +123,10 @@ def server_tls(spec: ServerTls, prefix: str, path: str) -> WebConfig:
 
 
 def client_tls(spec: SafeTlsConfig, prefix: str, path: str) -> WebConfig:
-    """A tls_client_config, likewise."""
+    """Build a tls_client_config, with file names as in `server_tls`."""
     files, sources = _files((("cert", spec.cert, ""), ("key", spec.key_secret, ""), ("ca", spec.ca, "")), prefix, path)
     if "cert_file" not in files or "key_file" not in files:
-        raise ConfigError("InvalidTLS", f"{path}: needs a certificate and its key")
+        raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
     content: Section = dict(files)
     if spec.server_name:
         content["server_name"] = spec.server_name
@@ -149,9 +143,7 @@ def _files(
     for name, key, path in desired:
         if key is not None and is_reference(key):
             if path:
-                raise ConfigError(
-                    "InvalidTLS", f"{field_path}: {name} comes from a file and from a reference: keep one"
-                )
+                raise ConfigError("InvalidTLS", f"{field_path}: set {name} as a file or as a reference, not both")
             files[f"{name}_file"] = f"{prefix}{name}.pem"
             sources.append(_projection(key, f"{prefix}{name}.pem"))
         elif path:
@@ -164,11 +156,11 @@ def _projection(key: SecretKey | SecretOrConfigMap, path: str) -> Mapping[str, A
     if isinstance(key, SecretOrConfigMap):
         kind = "secret" if key.secret is not None else "configMap"
         named = key.secret or key.config_map
-        assert named is not None  # noqa: S101 - it refers to something
+        assert named is not None  # noqa: S101 - checked by is_reference
         key = named
     return {kind: {"name": key.name, "items": [{"key": key.key, "path": path}]}}
 
 
 def web_volume(name: str, secret: str, tls_config: WebConfig) -> Mapping[str, Any]:
-    """The folder with the file and what it names."""
+    """Return the volume with the configuration file and its certificates."""
     return {"name": name, "projected": {"sources": [{"secret": {"name": secret}}, *tls_config.sources]}}

@@ -1,7 +1,6 @@
-"""What monitors and rules are told of themselves: `status.bindings`, as prometheus-operator's types have it.
+"""The `status.bindings` of monitors and rules, in prometheus-operator's format.
 
-Only those are told that were wrong at some time: a status on each of thousands that are fine would say nothing, and
-cost a write each.
+Only resources that were ever skipped get a binding, which saves thousands of writes for valid ones.
 """
 
 from __future__ import annotations
@@ -18,7 +17,7 @@ from prom_operator.server.names import SELECTING_RESOURCES
 
 
 class BindingState(NamedTuple):
-    """Whether a Prometheus takes it, and why not."""
+    """Whether a server accepts a resource, and the reason if it does not."""
 
     accepted: bool
     reason: str = ""
@@ -26,7 +25,7 @@ class BindingState(NamedTuple):
 
 
 class BindingCondition(Struct, frozen=True, rename="camel"):
-    """Of a binding there is one, Accepted."""
+    """A condition of a binding. The only type is Accepted."""
 
     type: str = ""
     status: str = ""
@@ -35,7 +34,7 @@ class BindingCondition(Struct, frozen=True, rename="camel"):
 
 
 class Binding(Struct, frozen=True):
-    """What one Prometheus says."""
+    """The entry that one server writes to the status of a selected resource."""
 
     group: str = ""
     resource: str = ""
@@ -49,12 +48,12 @@ class _Status(Struct, frozen=True):
 
 
 def decode_bindings(status: bytes) -> tuple[Binding, ...]:
-    """The bindings of a status as it stands; none where it cannot be read."""
+    """Return the bindings of a raw status, or none if it cannot be decoded."""
     return decode_or(status, _Status()).bindings
 
 
 def binding_state(key: Key, bindings: Iterable[Binding]) -> BindingState | None:
-    """What this Prometheus has said."""
+    """Return the state that the server `key` has reported, if any."""
     own = (SELECTING_RESOURCES[key.kind].plural, key.namespace, key.name)
     for binding in bindings:
         if (binding.resource, binding.namespace, binding.name) == own:
@@ -66,7 +65,7 @@ def binding_state(key: Key, bindings: Iterable[Binding]) -> BindingState | None:
 def with_binding(
     key: Key, state: BindingState | None, bindings: Iterable[dict[str, Any]], generation: int, now: str
 ) -> list[dict[str, Any]]:
-    """The bindings with this Prometheus's word in place of its last one; None takes it out."""
+    """Return the bindings with the entry of the server `key` replaced, or removed if `state` is None."""
     resource = SELECTING_RESOURCES[key.kind]
     identity = {"group": resource.group, "resource": resource.plural, "namespace": key.namespace, "name": key.name}
     others = [item for item in bindings if not identity.items() <= item.items()]
@@ -84,7 +83,7 @@ def binding_changes(
     problem: Mapping[ResourceRef, BindingState],
     selected: Iterable[ResourceRef],
 ) -> Iterator[tuple[ResourceRef, BindingState | None]]:
-    """What has to be said now. `reported` is what was said before."""
+    """Yield the bindings that differ from those already `reported`. None removes a binding."""
     for ref, state in problem.items():
         if reported.get(ref) != state:
             yield ref, state

@@ -1,4 +1,4 @@
-"""What the Prometheus operator does besides applying and deleting objects."""
+"""The actions of the Prometheus operator other than applying and deleting objects."""
 
 from __future__ import annotations
 
@@ -12,47 +12,46 @@ from prom_operator.server.observation.bindings import BindingState
 
 
 class ReadReferences(Call, frozen=True):
-    """Read the keys of Secrets and ConfigMaps that a configuration refers to. Only names stand here, never values."""
+    """Read referenced keys of Secrets and ConfigMaps. The call contains only names, never values."""
 
     references: tuple[Reference, ...]
 
 
 class CreateConfiguration(Call, frozen=True):
-    """Create an empty configuration for a Prometheus whose user writes it; one that is there stays as it is."""
+    """Create an empty Secret for a user-managed configuration, unless it exists."""
 
     secret: dict[str, Any]
 
 
 class TellVerdicts(Call, frozen=True):
-    """Tell monitors and rules that they are left out, and why, or that they no longer are."""
+    """Write to the status of monitors and rules whether they are skipped, and why."""
 
     verdicts: tuple[tuple[ResourceRef, BindingState | None], ...]
-    """None: this Prometheus has nothing to do with it any more."""
+    """The new state of each binding; None removes it."""
 
 
 class RefreshPods(Call, frozen=True):
-    """Make the kubelets fetch the new files at once, by a change of the pods themselves."""
+    """Annotate pods so that their kubelets refresh the mounted files immediately."""
 
     pods: tuple[tuple[str, str], ...]
     """Name and UID."""
     told: VolumeRefresh
-    """What is written into their annotation."""
+    """The new value of the annotation."""
 
 
 class KeepPods(Call, frozen=True):
-    """Leave a StatefulSet its pod template, and note for what that is right. Nothing but what stands here changes."""
+    """Annotate an adopted StatefulSet, and optionally scale it, without changing its pod template."""
 
     stateful_set: str
     uid: str
     resource_version: str
-    """Of the state that the note is about."""
     note: str
     replicas: int | None = None
-    """None: as many as there are."""
+    """None keeps the current number."""
 
 
 class DropKeys(Call, frozen=True):
-    """Take keys out of a ConfigMap or Secret that another operator put there: an apply leaves those as they are."""
+    """Remove keys that another operator wrote to a ConfigMap or Secret. Server-side apply would keep them."""
 
     kind: str
     name: str
@@ -84,4 +83,4 @@ class ResumeRollout(Call, frozen=True):
     uid: str
     resource_version: str
     partition: int | None
-    """None if the update strategy has no partition any more."""
+    """None if the update strategy no longer has a partition."""

@@ -1,7 +1,7 @@
 """Label selectors, and the kinds of resources that a Prometheus selects with them.
 
-An absent object selector takes nothing, an empty one everything; an absent namespace selector means the Prometheus's
-own namespace, an empty one every namespace. These are the ecosystem's rules, and not those of Kubernetes itself.
+As in prometheus-operator, an absent object selector matches nothing and an empty one everything. An absent namespace
+selector means the server's own namespace, and an empty one all namespaces.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from prom_operator.api.v1 import CommonSpec
 
 Labels = Mapping[str, str]
 MONITOR_KINDS = (SERVICE_MONITOR_KIND, POD_MONITOR_KIND, PROBE_KIND, SCRAPE_CONFIG_KIND)
-"""Types that scrape jobs are made from, in the order of the jobs."""
+"""The kinds that produce scrape jobs, in job order."""
 SELECTABLE_KINDS = (*MONITOR_KINDS, PROMETHEUS_RULE_KIND)
 _FIELD_PREFIXES = {
     **{kind.resource: prefix for kind, prefix in zip(
@@ -28,19 +28,19 @@ _FIELD_PREFIXES = {
 
 
 def matches(selector: LabelSelector, labels: Labels) -> bool:
-    """True when every label and every expression of the selector holds."""
+    """Whether the labels satisfy every label and expression of the selector."""
     if any(labels.get(name) != value for name, value in selector.match_labels.items()):
         return False
     return all(_matches_requirement(item, labels) for item in selector.match_expressions)
 
 
 def selects(selector: LabelSelector | None, labels: Labels) -> bool:
-    """Whether an object with these labels is taken; an absent selector takes nothing."""
+    """Whether the selector is present and matches the labels."""
     return selector is not None and matches(selector, labels)
 
 
 def select_namespaces(selector: LabelSelector | None, own: str, known: Mapping[str, Labels]) -> frozenset[str]:
-    """The namespaces to look into. `known` maps each namespace to its labels."""
+    """Return the selected namespaces. `known` maps each namespace to its labels."""
     if selector is None:
         return frozenset((own,))
     return frozenset(name for name, labels in known.items() if matches(selector, labels))
@@ -59,16 +59,16 @@ def _matches_requirement(item: SelectorRequirement, labels: Labels) -> bool:
 
 
 def is_selectable(resource: Resource) -> bool:
-    """Whether it is one of those types."""
+    """Whether a Prometheus can select resources of this type."""
     return resource in _FIELD_PREFIXES
 
 
 def selectors_for(resource: Resource, spec: CommonSpec) -> tuple[LabelSelector | None, LabelSelector | None]:
-    """What a Prometheus takes of a type, and from which namespaces. An agent takes no rules."""
+    """Return the object selector and namespace selector for a type. An agent has none for rules."""
     prefix = _FIELD_PREFIXES[resource]
     return getattr(spec, f"{prefix}_selector", None), getattr(spec, f"{prefix}_namespace_selector", None)
 
 
 def is_config_unmanaged(spec: CommonSpec) -> bool:
-    """Nothing at all is selected: then the user writes the configuration, and the operator leaves it alone."""
+    """Whether no monitor selector is set, in which case the user writes the configuration."""
     return all(selectors_for(kind.resource, spec)[0] is None for kind in MONITOR_KINDS)

@@ -24,13 +24,13 @@ from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
 
 INPUT_HASH = "prometheus-operator-input-hash"
-"""Its annotation: a digest of all that it made the StatefulSet from. It writes the template when that changes."""
+"""prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
 ADOPTION_ANNOTATION = "triad.dev/inherited"
-"""Our annotation beside it: the same digest, and for what the template was found to be right."""
+"""Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
 
 
 class Shard(Struct, frozen=True, kw_only=True):
-    """The StatefulSet of one shard; what knows no shards has one."""
+    """The StatefulSet of one shard. Kinds without sharding have exactly one."""
 
     number: int
     name: str
@@ -38,24 +38,21 @@ class Shard(Struct, frozen=True, kw_only=True):
     resource_version: str = ""
     deleting: bool = False
     desired: int = 0
-    """Pods that it was asked for."""
+    """Its spec.replicas; the next three fields come from its status."""
     replicas: int = 0
-    """Pods that are there."""
     updated: int = 0
     available: int = 0
     generation_observed: bool = True
-    """Its controller has seen the present spec."""
     claim_templates: tuple[Mapping[str, Any], ...] = ()
     service_name: str = ""
     pod_management: str = ""
     version: str = ""
-    """Version in its template, as the operator noted it."""
+    """The application version of the pod template."""
     template_digest: str = ""
-    """Digest of its pod template, likewise."""
     pvc_digest: str = ""
-    """Digest of its replicas' claim, likewise."""
+    """The digest of the PVC template. Both digests come from annotations, and are empty for an adopted StatefulSet."""
     adoption: AdoptedTemplate | None = None
-    """Where its pod template is prometheus-operator's."""
+    """Set if prometheus-operator wrote the pod template."""
     update_strategy: Mapping[str, Any] = {}
     partition_before_pause: int | None = None
     """Set while the operator has paused its rollouts."""
@@ -69,54 +66,53 @@ class Shard(Struct, frozen=True, kw_only=True):
 
     @property
     def replaced(self) -> bool:
-        """Every pod that is wanted is of the present template."""
+        """Whether every desired pod has the current template."""
         return self.generation_observed and self.updated >= self.desired
 
     @property
     def stable(self) -> bool:
-        """They are available, too."""
+        """Whether every desired pod has the current template and is available."""
         return self.replaced and not self.deleting and self.available >= self.desired
 
 
 class RunningPod(Struct, frozen=True, kw_only=True):
-    """A pod that runs, whose mounted files the kubelet refreshes."""
+    """A pod in the Running phase, whose mounted files the kubelet refreshes."""
 
     name: str
     uid: str
     ready: bool = False
     told: VolumeRefresh = VolumeRefresh()
-    """What it was last told to fetch."""
+    """The last volume refresh that was requested for the pod."""
 
 
 class RunningVersion(Struct, frozen=True):
-    """The application version of a pod or of a StatefulSet's template."""
+    """The application version of a pod or pod template, and whether prometheus-operator created it."""
 
     version: str
     adopted: bool
-    """It was created by prometheus-operator."""
 
 
 class OwnedFile(Struct, frozen=True):
-    """An owned object that may have become surplus."""
+    """An owned ConfigMap or Secret."""
 
     api_version: str
     kind: str
     name: str
     uid: str
     keys: frozenset[str] = frozenset()
-    """What is in one that prometheus-operator made."""
+    """Its data keys, if prometheus-operator created it."""
 
 
 class GoverningService(Struct, frozen=True):
-    """The Service that gives pods their names, which all resources of a kind and namespace share. Names and UIDs."""
+    """The Service that all resources of a kind in a namespace share. Entries are (name, UID) pairs."""
 
     sharers: tuple[tuple[str, str], ...] = ()
     owners: tuple[tuple[str, str], ...] = ()
-    """As the live Service lists them."""
+    """The owner references of the live Service."""
 
 
 class Workload(Struct, frozen=True, kw_only=True, dict=True):
-    """One resource and its servers at one moment."""
+    """The observed state of one resource and its pods."""
 
     DEFAULT_VERSION: ClassVar[str]
 
@@ -125,37 +121,34 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     meta: ObjectMeta
     spec: Any
     now: float = 0.0
-    """Seconds since the epoch."""
     created: float = 0.0
-    """When the resource was created; seconds since the epoch."""
+    """The creation time of the resource. Like `now`, it is in seconds since the epoch."""
     registry: Registry = Registry()
     """Applied before a pod template is hashed, so that a new mirror reaches one shard at a time."""
     namespace_ends: bool = False
-    """Its namespace is being deleted: nothing can be created in it."""
+    """The namespace is terminating, so nothing can be created in it."""
     values: Mapping[Reference, Value] = {}
-    """What the resource, and what it selects, refer to, where it is known; None where it is missing."""
+    """The known values of referenced keys; None for a key that does not exist."""
     unread: tuple[Reference, ...] = ()
-    """What has to be read first."""
+    """References that must be read first."""
     unreadable: tuple[tuple[ResourceRef, ConfigError], ...] = ()
     """Selected resources whose spec does not match their schema."""
     shards: tuple[Shard, ...] = ()
     pods: tuple[RunningPod, ...] = ()
     pod_versions: frozenset[RunningVersion] = frozenset()
-    """Of all its pods, in any phase."""
+    """The versions of all pods, in any phase."""
     claims: tuple[ObservedPVC, ...] = ()
     terminating_claims: tuple[str, ...] = ()
-    """The names of its PVCs that are being deleted."""
     expandable: bool | None = None
-    """Whether claims that are too small can grow; None where none is, or where nobody knows."""
+    """Whether the undersized PVCs can be expanded; None if there are none or it is unknown."""
     owned: tuple[OwnedFile, ...] = ()
-    """ConfigMaps and Secrets of this resource."""
     service: GoverningService = GoverningService()
     edit_rejected: bool = False
     """`spec` is the last accepted one, not the submitted one."""
     carried_out: bool = False
-    """Whoever reported last has made everything as the resource says now."""
+    """The status, written by either operator, reports the current generation as reconciled."""
     reported: tuple[Condition, ...] = ()
-    """Conditions that the resource has now, for looks that cannot say anything new."""
+    """The current conditions, which a reconcile repeats if it has no new information."""
 
     @property
     def name(self) -> str:
@@ -169,12 +162,12 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def shard_count(self) -> int:
-        """StatefulSets that are wanted."""
+        """The desired number of StatefulSets."""
         return 1
 
     @property
     def retains_shards(self) -> bool:
-        """Whether StatefulSets above that number are kept."""
+        """Whether StatefulSets beyond `shard_count` are kept."""
         return False
 
     @property
@@ -196,22 +189,22 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def governing_service(self) -> str:
-        """The Service that gives the pods their names."""
+        """The name of the Service that gives the pods their DNS names."""
         return self.spec.service_name or self.names.governing_service
 
     @property
     def pod_management(self) -> str:
-        """Whether pods of a StatefulSet start together."""
+        """The desired podManagementPolicy."""
         return "Parallel"
 
     @property
     def pvc_template(self) -> Mapping[str, Any] | None:
-        """The claim of each replica; None where nothing is kept in one."""
+        """The desired PVC template; None without persistent storage."""
         return pvc_template(self.spec.storage, self.names.database_volume(self.name))
 
     @property
     def replaced(self) -> bool:
-        """No pod is left of an earlier template. One whose StatefulSet is just made anew may be."""
+        """Whether all pods have the current template. False while a StatefulSet is being recreated."""
         return len(self.shards) >= self.shard_count and all(shard.replaced for shard in self.shards)
 
     def shard(self, number: int) -> Shard | None:
@@ -220,22 +213,21 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
 
 class AdoptedTemplate(Struct, frozen=True):
-    """A pod template that prometheus-operator wrote last."""
+    """A pod template that was last written by prometheus-operator."""
 
     input_hash: str
-    """Its digest of what it was made from."""
     valid_for: str = ""
-    """What we noted of this very template; empty where nobody has looked at it yet."""
+    """The generation or digest that the template is known to match; "-" if outdated, empty if not checked yet."""
     mounts: frozenset[tuple[str, str]] = frozenset()
-    """ConfigMaps and Secrets that its pods see: kind and name."""
+    """The kind and name of each ConfigMap and Secret that it mounts."""
 
     def annotation(self, valid_for: str) -> str:
-        """The annotation's text."""
+        """Return the value of ADOPTION_ANNOTATION."""
         return f"{self.input_hash} {valid_for}"
 
 
 def adopted_template(annotations: Mapping[str, str], template: Mapping[str, Any]) -> AdoptedTemplate | None:
-    """None where the template is ours. Its labels tell: annotations of the StatefulSet outlive whoever wrote them."""
+    """Return None if the template is ours. Its labels decide, because StatefulSet annotations survive a takeover."""
     input_hash = annotations.get(INPUT_HASH)
     if input_hash is None or KIND in (template.get("metadata", {}).get("labels") or {}):
         return None
@@ -253,24 +245,24 @@ def _mounted_objects(volumes: Iterable[Any]) -> Iterator[tuple[str, str]]:
 
 
 def pod_version(labels: Mapping[str, str]) -> str:
-    """The version that a pod with these labels runs."""
+    """Return the application version in the labels of a pod."""
     return str(labels.get("app.kubernetes.io/version", ""))
 
 
 def version_label(template: Mapping[str, Any]) -> str:
-    """The version that its pods run."""
+    """Return the application version of a pod template."""
     return pod_version(template.get("metadata", {}).get("labels") or {})
 
 
 def data_volume_name(storage: Storage | None, default: str) -> str:
-    """Name of the volume with the data: the user's, or the one that is always made."""
+    """Return the name in the user's volumeClaimTemplate, or `default`."""
     named = ((storage and storage.volume_claim_template) or {}).get("metadata")
     configured = named.get("name") if isinstance(named, Mapping) else None
     return str(configured) if configured else default
 
 
 def pvc_template(storage: Storage | None, default: str) -> dict[str, Any] | None:
-    """The claim of each replica; None where its data is not kept in one."""
+    """Return the PVC template, or None without persistent storage."""
     if storage is None or storage.empty_dir is not None or storage.ephemeral is not None:
         return None
     configured = storage.volume_claim_template or {}
@@ -286,7 +278,7 @@ def pvc_template(storage: Storage | None, default: str) -> dict[str, Any] | None
 
 
 def requested_bytes(template: Mapping[str, Any] | None) -> int | None:
-    """Bytes that a claim asks for; None where it does not say, or not in a way that anybody understands."""
+    """Return the storage request of a PVC template in bytes, or None if it is missing or invalid."""
     node: Any = template
     for name in ("spec", "resources", "requests", "storage"):
         node = node.get(name) if isinstance(node, Mapping) else None

@@ -1,4 +1,4 @@
-"""Values of Secret and ConfigMap keys that configurations refer to: read one by one, kept by state of the object."""
+"""Cache the Secret and ConfigMap keys that configurations refer to, by UID and resourceVersion."""
 
 from __future__ import annotations
 
@@ -18,13 +18,13 @@ from prom_operator.server.observation.bindings import BindingState
 
 
 class ReferencedData(Object, kw_only=True):
-    """A Secret or ConfigMap, as long as its answer is looked at."""
+    """A Secret or ConfigMap with its data. It is discarded once the referenced keys are cached."""
 
     data: dict[str, str] = field(default_factory=dict)
 
 
 class CachedValue(NamedTuple):
-    """A value, and the state of the object that it was read from."""
+    """A value, with the UID and resourceVersion of the object that it was read from."""
 
     uid: str
     version: int
@@ -36,17 +36,17 @@ ObjectId = tuple[ReferenceKind, str, str]
 
 
 class ReferenceCache:
-    """What was read, and who refers to what. Everything in it can be thrown away: it is read again when needed."""
+    """Referenced values, and an index of the resources that refer to them. Lost entries are read again on demand."""
 
     def __init__(self) -> None:
         self._values: dict[Reference, CachedValue] = {}
         self._by_key: dict[Key, frozenset[ObjectId]] = {}
         self._by_object: dict[ObjectId, set[Key]] = {}
         self.bindings: dict[Key, dict[ResourceRef, BindingState]] = {}
-        """What was said of resources whose type has no status, by Prometheus; others keep it themselves."""
+        """The bindings that could not be written to a status, by server."""
 
     def value(self, reference: Reference, observed: Object) -> CachedValue | None:
-        """The value of a key in this state of its object or a later one; None when it has to be read."""
+        """Return the value if it is at least as recent as `observed`, or None if it must be read."""
         cached = self._values.get(reference)
         if cached is None or cached.uid != observed.metadata.uid:
             return None
@@ -55,10 +55,10 @@ class ReferenceCache:
     def store(
         self, references: Iterable[Reference], answer: ReferencedData | None, observed: Object | None = None
     ) -> None:
-        """Take in an answer; of its keys only those that are referred to.
+        """Cache the referenced keys of an API response.
 
-        No answer means that what was `seen` is gone: that is remembered too, or it would be asked for again and again
-        until its watch tells.
+        If `answer` is None, `observed` was deleted. That is cached too, to avoid rereading it until the watch catches
+        up.
         """
         state = answer or observed
         for reference in references:
@@ -71,7 +71,7 @@ class ReferenceCache:
             )
 
     def track(self, key: Key, references: Iterable[Reference], *, keep_previous: bool = False) -> None:
-        """Note what a Prometheus refers to now, instead of or in addition to what it referred to before."""
+        """Record the references of a resource. They replace the previous ones unless `keep_previous` is set."""
         now = frozenset((r.source, r.namespace, r.name) for r in references)
         before = self._by_key.get(key, frozenset())
         if keep_previous:
@@ -88,7 +88,7 @@ class ReferenceCache:
             self._by_object.setdefault(object_id, set()).add(key)
 
     def retain(self, keys: Iterable[Key]) -> None:
-        """Let go of what Prometheuses referred to that are no more."""
+        """Drop the references and bindings of all resources except `keys`."""
         for gone in self._by_key.keys() - set(keys):
             self.track(gone, ())
             del self._by_key[gone]
@@ -98,7 +98,7 @@ class ReferenceCache:
         return len(self._by_key)
 
     def referrers(self, source: ReferenceKind, namespace: str, name: str) -> frozenset[Key]:
-        """The Prometheuses whose configuration refers to an object."""
+        """Return the resources whose configuration refers to an object."""
         return frozenset(self._by_object.get((source, namespace, name), ()))
 
     def _forget(self, object_id: ObjectId) -> None:
@@ -113,4 +113,4 @@ def _decode_value(source: ReferenceKind, data: Mapping[str, str], key: str) -> V
     try:
         return base64.b64decode(text, validate=True).decode()
     except (binascii.Error, UnicodeDecodeError):
-        return None  # no text: as good as missing for a configuration file
+        return None  # binary data cannot be used in a configuration file

@@ -1,4 +1,4 @@
-"""What the selectors of a resource take: monitors, rules, and what those were told before."""
+"""Find the monitors and rules that a resource selects, and the bindings that it has reported."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from prom_operator.server.observe.views import SelectableView
 
 
 def namespace_labels(spec: Any, world: World) -> Mapping[str, Labels]:
-    """All namespaces with their labels, where a selector asks for them."""
+    """Return the labels of each namespace, or nothing if the spec has no namespace selector."""
     if all(selectors_for(kind.resource, spec)[1] is None for kind in SELECTABLE_KINDS):
         return {}
     return all_namespace_labels(world, *(kind.resource for kind in SELECTABLE_KINDS))
@@ -43,7 +43,7 @@ def all_namespace_labels(world: World, *selectable: Resource) -> Mapping[str, La
 
 
 def select(resource: Resource, selector: LabelSelector | None, within: Iterable[str], world: World) -> Iterator[Any]:
-    """What a selector takes, by namespace and name."""
+    """Yield the matching objects, sorted by namespace and name."""
     if selector is None:
         return
     store = world.store(resource)
@@ -56,7 +56,7 @@ def select(resource: Resource, selector: LabelSelector | None, within: Iterable[
 def selected_monitors(
     key: Key, spec: Any, world: World, known: Mapping[str, Labels], unreadable: list[tuple[ResourceRef, ConfigError]]
 ) -> tuple[Monitor, ...]:
-    """Those that can be read, in the order of their jobs; the others are added to `unreadable`."""
+    """Return the selected monitors in job order. Those that cannot be decoded are added to `unreadable`."""
     found: list[Monitor] = []
     for kind in MONITOR_KINDS:
         selector, namespace_selector = selectors_for(kind.resource, spec)
@@ -73,7 +73,7 @@ def selected_monitors(
 def selected_rules(
     key: Key, spec: Any, world: World, known: Mapping[str, Labels], unreadable: list[tuple[ResourceRef, ConfigError]]
 ) -> tuple[SelectedRule, ...]:
-    """Likewise, of PrometheusRules."""
+    """Return the selected PrometheusRules. Those that cannot be decoded are added to `unreadable`."""
     found: list[SelectedRule] = []
     within = select_namespaces(spec.rule_namespace_selector, key.namespace, known)
     for item in select(PROMETHEUS_RULE, spec.rule_selector, within, world):
@@ -90,7 +90,7 @@ def _ref(resource: Resource, item: SelectableView) -> ResourceRef:
 
 
 def reported_bindings(key: Key, world: World, cache: ReferenceCache) -> dict[ResourceRef, BindingState]:
-    """What monitors and rules were told; where their types have no status, it is remembered."""
+    """Return the bindings that a server has reported, from the statuses and from the cache."""
     result = dict(cache.bindings.get(key, {}))
     for kind in SELECTABLE_KINDS:
         for item in world.store(kind.resource).all():

@@ -1,4 +1,4 @@
-"""What the informers keep of objects that a Prometheus selects or refers to."""
+"""Informer views of the objects that a server selects or refers to."""
 
 from __future__ import annotations
 
@@ -26,8 +26,7 @@ from prom_operator.config.references import ReferenceKind
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.observation.bindings import Binding, decode_bindings
 
-# The same collections as Secrets and ConfigMaps, under names of their own: the operator's own objects are kept whole,
-# and of everybody else's only that they are there.
+# Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the metadata of others.
 REFERENCED_SECRET = Resource("", "v1", "ReferredSecret", "secrets")
 REFERENCED_CONFIG_MAP = Resource("", "v1", "ReferredConfigMap", "configmaps")
 _STORES = {"Secret": (REFERENCED_SECRET, SECRET), "ConfigMap": (REFERENCED_CONFIG_MAP, CONFIG_MAP)}
@@ -37,62 +36,62 @@ REFERENCE_KINDS: Mapping[Resource, ReferenceKind] = {
 
 
 def effective_resources(kind: str, world: World) -> Iterator[tuple[Key, CustomResource]]:
-    """The resources of a kind, each with its last accepted spec while an edit is rejected."""
+    """Yield the resources of a kind, each with its last accepted spec while an edit is rejected."""
     for item in world.custom[kind].all():
         key = Key(kind, item.metadata.namespace, item.metadata.name)
         yield key, world.resource(key) or item
 
 
 def find_referenced(source: ReferenceKind, namespace: str, name: str, world: World) -> Object | None:
-    """A Secret or ConfigMap that is referred to, as informers know it. The user's own may have the label of ours."""
+    """Find a referenced Secret or ConfigMap. Both caches are searched because a user's object may have our label."""
     found = (world.store(kept).get(namespace, name) for kept in _STORES[source])
     return next((item for item in found if item is not None), None)
 
 
 class BareMeta(ObjectMeta, frozen=True, kw_only=True):
-    """Metadata without annotations: `kubectl apply` leaves whole Secrets in one."""
+    """Metadata without annotations, because `kubectl apply` copies the whole Secret into one."""
 
     def __post_init__(self) -> None:
-        """Let go of what is not needed."""
+        """Drop the annotations and owner references."""
         msgspec.structs.force_setattr(self, "annotations", {})
         msgspec.structs.force_setattr(self, "owner_references", ())
 
 
 class ReferencedView(Object, kw_only=True):
-    """A Secret or ConfigMap that may be referred to: which state of it there is, not what is in it."""
+    """The metadata of a Secret or ConfigMap that a resource may refer to."""
 
     metadata: BareMeta
 
 
 class SelectableView(Object, kw_only=True, dict=True, eq=False):
-    """A resource that Prometheuses select; its spec is decoded when first needed, once for each state of it."""
+    """A resource that servers select. Its spec is decoded lazily, once per resourceVersion."""
 
     spec: Raw = Raw(b"{}")
     status: Raw = Raw(b"{}")
 
     def __post_init__(self) -> None:
-        """Keep copies: a Raw is a window into the whole answer that it came in."""
+        """Copy the Raw fields, which would otherwise keep the whole API response in memory."""
         self.spec, self.status = self.spec.copy(), self.status.copy()
 
     @cached_property
     def bindings(self) -> tuple[Binding, ...]:
-        """What Prometheuses have said of it."""
+        """The bindings in its status."""
         return decode_bindings(self.status) if len(bytes(self.status)) > 2 else ()
 
     def _spec(self, kind: Kind) -> Any:
-        """The spec, or why it has none."""
+        """Return the decoded spec, or a ConfigError."""
         meta = {"name": self.metadata.name, "namespace": self.metadata.namespace}
         try:
             spec = msgspec.json.decode(self.spec)
         except msgspec.DecodeError:
-            return ConfigError("InvalidSpec", "spec: not readable")
+            return ConfigError("InvalidSpec", "spec: invalid JSON")
         decoded = decode(kind, {"metadata": meta, "spec": spec})
         if decoded.problem is not None:
             return ConfigError(decoded.problem.code, decoded.problem.message)
         return decoded.spec
 
     def has_same_inputs(self, other: SelectableView) -> bool:
-        """True when nothing that configurations are made from differs."""
+        """Whether both states produce the same configuration."""
         return (
             self.metadata.labels == other.metadata.labels
             and bytes(self.spec) == bytes(other.spec)
@@ -139,7 +138,7 @@ class PrometheusRuleView(SelectableView, kw_only=True, dict=True, eq=False):
 
     @cached_property
     def rules(self) -> SelectedRule | ConfigError:
-        """It, decoded."""
+        """The decoded rules, or why they cannot be decoded."""
         spec = self._spec(PROMETHEUS_RULE_KIND)
         meta = self.metadata
         return spec if isinstance(spec, ConfigError) else SelectedRule(meta.namespace, meta.name, meta.uid, spec)
@@ -150,7 +149,7 @@ class AlertmanagerConfigView(SelectableView, kw_only=True, dict=True, eq=False):
 
     @cached_property
     def am_config(self) -> SelectedConfig | ConfigError:
-        """It, decoded."""
+        """The decoded AlertmanagerConfig, or why it cannot be decoded."""
         spec = self._spec(V1ALPHA1)
         meta = self.metadata
         return spec if isinstance(spec, ConfigError) else SelectedConfig(meta.namespace, meta.name, spec)

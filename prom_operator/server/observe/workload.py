@@ -1,4 +1,4 @@
-"""What the caches know of a resource's servers."""
+"""Observe the StatefulSets, pods, PVCs and files of a server from the informer caches."""
 
 from __future__ import annotations
 
@@ -31,21 +31,21 @@ Observed = TypeVar("Observed", bound=workload.Workload)
 
 
 def epoch_seconds(timestamp: str) -> float:
-    """Seconds since the epoch."""
+    """Convert an RFC 3339 timestamp to seconds since the epoch."""
     try:
         return datetime.fromisoformat(timestamp).timestamp()
     except ValueError:
-        return 0.0  # an object from a file
+        return 0.0  # objects loaded from files have no timestamp
 
 
 def is_namespace_terminating(namespace: str, world: World) -> bool:
-    """The namespace is being deleted."""
+    """Whether the namespace is being deleted."""
     location = world.store(NAMESPACE).get("", namespace)
     return location is not None and location.metadata.deletion_timestamp is not None
 
 
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
-    """The conditions of the status; Accepted and SpecRecorded are the core's."""
+    """Yield the conditions in the status, except Accepted and SpecRecorded, which the core manages."""
     for item in resource.status.get("conditions") or ():
         status = item.get("status")
         if status in ("True", "False", "Unknown") and item.get("type") not in (
@@ -57,7 +57,7 @@ def current_conditions(resource: CustomResource) -> Iterator[Condition]:
 
 
 def is_reconciled(resource: CustomResource) -> bool:
-    """Whether the status tells of the resource as it is now that all is made so. A paused one is only looked at."""
+    """Whether the status reports the current generation as reconciled. A paused resource never counts."""
     generation = resource.metadata.generation
     return not resource.status.get("paused") and any(
         (c.get("type"), c.get("status"), c.get("observedGeneration")) == ("Reconciled", "True", generation)
@@ -73,7 +73,7 @@ def observe_workload(
     references: Iterable[Reference],
     service_name: str,
 ) -> dict[str, Any]:
-    """The fields of ServersSeen that are seen alike, whatever the servers are."""
+    """Return the Workload fields that are observed in the same way for all kinds of servers."""
     # Until an edit is accepted, a reconcile may need the references of both specs.
     two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
@@ -104,7 +104,7 @@ def observe_workload(
 def resolve_references(
     key: Key, references: Iterable[Reference], world: World, cache: ReferenceCache, *, keep_previous: bool = False
 ) -> tuple[dict[Reference, Value], tuple[Reference, ...]]:
-    """What is known of the keys that a resource refers to, and which of them have to be read first."""
+    """Return the cached values of the references, and the references that must be read first."""
     desired = frozenset(references)
     cache.track(key, desired, keep_previous=keep_previous)
     if len(cache) > sum(map(len, world.custom.values())):
@@ -127,7 +127,7 @@ def resolve_references(
 
 
 def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
-    """Its StatefulSets."""
+    """Yield the StatefulSets of a resource."""
     own: list[StatefulSet] = world.owned(key, STATEFUL_SET)
     for item in own:
         number = item.metadata.labels.get(names.SHARD, "0")
@@ -165,7 +165,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
 
 
 def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
-    """Its pods that run."""
+    """Yield the running pods of a resource."""
     own: list[Pod] = world.owned(key, POD)
     for pod in own:
         meta = pod.metadata
@@ -175,7 +175,7 @@ def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
 
 
 async def observe_pvcs(observed: Observed, world: World) -> Observed:
-    """The same with the claims of the replicas that are wanted, and whether they can grow."""
+    """Add the PVCs of the desired replicas to the observation, and whether they can be expanded."""
     template = observed.pvc_template
     if template is None:
         return observed
@@ -191,7 +191,7 @@ async def observe_pvcs(observed: Observed, world: World) -> Observed:
 
 
 def observe_files(key: Key, world: World) -> Iterator[workload.OwnedFile]:
-    """Its files."""
+    """Yield the ConfigMaps and Secrets that a resource owns."""
     for resource in (CONFIG_MAP, SECRET):
         for item in world.owned(key, resource):
             yield workload.OwnedFile(
@@ -206,7 +206,7 @@ def _data_keys(item: RawObject) -> frozenset[str]:
 
 
 def observe_service(key: Key, world: World, name: str) -> workload.GoverningService:
-    """The Service that all resources of its kind and namespace share."""
+    """Observe the Service that all resources of this kind in the namespace share."""
     sharers = [
         (item.metadata.name, item.metadata.uid)
         for item in world.custom[key.kind].all()

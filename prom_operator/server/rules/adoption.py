@@ -1,4 +1,4 @@
-"""Pods that prometheus-operator made run on as they are, until somebody wants them otherwise."""
+"""Keep the pods that prometheus-operator created running until an edit changes the pod template."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ OUTDATED = "-"
 def refuse_outdated_fallback(observed: Workload) -> None:
     """Raise Refused if prometheus-operator has applied a spec since we last did.
 
-    Our last accepted spec is then older than what runs, and could shorten the retention or remove shards.
+    Our last accepted spec is then outdated, and could shorten the retention or remove shards.
     """
     adopted = (shard.adoption for shard in observed.shards if shard.adoption is not None)
     if observed.edit_rejected and any(len(item.valid_for) != DIGEST_LENGTH for item in adopted):
@@ -29,16 +29,16 @@ def refuse_outdated_fallback(observed: Workload) -> None:
 
 
 def record_adoption(observed: Workload) -> Plan | None:
-    """Note whether prometheus-operator had carried out the resource as it is, before its status is written over.
+    """Record whether prometheus-operator had reconciled the current spec, before its status is overwritten.
 
-    Its pods cannot be compared with ours: what differs may be an edit that it never saw, or just its way to write them.
-    An edit that was made while no operator ran would be forgotten for ever, or each pod restarted for nothing.
+    Comparing pod templates cannot distinguish an edit made while no operator ran from a difference between the two
+    operators. Without this record, such an edit would be lost or every pod would restart needlessly.
     """
     new = [shard for shard in observed.shards if shard.adoption is not None and not shard.adoption.valid_for]
     if not new:
         return None
     valid_for = str(observed.meta.generation) if observed.carried_out else OUTDATED
-    why = "note whether the pods of prometheus-operator are as the resource says"
+    why = "Recording whether prometheus-operator had applied the current spec"
     steps = (
         Step(KeepPods(s.name, s.uid, s.resource_version, s.adoption.annotation(valid_for)), why, quiet=True)
         for s in new
@@ -48,30 +48,28 @@ def record_adoption(observed: Workload) -> Plan | None:
 
 
 class Adoption(Struct, frozen=True):
-    """The StatefulSets whose pod template is prometheus-operator's, by what becomes of them."""
+    """The StatefulSets with prometheus-operator's pod template, split into those to keep and those to replace."""
 
     kept: tuple[str, ...] = ()
     replaced: tuple[str, ...] = ()
     steps: tuple[Step, ...] = ()
-    """For those that are kept."""
+    """The steps for those that are kept."""
 
     @property
     def reasons(self) -> tuple[Reason, ...]:
-        """Until when they are kept."""
-        until = "until an edit changes pods; then they restart, one at a time"
-        message = f"{', '.join(self.kept)}: the pods stay as prometheus-operator made them, {until}"
+        """The PodsKept reason, if any StatefulSet is kept."""
+        until = "until an edit changes the pod template; they then restart one at a time"
+        message = f"Keeping the pods that prometheus-operator created for {', '.join(self.kept)} {until}"
         return (Reason(PODS_KEPT, message),) if self.kept else ()
 
 
 def plan_adoption(
     observed: Workload, desired: Sequence[Manifest], files: Iterable[Manifest], extra: object
 ) -> Adoption:
-    """Keep the pods of prometheus-operator as long as ours would be what they would have been when it handed over.
+    """Keep prometheus-operator's pods while our desired StatefulSet is the same as at adoption, apart from replicas.
 
-    Everybody who tries this operator on a running stack would else see each server restart, and once more on the way
-    back. So what our StatefulSet would be is noted, and theirs is given up when that changes. Replicas come and go
-    without it. `files` are those that both kinds of pods read, so theirs must mount them all: rules may be divided
-    otherwise. `extra` is what else ours depend on.
+    This avoids restarting every server on migration, and again on migrating back. The adopted pods must mount all
+    `files`, which can fail if rules are split differently. `extra` holds any other inputs of our pods.
     """
     written = {(f["kind"], f["metadata"]["name"]) for f in files}
     complete = written <= {(item.kind, item.name) for item in observed.owned}
@@ -98,23 +96,21 @@ def plan_adoption(
 def _keep_pods(shard: Shard, adopted: AdoptedTemplate, valid_for: str, replicas: int) -> Iterator[Step]:
     if (valid_for, replicas) != (adopted.valid_for, shard.desired):
         call = KeepPods(shard.name, shard.uid, shard.resource_version, adopted.annotation(valid_for), replicas)
-        yield Step(call, "as the resource says", quiet=replicas == shard.desired)
+        yield Step(call, f"Applying the spec to adopted StatefulSet {shard.name}", quiet=replicas == shard.desired)
 
 
 def replace_adopted(observed: Workload, adoption: Adoption) -> Plan | None:
-    """Make one of those that are not kept anew, with our pods.
+    """Recreate one adopted StatefulSet with our pod template.
 
-    An apply over their template would leave all in it that ours does not name, and their volumes of the same names are
-    of other kinds, so that the API server would refuse it for ever.
+    An apply would keep prometheus-operator's fields, and fail because volumes with the same name differ in type.
     """
-    return recreate_next(observed, dict.fromkeys(adoption.replaced, "prometheus-operator's pod template"))
+    return recreate_next(observed, dict.fromkeys(adoption.replaced, "the pod template from prometheus-operator"))
 
 
 def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[Step]:
-    """Take rules away that nobody wants any more, though prometheus-operator wrote them.
+    """Remove obsolete keys that prometheus-operator wrote, or a deleted PrometheusRule would keep alerting.
 
-    An apply takes back only what it brought itself: a deleted PrometheusRule would go on to alert. Of Secrets its pods
-    may read more than we know of, such as templates for notifications: those wait until all pods are ours.
+    Secrets wait until all pods are ours, because adopted pods may read other keys, such as notification templates.
     """
     ours = observed.replaced and all(shard.adoption is None for shard in observed.shards)
     existing = {(item.kind, item.name): item for item in observed.owned}
@@ -123,4 +119,7 @@ def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[S
         if item is None or (item.kind == "Secret" and not ours):
             continue
         if surplus := item.keys - file["data"].keys():
-            yield Step(DropKeys(item.kind, item.name, item.uid, tuple(sorted(surplus))), "no longer used")
+            yield Step(
+                DropKeys(item.kind, item.name, item.uid, tuple(sorted(surplus))),
+                f"Removing unused keys from {item.kind} {item.name}",
+            )

@@ -24,7 +24,7 @@ def apply_objects(
 ) -> Plan:
     """Apply the `files`, whose digest is `digest`, then the `servers`, and delete what is no longer used.
 
-    `stateful_sets` also has those that are not applied yet. `other_secrets` are mounted, but written by the user.
+    `stateful_sets` includes those that are not applied yet. `other_secrets` are mounted, but written by the user.
     """
     mounted = {(f["kind"], f["metadata"]["name"]) for f in files} | {(SECRET.kind, name) for name in other_secrets}
     refresh, requeue_after = refresh_pods(observed, digest)

@@ -17,12 +17,10 @@ from prom_operator.server.observation.workload import Shard, Workload
 
 
 def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tuple[list[Manifest], Reason | None]:
-    """The StatefulSets that may be applied now, and why others wait.
+    """Return the StatefulSets that may be applied now, and the reason why others wait.
 
-    Each StatefulSet restarts one pod after the other, and waits until it is ready; but each by itself. With ten shards,
-    a change of the image would restart ten servers at once, and what they scrape is scraped by nobody
-    (prometheus-operator #2967). So the next shard is changed when all that have the new template are at rest. A shard
-    that is not well has nothing to lose, and goes first: the change may be what mends it.
+    StatefulSets roll independently, so applying all would restart every shard at once (prometheus-operator #2967). The
+    next shard waits until the updated ones are stable. An unhealthy shard goes first: the change may fix it.
     """
     changing = [m for m in desired if not has_desired_template(observed, [m])]
     live = {
@@ -36,12 +34,12 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
     if not waiting:
         return list(desired), None
     ahead = rolling[0] if rolling else first
-    message = f"{', '.join(sorted(waiting))}: changed when all pods of {ahead} are ready again"
+    message = f"Waiting for all pods of {ahead} to be ready before updating {', '.join(sorted(waiting))}"
     return [m for m in desired if m["metadata"]["name"] not in waiting], Reason("RollingShards", message)
 
 
 def has_desired_template(observed: Workload, desired: Iterable[Manifest]) -> bool:
-    """Whether each of these StatefulSets that is there has the template that is wanted."""
+    """Whether each of these StatefulSets that exists has the desired pod template."""
     templates = {m["metadata"]["name"]: m["metadata"]["annotations"][TEMPLATE_ANNOTATION] for m in desired}
     return all(shard.template_digest == templates.get(shard.name, shard.template_digest) for shard in observed.shards)
 
@@ -51,11 +49,10 @@ def _names(manifests: Iterable[Manifest]) -> set[str]:
 
 
 def recreate(observed: Workload) -> Plan | None:
-    """Take the StatefulSet away and leave its pods running; it is made anew at the next look, and takes them over.
+    """Delete one StatefulSet whose immutable fields changed. The next reconcile recreates it and adopts its pods.
 
-    prometheus-operator deletes it in the foreground, pods and all: a gap in every time series (its #3875, #4519). Here
-    only pods without the volume that is wanted go with it.
-    One after the other, since the new one may restart its pods.
+    prometheus-operator deletes the pods too, which leaves a gap in every time series (its #3875, #4519). Here they are
+    deleted only if they lack the desired volume. StatefulSets go one at a time because the new one may restart pods.
     """
     for shard in observed.shards:
         if shard.deleting:
@@ -64,10 +61,7 @@ def recreate(observed: Workload) -> Plan | None:
 
 
 def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None:
-    """Take away one of the StatefulSets that have to be made anew, and say what of it changes; None while others roll.
-
-    One that is not well has nothing to lose, and goes first: the change may be what mends it.
-    """
+    """Delete one of the StatefulSets in `changed`, an unhealthy one first. Return None while others are rolling."""
     desired = [shard for shard in observed.shards if shard.number < observed.shard_count]
     changed = {name: what for name, what in changed.items() if name not in observed.blocked_stateful_sets}
     if (
@@ -81,27 +75,27 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     if not keeps_pods and shard.deletes_pvcs and shard.claim_templates:
         raise Refused(
             "WouldDeleteVolumes",
-            f"spec.storage: a new volume name replaces StatefulSet {shard.name}, which would delete its PVCs. "
-            "First set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain, in an edit of its own",
+            f"spec.storage: a new volume name recreates StatefulSet {shard.name}, which would delete its PVCs. "
+            "First set spec.persistentVolumeClaimRetentionPolicy.whenDeleted to Retain in a separate edit.",
         )
-    pods = "its pods run on" if keeps_pods else "its pods go with it, since none can take up another volume"
-    why = f"{changed[shard.name]} of StatefulSet {shard.name} changes, which needs a new one; {pods}"
+    pods = "its pods keep running" if keeps_pods else "its pods are recreated too because they need a new volume"
+    why = f"Recreating StatefulSet {shard.name} to change {changed[shard.name]}; {pods}"
     delete = orphan_stateful_set(observed.meta.namespace, shard.name, shard.uid)
     return proceed("Recreating", why, delete if keeps_pods else replace(delete, propagation="Foreground"))
 
 
 def _has_desired_volume(observed: Workload, shard: Shard) -> bool:
-    """Whether its pods have a claim of the name that is wanted, or none is.
+    """Whether the pods have a PVC with the desired name, or none is desired.
 
-    A StatefulSet that takes over pods without it tries to change their volumes, which the API server refuses, and never
-    comes to restart them (kubernetes/kubernetes #141876).
+    A StatefulSet that adopts pods without it keeps failing to update their volumes and never restarts them
+    (kubernetes/kubernetes #141876).
     """
     desired = observed.pvc_template
     return desired is None or any(c["metadata"]["name"] == desired["metadata"]["name"] for c in shard.claim_templates)
 
 
 def immutable_changes(observed: Workload) -> dict[str, str]:
-    """StatefulSets that the API server would not let be as they are wanted, and the field that it is about."""
+    """Map each StatefulSet that must be recreated to the immutable field that changed."""
     found = {
         shard.name: _changed_field(observed, shard) for shard in observed.shards if shard.number < observed.shard_count
     }
@@ -114,7 +108,7 @@ def _changed_field(observed: Workload, shard: Shard) -> str:
     if shard.pod_management != observed.pod_management:
         return "podManagementPolicy"
     desired = observed.pvc_template
-    if shard.pvc_digest:  # what is no longer wanted of a claim does not show in it: the server adds to it, too
+    if shard.pvc_digest:  # only the digest reveals a removed field, because the API server adds defaults
         return "volumeClaimTemplates" if shard.pvc_digest != json_digest(desired or {}) else ""
     present = shard.claim_templates[0] if shard.claim_templates else None
     if (desired is None) != (present is None):

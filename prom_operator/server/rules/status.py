@@ -15,16 +15,16 @@ from prom_operator.server.observation.bindings import BindingState, binding_chan
 from prom_operator.server.observation.calls import TellVerdicts
 from prom_operator.server.observation.workload import Workload
 
-MAX_LISTED = 5  # resources that are left out and named one by one in a condition's message
-MAX_MESSAGE_CHARS = 2000  # characters
+MAX_LISTED = 5  # skipped resources that a condition message names
+MAX_MESSAGE_CHARS = 2000
 COMPLETE = "ConfigurationComplete"
 PODS_KEPT = "PodsKept"
-"""The reason that holds nothing up: all is as the resource says, with pods that prometheus-operator made."""
-MAX_BINDING_UPDATES = 100  # the rest at the next look, which follows every call
+"""The only reason that leaves Reconciled True: the spec is in effect, with pods that prometheus-operator created."""
+MAX_BINDING_UPDATES = 100  # per reconcile; another reconcile follows every call
 
 
 def shard_counts(observed: Workload, number: int) -> dict[str, int]:
-    """The pods of one shard."""
+    """Return the replica counts of one shard."""
     live = observed.shard(number)
     if live is not None and live.replicas:
         replicas, updated, available_ = live.replicas, live.updated, live.available
@@ -40,7 +40,7 @@ def shard_counts(observed: Workload, number: int) -> dict[str, int]:
 
 
 def workload_status(observed: Workload, selector: Mapping[str, str]) -> dict[str, Any]:
-    """The status without conditions."""
+    """Return the status fields other than conditions."""
     shards = [shard_counts(observed, number) for number in range(observed.shard_count)]
     return {
         "paused": observed.spec.paused,
@@ -50,7 +50,7 @@ def workload_status(observed: Workload, selector: Mapping[str, str]) -> dict[str
 
 
 def available_condition(observed: Workload) -> Condition:
-    """True when every wanted pod is available, as prometheus-operator has it."""
+    """Return the Available condition. As in prometheus-operator, it is True if all desired pods are available."""
     desired = observed.spec.replicas * observed.shard_count
     existing = sum(shard_counts(observed, number)["availableReplicas"] for number in range(observed.shard_count))
     if existing >= desired:
@@ -60,7 +60,7 @@ def available_condition(observed: Workload) -> Condition:
 
 
 def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
-    """The AtRisk condition while a PVC is being deleted, and its all-clear afterwards."""
+    """Return the AtRisk condition: True while a PVC is being deleted, and False afterwards."""
     if (condition := terminating_pvcs_condition(observed.terminating_claims)) is not None:
         return (condition,)
     reported = any(c.type == "AtRisk" for c in observed.reported)
@@ -68,20 +68,20 @@ def at_risk_conditions(observed: Workload) -> tuple[Condition, ...]:
 
 
 def config_complete(skipped: Iterable[Skipped], what: str) -> Condition:
-    """Names what was selected and is not part of the configuration."""
+    """Return the ConfigurationComplete condition, which lists the skipped resources."""
     excluded = list(skipped)
     if not excluded:
-        return Condition(COMPLETE, "True", "NothingLeftOut", f"every selected {what} is in the configuration")
+        return Condition(COMPLETE, "True", "NothingLeftOut", f"Every selected {what} is in the configuration")
     named = "; ".join(str(item) for item in excluded[:MAX_LISTED])
     more = len(excluded) - MAX_LISTED
     message = f"{named}; and {more} more" if more > 0 else named
     shown = message if len(message) <= MAX_MESSAGE_CHARS else message[: MAX_MESSAGE_CHARS - 1] + "…"
     reason = excluded[0].code if len({item.code for item in excluded}) == 1 else "SomeLeftOut"
-    return Condition(COMPLETE, "False", reason, f"left out: {shown}")
+    return Condition(COMPLETE, "False", reason, f"Skipped {shown}")
 
 
 def combine_plans(plan: Plan, other: Plan | None) -> Plan:
-    """The plan, and what is done and said beside it."""
+    """Merge the steps, reasons and requeue delay of `other` into `plan`."""
     if other is None:
         return plan
     dues = [due for due in (plan.requeue_after, other.requeue_after) if due is not None]
@@ -94,10 +94,7 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
 
 
 def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> Plan:
-    """The plan with the status. One that says nothing of conditions leaves them as they are, but for the pods'.
-
-    Not all is as the resource says while there is a reason to wait.
-    """
+    """Add the status to the plan. A plan without conditions keeps the reported ones, except Available and AtRisk."""
     others = (c for c in plan.conditions or observed.reported if c.type not in ("Available", "AtRisk"))
     conditions = (available_condition(observed), *others, *at_risk_conditions(observed))
     if plan.reasons:
@@ -113,8 +110,10 @@ def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> P
 def update_bindings(
     reported: Mapping[ResourceRef, BindingState], skipped: Iterable[Skipped], selected: Iterable[ResourceRef]
 ) -> Iterator[Step]:
-    """Whoever wrote a monitor may see nothing of the Prometheus: it is told in its own status, and by an event."""
+    """Report skipped resources in their own status and events, since their authors may not have
+    access to the server.
+    """
     problem = {item.ref: BindingState(False, item.code, item.message) for item in skipped}
     updates = tuple(islice(binding_changes(reported, problem, selected), MAX_BINDING_UPDATES))
     if updates:
-        yield Step(TellVerdicts(updates), "tell monitors and rules what becomes of them", quiet=True)
+        yield Step(TellVerdicts(updates), "Updating the status of monitors and rules", quiet=True)

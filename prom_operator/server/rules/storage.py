@@ -16,14 +16,14 @@ from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout
 from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
 
-EXPANSION_POLL_SECONDS = 15.0  # seconds, while a volume grows
+EXPANSION_POLL_SECONDS = 15.0
 PVC_TERMINATING = "PVCTerminating"
 
 
 def refuse_shrinking(observed: Workload) -> None:
-    """Raises Refused where a claim is to be made smaller, which cannot be, or asks for nothing.
+    """Raise Refused if the storage request is missing or smaller than before.
 
-    A size that a volume never came to have can be taken back: its class does not let it grow, or it was mistyped.
+    A request that a volume never reached, such as a typo or an unsupported expansion, can be reverted.
     """
     desired = observed.pvc_template
     if desired is None:
@@ -31,7 +31,7 @@ def refuse_shrinking(observed: Workload) -> None:
     requested = requested_bytes(desired)
     if requested is None:
         path = "spec.storage.volumeClaimTemplate.spec.resources.requests.storage"
-        raise Refused("InvalidSpec", f"{path}: Required: a size such as 50Gi")
+        raise Refused("InvalidSpec", f"{path}: Required; set a size such as 50Gi")
     if any(pvc.capacity == 0 or pvc.requested <= requested for pvc in observed.claims):
         return
     for shard in observed.shards:
@@ -41,8 +41,8 @@ def refuse_shrinking(observed: Workload) -> None:
             if same and configured is not None and requested < configured:
                 raise Refused(
                     "StorageShrinks",
-                    f"spec.storage: {requested} bytes are less than the {configured} that {shard.name} has, "
-                    "and volumes cannot be made smaller; ask for at least as much",
+                    f"spec.storage: volumes cannot shrink; request at least the {configured} bytes of StatefulSet "
+                    f"{shard.name}, not {requested}",
                 )
 
 
@@ -60,9 +60,9 @@ def expand_pvcs(observed: Workload) -> Plan | None:
 
 
 def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
-    """Remove the steps that change a StatefulSet with a Terminating PVC, and pause its own rollout.
+    """Remove the steps that change a StatefulSet with a Terminating PVC, and pause its rollout.
 
-    Any other step that can stop a pod is preceded by a live read of its PVCs, because the cache may be late.
+    Any other step that can stop a pod is preceded by a live read of its PVCs, because the cache may be stale.
     """
     blocked = observed.blocked_stateful_sets
     steps = list(_pause_rollouts(observed))
@@ -79,7 +79,7 @@ def protect_terminating_pvcs(observed: Workload, plan: Plan) -> Plan:
 
 
 def _pause_rollouts(observed: Workload) -> Iterator[Step]:
-    """The StatefulSet controller finishes a started rollout by itself. A partition above every ordinal stops it."""
+    """Raise the partition above every ordinal, or the StatefulSet controller would continue a started rollout."""
     for shard in observed.shards:
         pods = max(shard.desired, shard.replicas)
         rolls = shard.update_strategy.get("type") != "OnDelete" and not shard.deleting
@@ -122,7 +122,7 @@ def _may_stop_pods(observed: Workload, name: str, step: Step) -> bool:
 
 
 def _pvc_names(observed: Workload, name: str) -> tuple[str, ...]:
-    """The names of the PVCs that the pods of a StatefulSet use."""
+    """Return the names of the PVCs that the pods of a StatefulSet use."""
     shard = _shard(observed, name)
     templates = shard.claim_templates if shard is not None else [observed.pvc_template] if observed.pvc_template else []
     pods = {pod.name for pod in observed.pods if pod.name.rpartition("-")[0] == name}

@@ -13,47 +13,42 @@ from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.status import available_condition
 
 _NAME = re.compile(r"[a-z0-9]([-a-z0-9]*[a-z0-9])?")
-REQUEUE_NOW_SECONDS = (
-    0.02  # seconds; not 0, for a cache that is behind its object must not make a loop that keeps a core busy
-)
+REQUEUE_NOW_SECONDS = 0.02  # not 0, so that a stale cache cannot cause a busy loop
 
 
 def refuse_name(observed: Workload, longest: str) -> None:
-    """Raises Refused where pods cannot carry the name of their StatefulSet, and a revision with it, in a label.
-
-    `longest` is the name of the StatefulSet with the longest one.
-    """
+    """Raise Refused if the longest StatefulSet name is not valid in pod names and the revision label."""
     if len(longest) > MAX_NAME_LENGTH:
         room = MAX_NAME_LENGTH - (len(longest) - len(observed.name))
         raise Refused(
             "NameTooLong",
-            f"metadata.name has {len(observed.name)} characters, and its pods leave room for {room}: "
-            "create it anew with a shorter name",
+            f"metadata.name has {len(observed.name)} characters, but pod labels allow at most {room}; recreate "
+            "the resource with a shorter name",
         )
     if not _NAME.fullmatch(observed.name):
         raise Refused(
             "NameNotUsable",
-            f"metadata.name {observed.name!r} cannot be part of pods' names: create it anew with lower-case letters, "
-            "digits and '-'",
+            f"metadata.name {observed.name!r} is not valid in pod names; recreate the resource with a name of "
+            "lowercase letters, digits and '-'",
         )
 
 
 def refuse_headers(web: Any, version: Version, first: Version) -> None:
-    """Raises Refused where an older release would not start, for a word of its web configuration that is news to it."""
+    """Raise Refused if HTTP headers are set for a version before `first`, which would fail to start."""
     if web is not None and web.http_config is not None and web.http_config.headers and version < first:
-        raise Refused("UnsupportedVersion", f"spec.web.httpConfig.headers: {version} sets none; ask for {first}")
+        raise Refused("UnsupportedVersion", f"spec.web.httpConfig.headers: requires {first} or later, not {version}")
 
 
 def namespace_terminating(observed: Workload) -> Plan | None:
-    """Its namespace goes, and takes everything along: what is missing was just deleted, and cannot be made again."""
+    """Do nothing in a terminating namespace, where deleted objects cannot be recreated."""
     return Plan(conditions=observed.reported, provisional=True) if observed.namespace_ends else None
 
 
 def paused(observed: Workload) -> Plan | None:
-    """A person works on it: change nothing, go on reporting."""
+    """Report the status without changing anything while spec.paused is set."""
     if not observed.spec.paused:
         return None
-    message = "spec.paused is set; nothing is changed"
+    message = "Reconciliation is paused by spec.paused"
     return Plan(
         conditions=(available_condition(observed), Condition("Reconciled", "Unknown", "Paused", message)),
         reasons=(Reason("Paused", message),),
@@ -61,14 +56,14 @@ def paused(observed: Workload) -> Plan | None:
 
 
 def read_references(observed: Workload) -> Plan | None:
-    """Read what is not known yet, first: a configuration without it would take live targets away for a moment.
+    """Read uncached references first, because a configuration without them would briefly drop live targets.
 
-    Nothing else of everybody's Secrets is ever read (prometheus-operator #5410: 500 MiB of cached Secrets).
+    No other Secret data is ever read (prometheus-operator #5410: 500 MiB of cached Secrets).
     """
     if not observed.unread:
         return None
     objects = sorted({f"{r.source} {r.namespace}/{r.name}" for r in observed.unread})
-    why = f"read {', '.join(objects[:3])}{' and more' if len(objects) > 3 else ''}"
+    why = f"Reading {', '.join(objects[:3])}{' and more' if len(objects) > 3 else ''}"
     return Plan(
         steps=(Step(ReadReferences(observed.unread), why, quiet=True),),
         conditions=observed.reported,

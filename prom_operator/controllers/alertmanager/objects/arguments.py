@@ -1,4 +1,4 @@
-"""The command line of Alertmanager, by version and by what the resource asks for."""
+"""Build the Alertmanager command line from the spec and the version."""
 
 from __future__ import annotations
 
@@ -19,18 +19,17 @@ CLUSTER_TLS_DIR = "/etc/alertmanager/cluster_tls_config"
 CLUSTER_TLS_FILE = "cluster-tls-config.yaml"
 DEFAULT_RETENTION = "120h"
 SEED_PEERS = 2
-"""Members that all others are told of, and learn of the rest from. With every member's name in it, as
-prometheus-operator writes the command line, one more replica would restart them all."""
+"""Members discover the rest from these peers. Listing all members would restart every pod on each scale-up."""
 GOSSIP_PORT = 9094
 
 
 def container_args(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> list[str]:
-    """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets."""
+    """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
     return command_line(list(_generated(namespace, name, spec, version)), spec.additional_args)
 
 
 def is_clustered(spec: AlertmanagerSpec) -> bool:
-    """Whether there is anybody to gossip with."""
+    """Whether cluster mode is enabled."""
     return spec.replicas != 1 or spec.force_enable_cluster_mode or bool(spec.additional_peers)
 
 
@@ -51,13 +50,13 @@ def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Versi
 
 
 def _limits(spec: AlertmanagerSpec) -> Iterator[tuple[str, str | None]]:
-    assert spec.limits is not None  # noqa: S101 - asked before
+    assert spec.limits is not None  # noqa: S101 - checked by the caller
     if spec.limits.max_silences is not None:
         yield "silences.max-silences", str(spec.limits.max_silences)
     if spec.limits.max_per_silence_bytes:
         limit = size_bytes(spec.limits.max_per_silence_bytes)
         if limit is None:
-            raise Refused("InvalidSpec", "spec.limits.maxPerSilenceBytes: is not a size such as 1MB")
+            raise Refused("InvalidSpec", "spec.limits.maxPerSilenceBytes: expected a size such as 1MB")
         yield "silences.max-silence-size-bytes", str(limit)
 
 
@@ -87,7 +86,7 @@ def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version
         if value:
             yield f"cluster.{option}", value
     if version >= (0, 26):
-        # Addresses of pods are used again: without it, a member of another cluster might be taken for one's own.
+        # Pod IPs are reused, so without a label a member of another cluster could join this one.
         yield "cluster.label", f"{namespace}/{name}" if spec.cluster_label is None else spec.cluster_label
     if spec.cluster_tls is not None and version >= (0, 24):
         yield "cluster.tls-config", f"{CLUSTER_TLS_DIR}/{CLUSTER_TLS_FILE}"
@@ -96,5 +95,5 @@ def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version
         yield "cluster.peer", f"{ALERTMANAGER.stateful_set(name)}-{i}.{service}:{GOSSIP_PORT}"
     for peer in spec.additional_peers:
         yield "cluster.peer", peer
-    # A member that restarted has another address; upstream's six hours would keep the old one in everybody's list.
+    # A restarted member has a new address, and the default would keep the old one in the peer list for six hours.
     yield "cluster.reconnect-timeout", "5m"

@@ -1,4 +1,4 @@
-"""The files of one Alertmanager, made from what was observed, and what is left out of them."""
+"""Generate the configuration and TLS files of an Alertmanager."""
 
 from __future__ import annotations
 
@@ -23,27 +23,24 @@ from prom_operator.server.objects.web import WebConfig
 
 
 class AlertmanagerFiles(Struct, frozen=True, kw_only=True):
-    """The files as they are wanted now."""
+    """The generated files, and the resources that were skipped."""
 
     configuration: bytes
-    """gzip of the text."""
+    """The gzipped configuration file."""
     assets: tuple[dict[str, str], ...]
     """TLS files, one mapping for each Secret."""
     web_config: WebConfig
-    """How the web server answers."""
     gossip: WebConfig | None
-    """How members talk to each other, where that is by TLS."""
+    """The TLS configuration for cluster traffic, if any."""
     skipped: tuple[Skipped, ...]
     merged: int
-    """AlertmanagerConfigs that are part of the configuration."""
+    """The number of AlertmanagerConfigs in the configuration."""
     digest: str
-    """Of everything that pods mount and reload."""
+    """The digest of all files that the pods reload."""
 
 
 def build_files(observed: Observation) -> AlertmanagerFiles:
-    """Make the files. Raises Refused for what is wrong with the Alertmanager itself; a wrong AlertmanagerConfig is left
-    out.
-    """
+    """Generate the files. Invalid AlertmanagerConfigs are skipped; an invalid Alertmanager raises Refused."""
     skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
     try:
         text, assets = _base_config(observed)
@@ -62,8 +59,8 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     if len(zipped) > MAX_SECRET_BYTES:
         raise Refused(
             "ConfigurationTooLarge",
-            f"the configuration has {len(zipped)} bytes, compressed, and a Secret holds {MAX_SECRET_BYTES}: "
-            "select fewer AlertmanagerConfigs, and others by another Alertmanager",
+            f"The compressed configuration has {len(zipped)} bytes, but a Secret holds at most "
+            f"{MAX_SECRET_BYTES}; move some AlertmanagerConfigs to another Alertmanager",
         )
     files = dict(assets)
     for part in parts:
@@ -87,11 +84,11 @@ def _config_location(observed: Observation) -> str:
 
 
 def _base_config(observed: Observation) -> tuple[str, Mapping[str, str]]:
-    """What the user wrote."""
+    """Return the user's base configuration and its TLS files."""
     configured = observed.spec.alertmanager_configuration
     if configured is not None:
         if isinstance(observed.base, ConfigError) or observed.base is None:
-            why = observed.base or ConfigError("ReferenceMissing", "it is not there")
+            why = observed.base or ConfigError("ReferenceMissing", "AlertmanagerConfig not found")
             raise ConfigError(why.code, f"spec.alertmanagerConfiguration: {why.message}")
         web.require_references(observed, configured.templates, "spec.alertmanagerConfiguration.templates: ")
         return base_config(configured, observed.base, observed.context, observed.values)

@@ -1,4 +1,4 @@
-"""The objects an Alertmanager is made of, as they are wanted now."""
+"""Build the desired objects of an Alertmanager."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def web_files(observed: Observation, rendered: AlertmanagerFiles) -> Iterator[Ma
 
 def stateful_set(observed: Observation, rendered: AlertmanagerFiles) -> Manifest:
     """Build the StatefulSet."""
-    assert observed.version is not None  # noqa: S101 - refused before
+    assert observed.version is not None  # noqa: S101 - validated earlier
     name, version = observed.name, observed.version
     assets = [ALERTMANAGER.assets_secret(name, n) for n in range(len(rendered.assets))]
     template = pod.pod_template(

@@ -1,4 +1,4 @@
-"""The pods of an Alertmanager: containers, volumes, probes."""
+"""Build the pod template of an Alertmanager."""
 
 from __future__ import annotations
 
@@ -21,17 +21,14 @@ from prom_operator.server.objects.web import WebConfig
 REPOSITORY = "quay.io/prometheus/alertmanager"
 CONFIG_DIR = "/etc/alertmanager/config"
 TEMPLATES_DIR = "/etc/alertmanager/templates"
-GRACE_SECONDS = 120  # seconds; prometheus-operator's figure
+GRACE_SECONDS = 120  # as in prometheus-operator
 
 
 def pod_template(
     namespace: str, name: str, spec: AlertmanagerSpec, version: Version, assets: Sequence[str], web_config: WebConfig,
     gossip: WebConfig | None,
 ) -> dict[str, Any]:  # fmt: skip
-    """The pod template, with what the user wants changed in it.
-
-    `web_config` is how the web server does, `gossip` how members talk to each other, where that is by TLS.
-    """
+    """Build the pod template with the user's overrides. `gossip` is the TLS configuration for cluster traffic."""
     volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
     volumes += _volumes(name, spec, assets, web_config, gossip)
     template_mounts = list(_template_mounts(spec))
@@ -39,7 +36,7 @@ def pod_template(
     generated = TEMPLATES.render(
         "alertmanager_pod",
         labels=_labels(name, version),
-        # Alertmanager reads that file when it starts, and never again.
+        # Alertmanager reads this file only at startup, so a change must restart the pods.
         gossip="" if gossip is None else json_digest(gossip.content),
         automount=spec.automount_service_account_token,
         **shared.template_values(spec, GRACE_SECONDS),
@@ -117,7 +114,6 @@ def _mounts(name: str, spec: AlertmanagerSpec, gossip: WebConfig | None) -> Iter
 
 
 def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
-    """Templates for notifications."""
     if spec.alertmanager_configuration is not None and spec.alertmanager_configuration.templates:
         yield {"name": "notification-templates", "mountPath": TEMPLATES_DIR, "readOnly": True}
 
@@ -125,12 +121,12 @@ def _template_mounts(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
 def _volumes(
     name: str, spec: AlertmanagerSpec, assets: Sequence[str], web_config: WebConfig, gossip: WebConfig | None
 ) -> Iterator[Any]:
-    """The configuration's folder shows the user's Secret too: the templates beside alertmanager.yaml are in it."""
+    """Yield the volumes. The configuration volume includes the user's Secret, which may contain templates."""
     users = {"secret": {"name": spec.config_secret or ALERTMANAGER.stateful_set(name), "optional": True}}
     generated = {"secret": {"name": ALERTMANAGER.config_secret(name)}}
     yield {"name": "config-volume", "projected": {"sources": [users, generated]}}
     yield shared.assets_volume(assets)
-    # In memory: the file holds credentials.
+    # In memory, because the file contains credentials.
     yield {"name": "config-out", "emptyDir": {"medium": "Memory"}}
     yield web.web_volume("web-config", ALERTMANAGER.web_secret(name), web_config)
     if gossip is not None:
@@ -141,8 +137,8 @@ def _volumes(
 
 
 def _template_sources(spec: AlertmanagerSpec) -> Iterator[dict[str, Any]]:
-    """Each template is a file with its key's name; the first of that name counts."""
-    assert spec.alertmanager_configuration is not None  # noqa: S101 - asked before
+    """Yield one file per template, named after its key. The first of several with the same key wins."""
+    assert spec.alertmanager_configuration is not None  # noqa: S101 - checked by the caller
     used: set[str] = set()
     for item in spec.alertmanager_configuration.templates:
         for kind, key in (("configMap", item.config_map), ("secret", item.secret)):

@@ -1,4 +1,4 @@
-"""The command line of Prometheus, by version and by what the resource asks for."""
+"""Build the Prometheus command line from the spec and the version."""
 
 from __future__ import annotations
 
@@ -15,21 +15,18 @@ CONFIG_FILE = "/etc/prometheus/config_out/prometheus.env.yaml"
 DATA_DIR = "/prometheus"
 WEB_DIR = "/etc/prometheus/web_config"
 METADATA_FEATURE = "metadata-wal-records"
-"""Feature without which Prometheus refuses a remote write of message version 2.0."""
+"""Prometheus rejects remote write 2.0 without this feature flag."""
 
 
 def container_args(
     spec: PrometheusSpec, version: Version, *, agent: bool = False, web_config_file: bool = False
 ) -> list[str]:
-    """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
-
-    `web_config_file`: a file says how the web server answers.
-    """
+    """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
     return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args)
 
 
 def reloads_by_signal(spec: PrometheusSpec) -> bool:
-    """Whether it is made to reload by SIGHUP, for those who want nobody to be able to by HTTP."""
+    """Whether Prometheus is reloaded by SIGHUP, with the HTTP lifecycle API disabled."""
     return spec.reload_strategy == "ProcessSignal"
 
 
@@ -62,7 +59,7 @@ def _generated(
 
 
 def _otlp_enabled(spec: PrometheusSpec) -> bool:
-    """Whether it takes OpenTelemetry's metrics: where nothing is said, an otlp section is the wish for it."""
+    """Whether the OTLP receiver is enabled. By default, it is if spec.otlp is set."""
     return spec.otlp is not None if spec.enable_otlp_receiver is None else spec.enable_otlp_receiver
 
 
@@ -81,15 +78,14 @@ def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str 
         yield "storage.tsdb.max-block-duration", duration
         yield "storage.tsdb.min-block-duration", duration
         if spec.tsdb is not None and spec.tsdb.out_of_order_time_window and version >= (2, 55):
-            # Blocks of late samples would be compacted all the same (prometheus-operator #6829).
+            # Out-of-order blocks would otherwise still be compacted (prometheus-operator #6829).
             yield "no-storage.tsdb.allow-overlapping-compaction", None
 
 
 def fixed_block_duration(spec: PrometheusSpec) -> str:
-    """How long a block is and stays where the server must not compact them; empty where it may.
+    """Return the block duration that disables compaction, or an empty string if compaction stays on.
 
-    Thanos uploads what a block is at first, and would upload a compacted one as well.
-    Source: Thanos, "Sidecar": compaction has to be off for uploads.
+    Thanos would upload both the original and the compacted blocks. Source: Thanos, "Sidecar".
     """
     if spec.thanos is not None and (spec.disable_compaction or uploads_blocks(spec.thanos)):
         return spec.thanos.block_duration or "2h"
@@ -97,7 +93,7 @@ def fixed_block_duration(spec: PrometheusSpec) -> str:
 
 
 def uploads_blocks(sidecar: ThanosSidecar) -> bool:
-    """Whether it sends blocks anywhere."""
+    """Whether the sidecar uploads blocks to object storage."""
     return sidecar.object_storage_config is not None or bool(sidecar.object_storage_config_file)
 
 
@@ -143,7 +139,7 @@ def _evaluation(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, s
             yield "query.lookback-delta", query.lookback_delta
         if query.max_concurrency is not None:
             yield "query.max-concurrency", str(max(1, query.max_concurrency))
-        if query.max_samples:  # by 0, no query would be answered
+        if query.max_samples:  # a limit of 0 would fail every query
             yield "query.max-samples", str(query.max_samples)
         if query.timeout:
             yield "query.timeout", query.timeout

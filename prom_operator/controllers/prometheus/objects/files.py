@@ -1,4 +1,4 @@
-"""The files of one Prometheus, made from what was observed, and what is left out of them."""
+"""Generate the configuration, rule and TLS files of a Prometheus."""
 
 from __future__ import annotations
 
@@ -24,32 +24,31 @@ from prom_operator.server.observation.selectors import is_config_unmanaged
 
 
 class PrometheusFiles(Struct, frozen=True):
-    """The files as they are wanted now."""
+    """The generated files, and the resources that were skipped."""
 
     configuration: tuple[bytes, ...]
-    """gzip of the text, and of further files with jobs where it is large; empty where the user writes it."""
+    """The gzipped main file, followed by any job files; empty if the user manages the configuration."""
     rules: tuple[dict[str, str], ...]
-    """Rule files, one mapping for each ConfigMap; empty where no rules are selected at all."""
+    """Rule files, one mapping for each ConfigMap; empty without a rule selector."""
     assets: tuple[dict[str, str], ...]
     """TLS files, one mapping for each Secret."""
     web_config: WebConfig
-    """How the web server answers."""
     skipped: tuple[Skipped, ...]
     jobs: int
     rule_files: int
     digest: str
-    """Of everything that pods mount."""
+    """The digest of all mounted files."""
 
 
 def build_files(observed: Observation) -> PrometheusFiles:
-    """Make the files. Raises Refused for what is wrong with the Prometheus itself; a wrong monitor is left out."""
+    """Generate the files. Invalid monitors and rules are skipped; an invalid Prometheus raises Refused."""
     skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
     fragments = list(scrape_fragments(observed, skipped))
     rules = () if observed.spec.rule_selector is None else rule_files(observed.rule_sets, observed.context, skipped)
     values = Resolver(observed.meta.namespace, observed.values)
     directories = [f"{RULES_DIR}/{observed.names.rules_config_map(observed.name, n)}/*.yaml" for n in range(len(rules))]
     web_config = _web_config(observed)
-    # Made in any case: what is wrong with the Prometheus is told before the user turns a selector on.
+    # Generated even if the user manages the configuration, so that errors show before a selector is added.
     compressed = split_config(
         partial(_render_config, observed, directories, values), fragments, observed.context.version, observed.job_files
     )
@@ -91,7 +90,7 @@ def _render_config(
 
 
 def scrape_fragments(observed: Observation, skipped: list[Skipped]) -> Iterator[ScrapeFragment]:
-    """The jobs of each monitor that can be taken; the others are added to `skipped`."""
+    """Yield the scrape jobs of each valid monitor, and add the invalid ones to `skipped`."""
     inherited = (observed.spec.api_server_config, observed.spec.scrape_classes)
     shared = tuple(sorted(set(references_in(inherited, observed.meta.namespace))))
     for monitor in observed.monitors:

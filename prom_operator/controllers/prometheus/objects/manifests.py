@@ -1,4 +1,4 @@
-"""The objects a Prometheus is made of, as they are wanted now."""
+"""Build the desired objects of a Prometheus."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from prom_operator.server.objects.manifests import Manifest
 
 
 def files(observed: Observation, rendered: PrometheusFiles) -> Iterator[Manifest]:
-    """What the pods mount: it is there before them."""
+    """Build the Secrets and ConfigMaps that the pods mount."""
     if rendered.configuration:
         for name, part in zip(config_secrets(observed, rendered), rendered.configuration, strict=True):
             yield config_secret(observed, name, part)
@@ -22,23 +22,23 @@ def files(observed: Observation, rendered: PrometheusFiles) -> Iterator[Manifest
 
 
 def config_secrets(observed: Observation, rendered: PrometheusFiles) -> list[str]:
-    """Names of the Secrets from which pods read the configuration, whoever writes it."""
+    """Return the names of the Secrets from which the pods read the configuration, even if the user manages it."""
     return observed.names.config_secrets(observed.name, len(rendered.configuration[1:]))
 
 
 def config_secret(observed: Observation, name: str, compressed: bytes) -> Manifest:
-    """A Secret with the configuration, or with a part of it."""
+    """Build a Secret with the configuration or one part of it."""
     return shared.secret(observed, name, {"prometheus.yaml.gz": compressed})
 
 
 def governing_service(observed: Observation) -> Iterator[Manifest]:
-    """The Service that gives pods their names; none where the resource names one of its own."""
+    """Build the governing Service, unless spec.serviceName names another one."""
     values = {"service": observed.names.governing_service, "application": observed.names.application}
     return shared.governing_service(observed, "governing_service", sidecars=observed.sidecars, **values)
 
 
 def stateful_sets(observed: Observation, rendered: PrometheusFiles) -> Iterator[Manifest]:
-    """One for each shard."""
+    """Build one StatefulSet for each shard."""
     rule_maps = [observed.names.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
     assets = [observed.names.assets_secret(observed.name, n) for n in range(len(rendered.assets))]
     configs = config_secrets(observed, rendered)

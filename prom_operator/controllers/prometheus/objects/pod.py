@@ -1,4 +1,4 @@
-"""The pods of a Prometheus: containers, volumes, probes."""
+"""Build the pod template of a Prometheus."""
 
 from __future__ import annotations
 
@@ -26,12 +26,12 @@ from prom_operator.server.objects.web import WebConfig
 
 REPOSITORY = "quay.io/prometheus/prometheus"
 RULES_DIR = "/etc/prometheus/rules"
-GRACE_SECONDS = 600  # seconds; prometheus-operator's figure
-STARTUP_PERIOD_SECONDS = 3  # seconds between looks at a server that starts
-MAX_STARTUP_SECONDS = 900  # seconds for the replay of the write-ahead log, where nothing is said
+GRACE_SECONDS = 600  # as in prometheus-operator
+STARTUP_PERIOD_SECONDS = 3
+MAX_STARTUP_SECONDS = 900  # default time allowed for WAL replay
 RUNTIME_INFO = "api/v1/status/runtimeinfo"
 LOG_VOLUME = "log-file"
-"""prometheus-operator's name: users' containers mount it to read the logs."""
+"""The same name as in prometheus-operator, because users' containers mount it to read the logs."""
 
 
 def pod_template(
@@ -42,11 +42,8 @@ def pod_template(
     assets: Sequence[str],
     web_config: WebConfig,
 ) -> dict[str, Any]:
-    """The pod template of a shard, with what the user wants changed in it.
-
-    `parts` are the Secrets with the configuration, `web_config` is how the web server does.
-    """
-    assert observed.version is not None  # noqa: S101 - refused before
+    """Build the pod template of a shard with the user's overrides. `parts` names the configuration Secrets."""
+    assert observed.version is not None  # noqa: S101 - validated earlier
     spec, version = observed.spec, observed.version
     directories = [f"{RULES_DIR}/{m}" for m in rule_maps]
     rule_mounts = [{"name": m, "mountPath": f} for m, f in zip(rule_maps, directories, strict=True)]
@@ -96,7 +93,7 @@ def pod_template(
 
 
 def _with_job_file(pod: Mapping[str, Any], first: Reloader, number: int, secret: str) -> dict[str, Any]:
-    """A config reloader unpacks one file, so each part has its own: with the image and variables of the first."""
+    """Add reloader containers for one job file, modeled on the first reloader. Each can unpack only one file."""
     volume = f"config-{number}"
     config_file, output_file = _RELOADER_MOUNTS
     mounts = [{**config_file, "name": volume}, output_file]
@@ -111,9 +108,9 @@ def _with_job_file(pod: Mapping[str, Any], first: Reloader, number: int, secret:
 
 
 def _spread_constraint(constraint: Mapping[str, Any], own: Mapping[str, str]) -> dict[str, Any]:
-    """A constraint with the labels of the pods that it counts: `additionalLabelSelectors` is not Kubernetes' own field.
+    """Turn `additionalLabelSelectors`, which Kubernetes does not know, into pod labels in the label selector.
 
-    OnResource means those of all shards, OnShard those of the same one.
+    OnResource matches the pods of all shards, and OnShard those of the same shard.
     """
     content = dict(constraint)
     if (which := content.pop("additionalLabelSelectors", None)) is None:
@@ -142,7 +139,7 @@ def _labels(observed: Observation, shard: int) -> dict[str, str]:
 
 
 def _environment(spec: PrometheusSpec, version: Version) -> Iterator[dict[str, str]]:
-    """The configuration file says it to later releases."""
+    """Yield GOGC for releases that cannot read it from the configuration file."""
     if spec.runtime is not None and spec.runtime.go_gc is not None and version < RUNTIME_SINCE:
         yield {"name": "GOGC", "value": str(spec.runtime.go_gc)}
 
@@ -164,7 +161,7 @@ def _probe_handler(what: str, spec: PrometheusSpec, version: Version, scheme: st
     if not spec.listen_local:
         port = spec.port_name or "web"
         return {"httpGet": {"path": f"{route_prefix(spec)}/-/{what}", "port": port, "scheme": scheme.upper()}}
-    # Nothing outside the pod reaches it then; both tools are in upstream's image.
+    # The kubelet cannot reach localhost. The upstream image contains both promtool and wget.
     url = f"{scheme}://localhost:9090{route_prefix(spec)}"
     if scheme != "https" and version >= (2, 44):
         return {"exec": {"command": ["/bin/promtool", "check", what, f"--url={url}"]}}
@@ -206,7 +203,7 @@ def _volumes(
     volumes: list[dict[str, Any]] = [
         {"name": "config", "secret": {"secretName": config}},
         shared.assets_volume(assets),
-        # In memory: the file holds credentials.
+        # In memory, because the file contains credentials.
         {"name": "config-out", "emptyDir": {"medium": "Memory"}},
         *({"name": m, "configMap": {"name": m}} for m in rule_maps),
         *shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
@@ -218,5 +215,5 @@ def _volumes(
 
 
 def _needs_log_volume(spec: PrometheusSpec) -> bool:
-    """Whether a log is a bare name. Prometheus refuses its configuration for one whose folder is not there."""
+    """Whether a log file is a bare name. Prometheus rejects the configuration if its directory does not exist."""
     return any(path and log_file(path) != path for path in (spec.query_log_file, spec.scrape_failure_log_file))

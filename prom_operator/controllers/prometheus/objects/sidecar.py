@@ -17,10 +17,7 @@ GRPC_PORT, HTTP_PORT = 10901, 10902
 
 
 def sidecars(spec: PrometheusSpec, scheme: str, database: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
-    """The container, where one is asked for. `scheme` is how the server answers, `database` the mount of its data.
-
-    Raises Refused where it refers to a Secret without saying which.
-    """
+    """Yield the sidecar container if spec.thanos is set. `scheme` and the `database` mount are the server's."""
     desired = spec.thanos
     if desired is None:
         return
@@ -44,19 +41,19 @@ def sidecars(spec: PrometheusSpec, scheme: str, database: Mapping[str, Any]) -> 
 
 
 def _secret_env(name: str, configured: Mapping[str, Any] | None, field: str) -> Iterator[dict[str, Any]]:
-    """A key of a Secret, which the operator itself never reads. The Helm chart's values have it one level deeper."""
+    """Yield a variable from a Secret key, or raise Refused. Helm chart values nest the key under existingSecret."""
     if configured is None:
         return
     key = configured.get("existingSecret") or configured
     if not isinstance(key, Mapping) or not key.get("name") or not key.get("key"):
-        raise Refused("InvalidSpec", f"spec.thanos.{field}: needs the name and the key of a Secret")
+        raise Refused("InvalidSpec", f"spec.thanos.{field}: the name and key of a Secret are required")
     yield {"name": name, "valueFrom": {"secretKeyRef": {k: key[k] for k in ("name", "key", "optional") if k in key}}}
 
 
 def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> pod.Arguments:
     yield "prometheus.url", f"{scheme}://localhost:9090{pod.route_prefix(spec) or '/'}"
     if scheme == "https":
-        # Within the pod; the certificate is made for other names than localhost.
+        # The connection stays in the pod, and the certificate is not issued for localhost.
         yield "prometheus.http-client", '{"tls_config": {"insecure_skip_verify":true}}'
     yield "grpc-address", f"{'127.0.0.1' if desired.listen_local or desired.grpc_listen_local else ''}:{GRPC_PORT}"
     yield "http-address", f"{'127.0.0.1' if desired.listen_local or desired.http_listen_local else ''}:{HTTP_PORT}"

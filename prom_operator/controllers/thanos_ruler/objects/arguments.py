@@ -1,4 +1,4 @@
-"""The command line of a Thanos ruler, by version and by what the resource asks for."""
+"""Build the Thanos Ruler command line from the spec and the version."""
 
 from __future__ import annotations
 
@@ -24,26 +24,22 @@ Arguments = Iterator[tuple[str, str | None]]
 
 
 def container_args(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:
-    """Every argument, the user's own last. Raises Refused where those repeat one that the operator sets.
-
-    `web_config_file`: a file says how the web server answers.
-    """
+    """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
     generated = [*_evaluation(spec, version), *_labels(spec), *_web(spec, web_config_file), *_files(spec)]
     return ["rule", *command_line(generated, spec.additional_args)]
 
 
 class SecretFile(NamedTuple):
-    """A key of the user's Secrets that is a file for the ruler."""
+    """A Secret key that the ruler mounts as a file, with the spec field that refers to it."""
 
     field: str
-    """That names it."""
     key: SecretKey
     volume: str
     option: str
 
 
 def secret_files(spec: ThanosRulerSpec) -> Iterator[SecretFile]:
-    """Those that are asked for. A path in the container comes before them."""
+    """Yield the configured Secret files. A field that gives a path in the container takes precedence."""
     query, alerts, relabel = spec.query_config, spec.alertmanagers_config, spec.alert_relabel_configs
     blocks, traces = spec.object_storage_config, spec.tracing_config
     for field, key, path, volume, option in (
@@ -75,7 +71,7 @@ def _evaluation(spec: ThanosRulerSpec, version: Version) -> Arguments:
 
 
 def _labels(spec: ThanosRulerSpec) -> Arguments:
-    """One by which the replicas are told apart: Alertmanager must not see it, or it would tell everything twice."""
+    """Yield the label flags. Alerts drop the replica label so that Alertmanager can deduplicate them."""
     yield "label", f'{REPLICA_LABEL}="$(POD_NAME)"'
     for name, value in sorted(spec.labels.items()):
         yield "label", f'{name}="{value}"'

@@ -1,4 +1,4 @@
-"""The files of one ThanosRuler, made from what was observed, and what is left out of them."""
+"""Generate the rule, remote write and TLS files of a ThanosRuler."""
 
 from __future__ import annotations
 
@@ -21,25 +21,24 @@ from prom_operator.server.objects.web import WebConfig
 
 
 class RulerFiles(Struct, frozen=True, kw_only=True):
-    """The files as they are wanted now."""
+    """The generated files, and the resources that were skipped."""
 
     rules: tuple[dict[str, str], ...]
     """Rule files, one mapping for each ConfigMap."""
     remote_write: str
-    """Where samples are sent to; empty where they are kept."""
+    """The remote write configuration; empty if samples are stored locally."""
     startup_files: Mapping[str, str]
-    """Files that Thanos reads when it starts and never again, by their volumes: rulers restart for changed ones."""
+    """The files that Thanos reads only at startup, by volume name. A change restarts the pods."""
     assets: tuple[dict[str, str], ...]
     """TLS files, one mapping for each Secret."""
     web_config: WebConfig
-    """How the web server answers."""
     skipped: tuple[Skipped, ...]
     digest: str
-    """Of everything that pods mount and reload."""
+    """The digest of all files that the pods reload."""
 
 
 def build_files(observed: Observation) -> RulerFiles:
-    """Make the files. Raises Refused for what is wrong with the ruler itself; a wrong PrometheusRule is left out."""
+    """Generate the files. Invalid PrometheusRules are skipped; an invalid ThanosRuler raises Refused."""
     skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
     rules = rule_files(observed.rule_sets, observed.context, skipped, thanos=True)
     values = Resolver(observed.meta.namespace, observed.values)
@@ -62,10 +61,9 @@ def build_files(observed: Observation) -> RulerFiles:
 
 
 def _startup_files(observed: Observation, values: Resolver, sent: str) -> Iterator[tuple[str, str]]:
-    """Raises LeftOut where one is missing: a ruler that restarted without it would not come back.
+    """Yield the files that a reload does not read. Source: Thanos, cmd/thanos/rule.go.
 
-    Source: Thanos, cmd/thanos/rule.go: a reload reads the rules alone. prometheus-operator leaves it to its users to
-    restart rulers, which ask, and tell, those of before until then.
+    A missing file raises ConfigError, because a ruler could not restart without it.
     """
     if sent:
         yield REMOTE_WRITE_VOLUME, sent

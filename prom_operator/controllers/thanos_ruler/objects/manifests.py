@@ -1,4 +1,4 @@
-"""The objects a ThanosRuler is made of, as they are wanted now."""
+"""Build the desired objects of a ThanosRuler."""
 
 from __future__ import annotations
 

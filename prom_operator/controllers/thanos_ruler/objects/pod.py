@@ -1,4 +1,4 @@
-"""The pods of a ThanosRuler: containers and volumes."""
+"""Build the pod template of a ThanosRuler."""
 
 from __future__ import annotations
 
@@ -21,12 +21,12 @@ from prom_operator.server.objects.manifests import TEMPLATES
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.observation import workload
 
-GRACE_SECONDS = 120  # seconds; prometheus-operator's figure
+GRACE_SECONDS = 120  # as in prometheus-operator
 
 
 def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
-    """The pod template, with what the user wants changed in it."""
-    assert observed.version is not None  # noqa: S101 - refused before
+    """Build the pod template with the user's overrides."""
+    assert observed.version is not None  # noqa: S101 - validated earlier
     spec = observed.spec
     directories = [
         {"name": name, "mountPath": f"{arguments.RULES_DIR}/{name}"}
@@ -65,10 +65,9 @@ def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence
 
 
 def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any]:
-    """Without it, one that ends at once for a wrong file counts as ready for a moment, and the next goes the same way.
+    """Return a probe that stops a rollout at the first crashing pod. Its path ignores the route prefix.
 
-    The path is never prefixed. prometheus-operator has no probe here: so rulers run there that let in nobody without a
-    certificate, which the kubelet has not, and must not wait for ever here.
+    The kubelet has no client certificate, so a ruler that requires one gets a TCP probe.
     """
     timing = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
     port, tls = spec.port_name or "web", spec.web.tls_config if spec.web is not None else None
@@ -88,7 +87,7 @@ def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:
 
 
 def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, Any]]:
-    # The volume's root, as prometheus-operator has it: in a folder, the data of a ruler taken over would be missed.
+    # No subPath, as in prometheus-operator, so that an adopted ruler finds its data.
     yield {
         "name": workload.data_volume_name(observed.spec.storage, RULER.database_volume(observed.name)),
         "mountPath": arguments.DATA_DIR,

@@ -39,8 +39,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
     match call:
         case calls.ReadReferences(references=references):
             await _read_references(references, world, client, cache)
-        case calls.RefreshPods(pods=pods, told=reported):
-            note = {names.CONFIG_ANNOTATION: str(reported)}
+        case calls.RefreshPods(pods=pods, told=refresh):
+            note = {names.CONFIG_ANNOTATION: str(refresh)}
             await asyncio.gather(*(annotate_pod(client, key.namespace, name, uid, note) for name, uid in pods))
         case GrowClaim(claim=pvc, uid=uid, size=size):
             await expand_pvc(client, world.store(PVC), key.namespace, pvc, uid, size)
@@ -63,9 +63,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
         case calls.ConfirmClaims(claims=pvcs):
             await _confirm_pvcs(pvcs, key, client)
         case calls.PauseRollout(partition=partition, previous=previous):
-            await _patch(
-                STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, str(previous)), key, world, client
-            )
+            patch = _rollout_patch(call, partition, str(previous))
+            await _patch(STATEFUL_SET, call.stateful_set, patch, key, world, client)
         case calls.ResumeRollout(partition=partition):
             await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
         case _:

@@ -50,9 +50,8 @@ def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Obs
 
 def _as_deployed(observed: Observed) -> Observed:
     """Replace the rejected replica and shard counts with the deployed ones."""
-    spec = replace(
-        observed.spec, replicas=max((shard.desired for shard in observed.shards), default=observed.spec.replicas)
-    )
+    replicas = max((shard.desired for shard in observed.shards), default=observed.spec.replicas)
+    spec = replace(observed.spec, replicas=replicas)
     if hasattr(spec, "shards"):
         deployed = max((shard.number + 1 for shard in observed.shards), default=1)
         spec = replace(spec, shards=min(deployed, observed.shard_count) if observed.retains_shards else deployed)

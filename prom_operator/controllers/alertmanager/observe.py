@@ -29,16 +29,13 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
     for item in _selected(key, spec, world):
         if isinstance(item.am_config, ConfigError):
-            unreadable.append(
-                (ResourceRef(ALERTMANAGER_CONFIG.kind, item.metadata.namespace, item.metadata.name), item.am_config)
-            )
+            ref = ResourceRef(ALERTMANAGER_CONFIG.kind, item.metadata.namespace, item.metadata.name)
+            unreadable.append((ref, item.am_config))
         else:
             am_configs.append(item.am_config)
     base = _base_config(key, spec, world)
     references = set(_references(key, spec))
-    references.update(
-        r for am_config in (*am_configs, base) if isinstance(am_config, SelectedConfig) for r in am_config.references
-    )
+    references.update(r for c in (*am_configs, base) if isinstance(c, SelectedConfig) for r in c.references)
     observed = Observation(
         **workload.observe_workload(key, resource, world, cache, references, ALERTMANAGER.governing_service),
         spec=spec,

@@ -37,10 +37,8 @@ def _check_version(observed: Observation) -> None:
     if observed.version is None:
         raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.28.1")
     if observed.version < MIN_VERSION or observed.version.major > 0:
-        raise Refused(
-            "UnsupportedVersion",
-            f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release",
-        )
+        message = f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release"
+        raise Refused("UnsupportedVersion", message)
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
 
 
@@ -63,11 +61,8 @@ def refuse_missing_config(observed: Observation) -> None:
     """
     had = any((c.type, c.status) == (CONFIGURED, "True") for c in observed.reported)
     if had and not _has_config(observed):
-        raise Refused(
-            "SecretMissing",
-            f"{_config_location(observed)} is missing; recreate it. The previous configuration stays in effect "
-            "until then.",
-        )
+        message = f"{_config_location(observed)} is missing; recreate it. The previous configuration stays in effect."
+        raise Refused("SecretMissing", message)
 
 
 def configured_condition(observed: Observation) -> Condition:
@@ -115,9 +110,7 @@ def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) ->
 
     Adopted pods mount only the copy, so they must be replaced when the Secret changes.
     """
-    generated = next(f for f in files if f["metadata"]["name"] == ALERTMANAGER.config_secret(observed.name))
-    if any(
-        item.name == ALERTMANAGER.config_secret(observed.name) and item.keys - generated["data"].keys()
-        for item in observed.owned
-    ):
+    name = ALERTMANAGER.config_secret(observed.name)
+    generated = next(f for f in files if f["metadata"]["name"] == name)
+    if any(item.name == name and item.keys - generated["data"].keys() for item in observed.owned):
         yield observed.mounted

@@ -75,9 +75,8 @@ def _check_version(observed: Observation) -> None:
 def _check_agent(observed: Observation) -> None:
     assert observed.version is not None  # noqa: S101 - validated earlier
     if observed.is_agent and observed.version < AGENT_SINCE:
-        raise Refused(
-            "UnsupportedVersion", f"spec.version: agent mode requires {AGENT_SINCE} or later, not {observed.version}"
-        )
+        message = f"spec.version: agent mode requires {AGENT_SINCE} or later, not {observed.version}"
+        raise Refused("UnsupportedVersion", message)
     if observed.mode not in ("", "StatefulSet"):
         raise Refused("InvalidSpec", f"spec.mode: {observed.mode!r} is not supported; use StatefulSet")
 
@@ -87,11 +86,8 @@ def _check_web(observed: Observation) -> None:
     assert observed.version is not None  # noqa: S101 - validated earlier
     web = observed.spec.web
     if web is not None and (web.tls_config or web.http_config) and observed.version < WEB_CONFIG_SINCE:
-        raise Refused(
-            "UnsupportedVersion",
-            f"spec.version: web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not "
-            f"{observed.version}",
-        )
+        message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {observed.version}"
+        raise Refused("UnsupportedVersion", f"spec.version: {message}")
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
 
 
@@ -103,11 +99,8 @@ def _check_downgrade(observed: Observation) -> None:
     assert observed.version is not None  # noqa: S101 - validated earlier
     runs = max((v for v in (parse(s.version) for s in observed.shards) if v is not None), default=None)
     if runs is not None and runs.major >= 3 and observed.version < MIN_DOWNGRADE_FROM_V3:
-        raise Refused(
-            "DowngradeNotPossible",
-            f"spec.version: {observed.version} cannot read data written by {runs}; use {MIN_DOWNGRADE_FROM_V3} or "
-            "later",
-        )
+        message = f"{observed.version} cannot read data written by {runs}; downgrade to {MIN_DOWNGRADE_FROM_V3} first"
+        raise Refused("DowngradeNotPossible", f"spec.version: {message}")
 
 
 def _check_durations(observed: Observation) -> None:
@@ -119,10 +112,8 @@ def _check_durations(observed: Observation) -> None:
     timeout = duration_ms(spec.scrape_timeout) if spec.scrape_timeout else None
     interval = duration_ms(spec.scrape_interval or "30s")
     if timeout is not None and interval is not None and timeout > interval:
-        raise Refused(
-            "InvalidSpec",
-            f"spec.scrapeTimeout {spec.scrape_timeout} is longer than spec.scrapeInterval {spec.scrape_interval}",
-        )
+        message = f"spec.scrapeTimeout {spec.scrape_timeout} is longer than spec.scrapeInterval {spec.scrape_interval}"
+        raise Refused("InvalidSpec", message)
 
 
 def _check_sizes(observed: Observation) -> None:
@@ -144,9 +135,8 @@ def refuse_invalid_percentage(observed: Observation) -> None:
     except QuantityError:
         valid = False
     if not valid:
-        raise Refused(
-            "InvalidSpec", f"spec.retentionPercentage: {configured!r} is not a number from 0 to 100, such as 80"
-        )
+        message = f"spec.retentionPercentage: {configured!r} is not a number from 0 to 100, such as 80"
+        raise Refused("InvalidSpec", message)
 
 
 def refuse_mixed_retention(observed: Observation, kept: Collection[str]) -> None:
@@ -186,9 +176,8 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
         message = f"No monitor selector is set, so you manage the configuration in Secret {secret}"
         yield Condition("Reconciled", "True", "ConfigurationUnmanaged", message)
     else:
-        yield Condition(
-            "Reconciled", "True", "Applied", f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"
-        )
+        message = f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"
+        yield Condition("Reconciled", "True", "Applied", message)
     yield config_complete(rendered.skipped, "monitor and rule")
     yield from ignored_field_conditions(observed)
 

@@ -37,9 +37,8 @@ def _check_version(observed: Observation) -> None:
         (observed.spec.web, "web", WEB_CONFIG_SINCE),
     ):
         if desired and observed.version < least:
-            raise Refused(
-                "UnsupportedVersion", f"spec.version: {field} requires {least} or later, not {observed.version}"
-            )
+            message = f"spec.version: {field} requires {least} or later, not {observed.version}"
+            raise Refused("UnsupportedVersion", message)
 
 
 def _check_query_endpoints(observed: Observation) -> None:

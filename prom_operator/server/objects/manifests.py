@@ -114,11 +114,8 @@ def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any
     Only a resource that is not yet an owner changes the list. The Service is deleted with its last owner.
     """
     service = observed.service
-    known = (
-        service.owners
-        if owns_service(observed) or (service.owners and seconds_until_owner(observed) > 0)
-        else service.sharers
-    )
+    unchanged = owns_service(observed) or (service.owners and seconds_until_owner(observed) > 0)
+    known = service.owners if unchanged else service.sharers
     # Sorted, so that every owner generates the same list.
     return [
         {"apiVersion": resource.api_version, "kind": resource.kind, "name": name, "uid": uid}

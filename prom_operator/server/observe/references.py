@@ -66,9 +66,8 @@ class ReferenceCache:
                 self._values.pop(reference, None)
                 continue
             value = None if answer is None else _decode_value(reference.source, answer.data, reference.key)
-            self._values[reference] = CachedValue(
-                state.metadata.uid, parse_resource_version(state.metadata.resource_version), value
-            )
+            version = parse_resource_version(state.metadata.resource_version)
+            self._values[reference] = CachedValue(state.metadata.uid, version, value)
 
     def track(self, key: Key, references: Iterable[Reference], *, keep_previous: bool = False) -> None:
         """Record the references of a resource. They replace the previous ones unless `keep_previous` is set."""

@@ -47,13 +47,9 @@ def is_namespace_terminating(namespace: str, world: World) -> bool:
 def current_conditions(resource: CustomResource) -> Iterator[Condition]:
     """Yield the conditions in the status, except Accepted and SpecRecorded, which the core manages."""
     for item in resource.status.get("conditions") or ():
-        status = item.get("status")
-        if status in ("True", "False", "Unknown") and item.get("type") not in (
-            None,
-            "Accepted",
-            accepted_spec.CONDITION,
-        ):
-            yield Condition(item["type"], status, item.get("reason", ""), item.get("message", ""))
+        type_, status = item.get("type"), item.get("status")
+        if status in ("True", "False", "Unknown") and type_ not in (None, "Accepted", accepted_spec.CONDITION):
+            yield Condition(type_, status, item.get("reason", ""), item.get("message", ""))
 
 
 def is_reconciled(resource: CustomResource) -> bool:
@@ -170,8 +166,8 @@ def observe_pods(key: Key, world: World) -> Iterator[workload.RunningPod]:
     for pod in own:
         meta = pod.metadata
         if pod.status.phase == "Running" and meta.deletion_timestamp is None:
-            last_told = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
-            yield workload.RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=last_told)
+            refresh = volume_refresh.parse_refresh(meta.annotations.get(names.CONFIG_ANNOTATION, ""))
+            yield workload.RunningPod(name=meta.name, uid=meta.uid, ready=pod.ready, told=refresh)
 
 
 async def observe_pvcs(observed: Observed, world: World) -> Observed:
@@ -194,9 +190,8 @@ def observe_files(key: Key, world: World) -> Iterator[workload.OwnedFile]:
     """Yield the ConfigMaps and Secrets that a resource owns."""
     for resource in (CONFIG_MAP, SECRET):
         for item in world.owned(key, resource):
-            yield workload.OwnedFile(
-                resource.api_version, resource.kind, item.metadata.name, item.metadata.uid, _data_keys(item)
-            )
+            meta = item.metadata
+            yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, _data_keys(item))
 
 
 def _data_keys(item: RawObject) -> frozenset[str]:

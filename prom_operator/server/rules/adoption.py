@@ -119,7 +119,5 @@ def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[S
         if item is None or (item.kind == "Secret" and not ours):
             continue
         if surplus := item.keys - file["data"].keys():
-            yield Step(
-                DropKeys(item.kind, item.name, item.uid, tuple(sorted(surplus))),
-                f"Removing unused keys from {item.kind} {item.name}",
-            )
+            call = DropKeys(item.kind, item.name, item.uid, tuple(sorted(surplus)))
+            yield Step(call, f"Removing unused keys from {item.kind} {item.name}")

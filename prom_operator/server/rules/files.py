@@ -31,10 +31,8 @@ def delete_unused(
         return
     for item in observed.owned:
         if (item.kind, item.name) not in mounted:
-            yield Step(
-                Delete(item.api_version, item.kind, observed.meta.namespace, item.name, item.uid),
-                f"Deleting unused {item.kind} {item.name}",
-            )
+            delete = Delete(item.api_version, item.kind, observed.meta.namespace, item.name, item.uid)
+            yield Step(delete, f"Deleting unused {item.kind} {item.name}")
 
 
 def refresh_pods(observed: Workload, digest: str) -> tuple[list[Step], float | None]:

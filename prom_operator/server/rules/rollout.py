@@ -23,11 +23,7 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
     next shard waits until the updated ones are stable. An unhealthy shard goes first: the change may fix it.
     """
     changing = [m for m in desired if not has_desired_template(observed, [m])]
-    live = {
-        shard.name: shard
-        for shard in observed.shards
-        if shard.number < observed.shard_count or not observed.retains_shards
-    }
+    live = {s.name: s for s in observed.shards if s.number < observed.shard_count or not observed.retains_shards}
     rolling = [s.name for s in live.values() if not s.stable and s.name not in _names(changing)]
     first = min(_names(changing), key=lambda name: (live[name].stable, live[name].number), default="")
     waiting = _names(changing) - (set() if rolling else {first})
@@ -64,11 +60,8 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     """Delete one of the StatefulSets in `changed`, an unhealthy one first. Return None while others are rolling."""
     desired = [shard for shard in observed.shards if shard.number < observed.shard_count]
     changed = {name: what for name, what in changed.items() if name not in observed.blocked_stateful_sets}
-    if (
-        not changed
-        or len(desired) < observed.shard_count
-        or not all(s.stable for s in desired if s.name not in changed)
-    ):
+    others_stable = all(s.stable for s in desired if s.name not in changed)
+    if not changed or len(desired) < observed.shard_count or not others_stable:
         return None
     shard = min((s for s in desired if s.name in changed), key=lambda s: (s.stable, s.number))
     keeps_pods = _has_desired_volume(observed, shard)
@@ -96,9 +89,7 @@ def _has_desired_volume(observed: Workload, shard: Shard) -> bool:
 
 def immutable_changes(observed: Workload) -> dict[str, str]:
     """Map each StatefulSet that must be recreated to the immutable field that changed."""
-    found = {
-        shard.name: _changed_field(observed, shard) for shard in observed.shards if shard.number < observed.shard_count
-    }
+    found = {s.name: _changed_field(observed, s) for s in observed.shards if s.number < observed.shard_count}
     return {name: what for name, what in found.items() if what}
 
 

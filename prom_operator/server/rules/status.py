@@ -99,8 +99,8 @@ def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> P
     conditions = (available_condition(observed), *others, *at_risk_conditions(observed))
     if plan.reasons:
         first = plan.reasons[0]
-        held = Condition("Reconciled", "True" if first.code == PODS_KEPT else "Unknown", first.code, first.message)
-        conditions = tuple(held if c.type == "Reconciled" else c for c in conditions)
+        pending = Condition("Reconciled", "True" if first.code == PODS_KEPT else "Unknown", first.code, first.message)
+        conditions = tuple(pending if c.type == "Reconciled" else c for c in conditions)
     if observed.edit_rejected:
         rejected = Condition("Reconciled", "False", "SpecRejected", "The last edit is not applied; see Accepted.")
         conditions = tuple(rejected if c.type == "Reconciled" else c for c in conditions)

@@ -39,11 +39,8 @@ def refuse_shrinking(observed: Workload) -> None:
             configured = requested_bytes(present)
             same = present.get("metadata", {}).get("name") == desired["metadata"]["name"]
             if same and configured is not None and requested < configured:
-                raise Refused(
-                    "StorageShrinks",
-                    f"spec.storage: volumes cannot shrink; request at least the {configured} bytes of StatefulSet "
-                    f"{shard.name}, not {requested}",
-                )
+                advice = f"request at least the {configured} bytes that StatefulSet {shard.name} has, not {requested}"
+                raise Refused("StorageShrinks", f"spec.storage: volumes cannot shrink; {advice}")
 
 
 def expand_pvcs(observed: Workload) -> Plan | None:

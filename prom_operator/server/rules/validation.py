@@ -20,17 +20,11 @@ def refuse_name(observed: Workload, longest: str) -> None:
     """Raise Refused if the longest StatefulSet name is not valid in pod names and the revision label."""
     if len(longest) > MAX_NAME_LENGTH:
         room = MAX_NAME_LENGTH - (len(longest) - len(observed.name))
-        raise Refused(
-            "NameTooLong",
-            f"metadata.name has {len(observed.name)} characters, but pod labels allow at most {room}; recreate "
-            "the resource with a shorter name",
-        )
+        problem = f"metadata.name has {len(observed.name)} characters, but pod labels allow at most {room}"
+        raise Refused("NameTooLong", f"{problem}; recreate the resource with a shorter name")
     if not _NAME.fullmatch(observed.name):
-        raise Refused(
-            "NameNotUsable",
-            f"metadata.name {observed.name!r} is not valid in pod names; recreate the resource with a name of "
-            "lowercase letters, digits and '-'",
-        )
+        advice = "recreate the resource with a name of lowercase letters, digits and '-'"
+        raise Refused("NameNotUsable", f"metadata.name {observed.name!r} is not valid in pod names; {advice}")
 
 
 def refuse_headers(web: Any, version: Version, first: Version) -> None:

@@ -1,4 +1,4 @@
-"""An Alertmanager and what it takes, in few words."""
+"""Builders for an Alertmanager and the AlertmanagerConfigs that it selects."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ receivers:
 
 
 def cluster(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> Cluster:
-    """An Alertmanager `a` that takes everything; its own configuration is `own`."""
+    """Build an Alertmanager `a` that selects everything and has the base configuration `own`."""
     made = Cluster(alertmanager(**{**SELECTING, **spec}), *manifests)
     made.secret("alertmanager-a", alertmanager_yaml=own)
     return made
@@ -37,20 +37,20 @@ def config_text(plan: Plan) -> str:
 
 
 def configured(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> dict[str, Any]:
-    """Its configuration, parsed."""
+    """Return the parsed configuration."""
     parsed = yaml.safe_load(config_text(planned(*manifests, own=own, **spec)))
     assert isinstance(parsed, dict)
     return parsed
 
 
 def skipped_message(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> str:
-    """What the condition says of AlertmanagerConfigs that were left out; empty when none were."""
+    """Return the reason and message for skipped AlertmanagerConfigs, or an empty string."""
     plan = planned(*manifests, own=own, **spec)
     condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
     return "" if condition.status == "True" else f"{condition.reason}: {condition.message}"
 
 
 def refusal(*manifests: Manifest, own: str = BASE_CONFIG, **spec: Any) -> str:
-    """Why the Alertmanager is refused; empty when it is not."""
+    """Return why the Alertmanager is refused, or an empty string."""
     plan = planned(*manifests, own=own, **spec)
     return f"{plan.reasons[0].code}: {plan.reasons[0].message}" if plan.refused else ""

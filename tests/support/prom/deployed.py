@@ -62,7 +62,7 @@ class Deployed(Cluster):
         self.world.store(STATEFUL_SET).discard(NAMESPACE, self.name)
 
     def delete_claim(self, pod=None):
-        """Returns its name. It stays Terminating, because its pod uses it."""
+        """Delete a PVC and return its name. It stays Terminating because its pod uses it."""
         claim = self.claims[pod or f"{self.name}-1"]
         self.put({**claim, "metadata": {**claim["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}})
         return claim["metadata"]["name"]

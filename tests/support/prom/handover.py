@@ -1,4 +1,4 @@
-"""A running stack that prometheus-operator made, and ours in its place."""
+"""A running stack that prometheus-operator created and this operator adopts."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ _SERVER_FIELDS = ("uid", "resourceVersion", "generation")
 
 
 class AdoptedCluster(Cluster):
-    """A resource `x`, whose StatefulSets and files prometheus-operator made; `look` carries plans out."""
+    """A resource `x` whose StatefulSets and files prometheus-operator created."""
 
     def __init__(self, kind: str, spec: Mapping[str, Any], *manifests: Manifest, **status: Any) -> None:
         super().__init__(*manifests)
         self.kind, self.spec, self.generation = kind, dict(spec), 1
         self.live: dict[tuple[str, str], Manifest] = {}
         self.pods_follow = True
-        """Pods are of the present template at once."""
+        """Pods are updated to a new template immediately."""
         self.status: dict[str, Any] = {**_reconciled_status(1), **status}
         self._write_resource()
         for manifest in applied(self.plan("x", kind=kind)):
@@ -36,13 +36,13 @@ class AdoptedCluster(Cluster):
                 self.write(_as_upstream(manifest))
 
     def edit(self, **spec: Any) -> None:
-        """Somebody edits the resource."""
+        """Edit the spec."""
         self.spec |= spec
         self.generation += 1
         self._write_resource()
 
     def edit_under_theirs(self, **spec: Any) -> None:
-        """Prometheus-operator runs for a while, and carries out an edit that changes pods."""
+        """Let prometheus-operator apply an edit that changes the pods."""
         self.edit(**spec)
         self.status = _reconciled_status(self.generation)
         self._write_resource()
@@ -52,7 +52,7 @@ class AdoptedCluster(Cluster):
                 self.write(live)
 
     def write(self, manifest: Manifest) -> None:
-        """The API server has it, and Kubernetes' controllers are done with it."""
+        """Store an object as if the Kubernetes controllers had finished processing it."""
         name, version = manifest["metadata"]["name"], str(next(_versions))
         live = {**manifest, "metadata": {**manifest["metadata"], "uid": f"uid-{name}", "resourceVersion": version}}
         if manifest["kind"] == "StatefulSet":
@@ -63,17 +63,17 @@ class AdoptedCluster(Cluster):
         self.put(live)
 
     def look(self) -> Plan:
-        """Look until nothing is left to do; the last plan."""
+        """Reconcile until nothing is left to do, and return the last plan."""
         for _ in range(15):
             plan = self.plan("x", kind=self.kind)
             if not self._carry_out(plan):
                 self._report(plan)
             if plan == self.plan("x", kind=self.kind):
                 return plan
-        raise AssertionError(f"it never settles: {[s.why for s in plan.steps]}")
+        raise AssertionError(f"reconciliation does not converge: {[s.why for s in plan.steps]}")
 
     def theirs(self) -> list[str]:
-        """StatefulSets whose pods are still prometheus-operator's."""
+        """Return the StatefulSets that still have prometheus-operator's pod template."""
         return [name for (kind, name), live in self.live.items() if kind == "StatefulSet" and _is_upstream(live)]
 
     def _write_resource(self) -> None:
@@ -84,13 +84,13 @@ class AdoptedCluster(Cluster):
         self.put({"apiVersion": API, "kind": self.kind, "metadata": metadata, "spec": self.spec, "status": self.status})
 
     def _report(self, plan: Plan) -> None:
-        """As the loop does: prometheus-operator's words are gone."""
+        """Overwrite prometheus-operator's status, as the controller does."""
         result = [{"type": c.type, "status": c.status, "observedGeneration": self.generation} for c in plan.conditions]
         self.status = {**plan.status, "conditions": result}
         self._write_resource()
 
     def _carry_out(self, plan: Plan) -> bool:
-        """Whether anything was applied."""
+        """Execute the plan and return whether anything was applied."""
         wrote = False
         for step in plan.steps:
             match step.action:
@@ -119,10 +119,12 @@ class AdoptedCluster(Cluster):
         return wrote
 
     def _apply(self, desired: Manifest) -> bool:
-        """Server-side: what another manager wrote stays."""
+        """Simulate server-side apply, which keeps the fields of other managers."""
         live = self.live.get((desired["kind"], desired["metadata"]["name"]))
         if live is not None:
-            assert desired["kind"] != "StatefulSet" or not _is_upstream(live), "half of their template would stay"
+            assert desired["kind"] != "StatefulSet" or not _is_upstream(live), (
+                "an apply would keep parts of prometheus-operator's template"
+            )
             metadata = {k: v for k, v in live["metadata"].items() if k not in _SERVER_FIELDS}
             for part in ("labels", "annotations"):
                 metadata[part] = {**metadata.get(part, {}), **desired["metadata"].get(part, {})}
@@ -138,7 +140,7 @@ class AdoptedCluster(Cluster):
 
 
 def _reconciled_status(generation: int) -> dict[str, Any]:
-    """The status that prometheus-operator leaves."""
+    """Return the status that prometheus-operator writes."""
     return {"conditions": [{"type": "Reconciled", "status": "True", "observedGeneration": generation}]}
 
 
@@ -147,7 +149,7 @@ def _is_upstream(stateful_set: Manifest) -> bool:
 
 
 def _as_upstream(manifest: Manifest) -> Manifest:
-    """Made by prometheus-operator, as far as rules can tell."""
+    """Make an object appear to have been created by prometheus-operator."""
     metadata = {
         **manifest["metadata"],
         "labels": {**manifest["metadata"]["labels"], MANAGED_BY_LABEL: "prometheus-operator"},

@@ -1,4 +1,4 @@
-"""Small worlds: what a Prometheus selects, in few words."""
+"""Builders for a Prometheus, the resources that it selects, and an in-memory cluster."""
 
 from __future__ import annotations
 
@@ -73,7 +73,7 @@ EVERYTHING: dict[str, Any] = {
 
 
 class Cluster:
-    """A world with one operator on it. Values of Secrets are known without being asked for."""
+    """An in-memory world with one operator. Secret values are cached in advance."""
 
     def __init__(self, *manifests: Manifest, namespaces: Mapping[str, Mapping[str, str]] | None = None) -> None:
         self.cache = ReferenceCache()
@@ -95,18 +95,18 @@ class Cluster:
         self.world.store(watch.resource).put(msgspec.json.decode(msgspec.json.encode(manifest), type=watch.view))
 
     def secret_there(self, name: str, version: int = 1, namespace: str = NAMESPACE, kind: str = "Secret") -> None:
-        """Seen by the informer of metadata; not read yet."""
+        """Add a Secret to the metadata informer without caching its data."""
         store = self.world.store(REFERENCED_SECRET if kind == "Secret" else REFERENCED_CONFIG_MAP)
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": str(version)}
         store.put(msgspec.convert({"metadata": metadata}, ReferencedView))
 
     def secret(self, name: str, **data: str) -> None:
-        """A Secret that was read; `_` in a key's name stands for a dot."""
+        """Add a Secret and cache its data. An underscore in a key stands for a dot."""
         encoded = {key: base64.b64encode(text.encode()).decode() for key, text in data.items()}
         self._was_read("Secret", name, encoded)
 
     def config_map(self, name: str, **data: str) -> None:
-        """A ConfigMap, likewise."""
+        """Add a ConfigMap and cache its data."""
         self._was_read("ConfigMap", name, data)
 
     def _was_read(self, kind: ReferenceKind, name: str, data: Mapping[str, str], namespace: str = NAMESPACE) -> None:
@@ -158,12 +158,12 @@ def parsed_config(plan: Plan, name: str = "p") -> dict[str, Any]:
 
 
 def configured(*manifests: Manifest, **spec: Any) -> dict[str, Any]:
-    """The configuration of a Prometheus that takes everything."""
+    """Return the configuration of a Prometheus that selects everything."""
     return parsed_config(Cluster(prometheus(**{**EVERYTHING, **spec}), *manifests).plan())
 
 
 def job_of(manifest: Manifest, **spec: Any) -> dict[str, Any]:
-    """The one scrape job that a monitor makes."""
+    """Return the only scrape job of a monitor."""
     jobs = configured(manifest, **spec)["scrape_configs"]
     assert len(jobs) == 1
     job = jobs[0]
@@ -172,14 +172,14 @@ def job_of(manifest: Manifest, **spec: Any) -> dict[str, Any]:
 
 
 def skipped_message(*manifests: Manifest, **spec: Any) -> str:
-    """What the condition says of resources that were left out; empty when none were."""
+    """Return the reason and message for skipped resources, or an empty string."""
     plan = Cluster(prometheus(**{**EVERYTHING, **spec}), *manifests).plan()
     condition = next(c for c in plan.conditions if c.type == "ConfigurationComplete")
     return "" if condition.status == "True" else f"{condition.reason}: {condition.message}"
 
 
 def refusal(*manifests: Manifest, **spec: Any) -> str:
-    """Why the Prometheus is refused; empty when it is not."""
+    """Return why the Prometheus is refused, or an empty string."""
     plan = Cluster(prometheus(**spec), *manifests).plan()
     return f"{plan.reasons[0].code}: {plan.reasons[0].message}" if plan.refused else ""
 
@@ -191,7 +191,7 @@ def alertmanager(name: str = "a", namespace: str = NAMESPACE, **spec: Any) -> Ma
 def alertmanager_config(
     name: str = "team", spec: Mapping[str, Any] | None = None, namespace: str = NAMESPACE, **labels: str
 ) -> Manifest:
-    """One webhook that gets everything, unless said otherwise."""
+    """Build an AlertmanagerConfig that, by default, routes everything to one webhook."""
     whole = {
         "route": {"receiver": "us"},
         "receivers": [{"name": "us", "webhookConfigs": [{"url": "http://hook.example.com/"}]}],

@@ -1,4 +1,4 @@
-"""Every field of prometheus-operator's types has its place in ours, under the same name."""
+"""Our types have every field of prometheus-operator's types, under the same name."""
 
 from collections.abc import Iterator
 from typing import Any
@@ -19,7 +19,7 @@ OURS: dict[str, Any] = {
 
 
 def structs(type_: types.Type) -> list[types.StructType]:
-    """The Structs that a value of this type can hold; none where anything may stand."""
+    """Return the Structs that a value of this type can hold; none for an untyped value."""
     match type_:
         case types.Metadata(type=inner):
             return structs(inner)
@@ -34,7 +34,7 @@ def structs(type_: types.Type) -> list[types.StructType]:
 
 
 def missing(type_: types.Type, desired: Fields | None, path: str = "") -> Iterator[str]:
-    """Fields that no Struct names; below a Struct alone, for elsewhere everything is kept."""
+    """Find the fields that no Struct declares. Untyped values keep all their fields."""
     found = structs(type_)
     if not found:
         return
@@ -47,5 +47,5 @@ def missing(type_: types.Type, desired: Fields | None, path: str = "") -> Iterat
 
 
 @pytest.mark.parametrize("kind", OURS)
-def test_every_field_has_its_place(kind: str) -> None:
+def test_every_upstream_field_is_declared(kind: str) -> None:
     assert list(missing(types.type_info(OURS[kind]), recorded()[kind])) == []

@@ -1,4 +1,4 @@
-"""Manifests as people wrote them over the years are planned from files alone; hostile ones end with one clear line."""
+"""Real-world manifests can be planned offline, and malformed ones produce a one-line error."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ def planned(*paths: Path) -> int:
 
 
 def jobs(result: str) -> list[dict[str, Any]]:
-    """Of the Prometheus `k8s`."""
+    """Return the scrape jobs of the Prometheus `k8s`."""
     objects = {
         (s["object"]["kind"], s["object"]["metadata"]["name"]): s["object"] for s in yaml.safe_load(result)["steps"]
     }
@@ -47,7 +47,7 @@ def test_golden(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
 @pytest.mark.parametrize(
     ("name", "kind", "phase"), [("nightly", "CronJob", "Scheduled"), ("look-back", "Job", "Restoring")]
 )
-def test_golden_of_our_own(name: str, kind: str, phase: str, capsys: pytest.CaptureFixture[str]) -> None:
+def test_golden_triad_manifests(name: str, kind: str, phase: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert planned(GOLDEN / "data.triad.dev" / "v1" / f"{name}.yaml") == 0
     result = capsys.readouterr()
     assert result.err == ""
@@ -74,14 +74,14 @@ def test_monitors_in_the_files_reach_the_configuration(capsys: pytest.CaptureFix
     assert [len(item["data"]) for item in rules] == [1]
 
 
-def test_alertmanager_configs_of_both_versions_count(capsys: pytest.CaptureFixture[str]) -> None:
-    """The API server shows a v1beta1 as a v1alpha1 too, which is what the operator watches."""
+def test_alertmanager_configs_of_both_api_versions_are_merged(capsys: pytest.CaptureFixture[str]) -> None:
+    """The API server also serves a v1beta1 object as v1alpha1, which the operator watches."""
     planned(GOLDEN / "v1" / "alertmanager.yaml")
-    assert "2 AlertmanagerConfigs are merged in" in capsys.readouterr().out
+    assert "Merged 2 AlertmanagerConfigs" in capsys.readouterr().out
 
 
 def test_kubelets_are_found_without_a_service(capsys: pytest.CaptureFixture[str]) -> None:
-    """What kube-prometheus' ServiceMonitor asks them for, with the labels that its graphs and alerts look for."""
+    """The jobs match kube-prometheus' ServiceMonitor, with the labels that its dashboards and alerts use."""
     planned(GOLDEN / "v1" / "kube-prometheus.yaml", EXAMPLES.parent / "kubelets.yaml")
     *others, first, containers, probes = jobs(capsys.readouterr().out)
     assert len(others) == 2

@@ -1,4 +1,4 @@
-"""Our configurations are those that prometheus-operator was seen to write. `make parity-record` writes them anew."""
+"""Generated configurations match those recorded from prometheus-operator by `make parity-record`."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ theirs = cache(recorded)
 
 
 def found(case: Case) -> dict[str, list[str]]:
-    """The differences, by Prometheus."""
+    """Return the differences for each Prometheus."""
     recording = theirs()[str(case)]
     return {name: list(differences(recording[name], output.parsed())) for name, output in written(case).items()}
 
@@ -31,10 +31,10 @@ def test_parity(case: Case) -> None:
 
 
 @pytest.mark.parametrize("one", EXPLAINED, ids=lambda item: item["case"])
-def test_what_is_explained_does_differ(one: dict[str, Any]) -> None:
+def test_explained_differences_still_exist(one: dict[str, Any]) -> None:
     case = next(case for case in cases() if str(case) == one["case"])
     assert any(one["where"] in line for differing in found(case).values() for line in differing)
 
 
-def test_there_are_enough() -> None:
+def test_enough_cases_are_recorded() -> None:
     assert sum(len(case.prometheuses) for case in cases()) >= 150

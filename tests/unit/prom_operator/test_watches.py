@@ -1,4 +1,4 @@
-"""Who looks again when something changes."""
+"""Which resources a watch event requeues."""
 
 from collections.abc import Iterable
 from typing import Any
@@ -19,7 +19,7 @@ def names(keys: Iterable[Key]) -> list[str]:
 
 
 def change(cluster: Cluster, manifest: Manifest) -> list[str]:
-    """Put it into the world, and ask who looks again."""
+    """Store the object and return the requeued resources."""
     store = cluster.world.store(SERVICE_MONITOR)
     meta = manifest["metadata"]
     old = store.get(meta["namespace"], meta["name"])
@@ -28,25 +28,25 @@ def change(cluster: Cluster, manifest: Manifest) -> list[str]:
     return names(cluster.operator.affected(SERVICE_MONITOR, old, new, cluster.world))
 
 
-def test_only_those_that_select_it() -> None:
+def test_monitor_requeues_only_servers_that_select_it() -> None:
     cluster = Cluster(prometheus("a", **TEAMS), prometheus("all", serviceMonitorSelector={}), prometheus("none"))
     assert change(cluster, service_monitor(team="a")) == ["a", "all"]
     assert change(cluster, service_monitor("other", team="b")) == ["all"]
 
 
-def test_one_that_selected_it_before_looks_too() -> None:
+def test_deselected_monitor_requeues_its_previous_server() -> None:
     cluster = Cluster(prometheus("a", **TEAMS), service_monitor(team="a"))
     assert change(cluster, service_monitor(team="b")) == ["a"]
 
 
-def test_a_change_of_no_consequence_wakes_nobody() -> None:
+def test_irrelevant_change_requeues_nothing() -> None:
     cluster = Cluster(prometheus("a", **TEAMS), service_monitor(team="a"))
     again: Any = service_monitor(team="a")
     again["metadata"]["annotations"] = {"touched": "yes"}
     assert change(cluster, again) == []
 
 
-def test_other_namespaces_by_label() -> None:
+def test_namespace_selector_matches_other_namespaces() -> None:
     selector: dict[str, Any] = {
         "serviceMonitorSelector": {},
         "serviceMonitorNamespaceSelector": {"matchLabels": {"team": "a"}},
@@ -59,7 +59,7 @@ def test_other_namespaces_by_label() -> None:
     assert change(cluster, service_monitor()) == ["own"]
 
 
-def test_a_namespace_whose_labels_change() -> None:
+def test_relabeled_namespace_requeues_servers_with_a_namespace_selector() -> None:
     cluster = Cluster(
         prometheus("own", serviceMonitorSelector={}), prometheus("all", serviceMonitorNamespaceSelector={})
     )
@@ -69,7 +69,7 @@ def test_a_namespace_whose_labels_change() -> None:
     assert names(cluster.operator.affected(NAMESPACE, None, old, cluster.world)) == ["all"]
 
 
-def test_a_secret_that_is_referred_to() -> None:
+def test_referenced_secret_requeues_its_referrers() -> None:
     end = {"port": "web", "authorization": {"credentials": {"name": "s", "key": "k"}}}
     cluster = Cluster(prometheus("a", **TEAMS), prometheus("b"), service_monitor(endpoints=[end], team="a"))
     cluster.plan("a")
@@ -81,7 +81,7 @@ def test_a_secret_that_is_referred_to() -> None:
     assert names(cluster.operator.affected(REFERENCED_SECRET, None, store.get("default", "other"), cluster.world)) == []
 
 
-def test_the_shared_service() -> None:
+def test_shared_service_requeues_its_owners() -> None:
     cluster = Cluster(prometheus("a"), prometheus("b"))
     cluster.settle("a")
     service = cluster.world.store(SERVICE).get("default", "prometheus-operated")

@@ -44,11 +44,8 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
     try:
         text, assets = _base_config(observed)
-        settings = (
-            UNREAD_GLOBALS
-            if observed.user_config == NOT_READ
-            else validate_config(text, observed.context, _config_location(observed))
-        )
+        unread = observed.user_config == NOT_READ
+        settings = UNREAD_GLOBALS if unread else validate_config(text, observed.context, _config_location(observed))
         parts = list(_fragments(observed, settings, skipped))
         if parts:
             text = merge_config(text, parts)

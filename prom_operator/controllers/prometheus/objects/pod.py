@@ -82,10 +82,8 @@ def pod_template(
         volumes=[*_volumes(observed, parts[0], rule_maps, assets), *_web_volumes(observed, web_config)],
         sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed))),
     )
-    spread = [
-        _spread_constraint(item, observed.names.pod_selector(observed.name, shard))
-        for item in spec.topology_spread_constraints
-    ]
+    selector = observed.names.pod_selector(observed.name, shard)
+    spread = [_spread_constraint(item, selector) for item in spec.topology_spread_constraints]
     pod = merge_pod_template(generated, shared.pod_overrides(replace(spec, topology_spread_constraints=spread)))
     for number, secret in enumerate(parts[1:], start=1):
         pod = {**pod, "spec": _with_job_file(pod["spec"], reloader, number, secret)}
@@ -117,10 +115,8 @@ def _spread_constraint(constraint: Mapping[str, Any], own: Mapping[str, str]) ->
         return content
     configured = content.get("labelSelector") or {}
     labels = {name: value for name, value in own.items() if which != "OnResource" or name != SHARD}
-    return {
-        **content,
-        "labelSelector": {**configured, "matchLabels": {**(configured.get("matchLabels") or {}), **labels}},
-    }
+    match_labels = {**(configured.get("matchLabels") or {}), **labels}
+    return {**content, "labelSelector": {**configured, "matchLabels": match_labels}}
 
 
 _SHARED_RELOADER_FIELDS = ("image", "imagePullPolicy", "command", "env", "envFrom", "resources", "securityContext")
@@ -169,17 +165,13 @@ def _probe_handler(what: str, spec: PrometheusSpec, version: Version, scheme: st
 
 
 def _data_mount(observed: Observation) -> dict[str, Any]:
-    return shared.data_mount(
-        observed.spec.storage, observed.names.database_volume(observed.name), arguments.DATA_DIR, "prometheus-db"
-    )
+    volume = observed.names.database_volume(observed.name)
+    return shared.data_mount(observed.spec.storage, volume, arguments.DATA_DIR, "prometheus-db")
 
 
 def _web_volumes(observed: Observation, web_config: WebConfig) -> list[Mapping[str, Any]]:
-    return (
-        [web.web_volume("web-config", observed.names.web_secret(observed.name), web_config)]
-        if web_config.content
-        else []
-    )
+    secret = observed.names.web_secret(observed.name)
+    return [web.web_volume("web-config", secret, web_config)] if web_config.content else []
 
 
 def _mounts(observed: Observation) -> list[dict[str, Any]]:

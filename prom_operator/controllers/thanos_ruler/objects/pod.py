@@ -28,10 +28,8 @@ def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
     """Build the pod template with the user's overrides."""
     assert observed.version is not None  # noqa: S101 - validated earlier
     spec = observed.spec
-    directories = [
-        {"name": name, "mountPath": f"{arguments.RULES_DIR}/{name}"}
-        for name in (RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules)))
-    ]
+    config_maps = [RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
+    directories = [{"name": name, "mountPath": f"{arguments.RULES_DIR}/{name}"} for name in config_maps]
     generated = TEMPLATES.render(
         "ruler_pod",
         labels={
@@ -88,19 +86,14 @@ def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:
 
 def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, Any]]:
     # No subPath, as in prometheus-operator, so that an adopted ruler finds its data.
-    yield {
-        "name": workload.data_volume_name(observed.spec.storage, RULER.database_volume(observed.name)),
-        "mountPath": arguments.DATA_DIR,
-    }
+    data = workload.data_volume_name(observed.spec.storage, RULER.database_volume(observed.name))
+    yield {"name": data, "mountPath": arguments.DATA_DIR}
     yield {"name": "tls-assets", "mountPath": CERTS_DIR, "readOnly": True}
     for file in arguments.secret_files(observed.spec):
         yield {"name": file.volume, "mountPath": f"{arguments.CONFIG_DIR}/{file.volume}", "readOnly": True}
     if rendered.remote_write:
-        yield {
-            "name": arguments.REMOTE_WRITE_VOLUME,
-            "mountPath": f"{arguments.CONFIG_DIR}/{arguments.REMOTE_WRITE_VOLUME}",
-            "readOnly": True,
-        }
+        volume = arguments.REMOTE_WRITE_VOLUME
+        yield {"name": volume, "mountPath": f"{arguments.CONFIG_DIR}/{volume}", "readOnly": True}
     if rendered.web_config.content:
         yield web.web_mount(arguments.WEB_DIR)
 

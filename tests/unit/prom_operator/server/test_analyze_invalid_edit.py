@@ -73,7 +73,7 @@ def test_recreating_a_stateful_set_is_no_outage(kind):
     assert condition(world.next_plan(), "Available").status == "True"
 
 
-def test_the_secrets_of_both_specs_stay_read():
+def test_secrets_of_both_specs_stay_cached():
     world = Deployed()
     world.secret("good", jobs="- job_name: good")
     world.edit(additionalScrapeConfigs={"name": "good", "key": "jobs"})

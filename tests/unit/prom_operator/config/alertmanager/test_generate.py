@@ -88,7 +88,7 @@ def test_only_the_invalid_config_is_skipped() -> None:
     wrong = alertmanager_config("wrong", {"route": {"receiver": "nobody"}})
     result = skipped_message(alertmanager_config("right"), wrong)
     assert result == (
-        "InvalidRoute: left out: AlertmanagerConfig default/wrong: spec.route.receiver: undefined receiver "
+        "InvalidRoute: Skipped AlertmanagerConfig default/wrong: spec.route.receiver: undefined receiver "
         "'default/wrong/nobody'"
     )
     routes = configured(alertmanager_config("right"), wrong)["route"]["routes"]
@@ -194,7 +194,7 @@ def test_alertmanager_config_can_replace_the_base_config() -> None:
     assert "matchers" not in result["route"]
     assert [r["receiver"] for r in result["route"]["routes"]] == ["default/team/us"]
     assert result["templates"] == ["/etc/alertmanager/templates/mail.tmpl"]
-    assert "there is no AlertmanagerConfig default/gone" in refusal(alertmanagerConfiguration={"name": "gone"})
+    assert "AlertmanagerConfig default/gone not found" in refusal(alertmanagerConfiguration={"name": "gone"})
 
 
 def test_missing_template_is_rejected() -> None:

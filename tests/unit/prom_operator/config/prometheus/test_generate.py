@@ -78,7 +78,7 @@ def test_configuration_is_user_managed_without_selectors() -> None:
     plan = cluster.plan()
     assert not any(isinstance(s.action, CreateConfiguration) for s in plan.steps)
     assert "prometheus-p" not in [m["metadata"]["name"] for m in applied(plan) if m["kind"] == "Secret"]
-    assert "yours to write" in repr(plan.conditions)
+    assert "you manage the configuration in Secret" in repr(plan.conditions)
 
 
 def test_configuration_is_kept_when_selectors_are_removed() -> None:
@@ -206,7 +206,7 @@ def test_invalid_monitor_does_not_affect_others() -> None:
 
 def test_long_list_of_skipped_monitors_is_truncated() -> None:
     message = skipped_message(*(service_monitor(f"m{i}", [{"port": "("}]) for i in range(7)))
-    assert message.startswith("InvalidRelabeling: left out: ServiceMonitor default/m0: ")
+    assert message.startswith("InvalidRelabeling: Skipped ServiceMonitor default/m0: ")
     assert message.endswith("; and 2 more")
 
 

@@ -1,4 +1,4 @@
-"""The members of an Alertmanager: how they start, find each other and answer."""
+"""The flags, clustering and TLS of Alertmanager pods."""
 
 import base64
 from typing import Any
@@ -34,12 +34,12 @@ def test_a_new_alertmanager_gets_all_its_objects() -> None:
     ]
 
 
-def test_a_release_candidate_is_run_as_such() -> None:
+def test_release_candidate_keeps_its_image_tag() -> None:
     image = pod_of(planned(version="v0.29.0-rc.0"))["containers"][0]["image"]
     assert image == "quay.io/prometheus/alertmanager:v0.29.0-rc.0"
 
 
-def test_one_alone_does_not_gossip() -> None:
+def test_single_replica_disables_clustering() -> None:
     assert "--cluster.listen-address=" in arguments()
     assert not [a for a in arguments() if a.startswith("--cluster.peer")]
 
@@ -54,16 +54,16 @@ def test_members_find_each_other_by_name() -> None:
     ]
 
 
-def test_one_more_member_restarts_none() -> None:
+def test_scale_up_restarts_no_member() -> None:
     assert arguments(replicas=3) == arguments(replicas=5)
 
 
-def test_limits_of_silences_have_the_names_that_alertmanager_knows() -> None:
+def test_silence_limits_use_alertmanagers_flag_names() -> None:
     result = arguments(limits={"maxSilences": 5, "maxPerSilenceBytes": "1KB"})
     assert {"--silences.max-silences=5", "--silences.max-silence-size-bytes=1024"} <= set(result)
 
 
-def test_an_own_argument_must_not_repeat_a_generated_one() -> None:
+def test_additional_argument_must_not_repeat_a_generated_one() -> None:
     assert "--x=1" in arguments(additionalArgs=[{"name": "x", "value": "1"}])
     assert refusal(replicas=2, additionalArgs=[{"name": "cluster.peer", "value": "x"}]).startswith("ArgumentTaken")
 
@@ -89,7 +89,7 @@ def test_refused(spec: dict[str, Any], code: str) -> None:
     assert refusal(**spec).startswith(f"{code}: ")
 
 
-def test_with_a_certificate_everybody_speaks_https() -> None:
+def test_web_certificate_enables_https_in_all_containers() -> None:
     made = cluster(web={"tlsConfig": {**CERTIFICATE, "minVersion": "TLS12"}, "httpConfig": {"http2": False}})
     made.secret("web", tls_crt="C", tls_key="K")
     plan = made.plan("a", kind="Alertmanager")
@@ -112,7 +112,7 @@ def test_with_a_certificate_everybody_speaks_https() -> None:
     assert "/etc/alertmanager/web_config" in {m["mountPath"] for m in reloader["volumeMounts"]}
 
 
-def test_members_show_each_other_certificates() -> None:
+def test_cluster_tls_is_mutual() -> None:
     server = {**CERTIFICATE, "client_ca": {"secret": {"name": "web", "key": "ca.crt"}}}
     client = {**CERTIFICATE, "ca": {"secret": {"name": "web", "key": "ca.crt"}}, "serverName": "members"}
     made = cluster(replicas=2, clusterTLS={"server": server, "client": client})
@@ -126,8 +126,8 @@ def test_members_show_each_other_certificates() -> None:
     assert result["tls_client_config"]["server_name"] == "members"
 
 
-def test_members_restart_to_gossip_otherwise() -> None:
-    """They read how when they start, and never again."""
+def test_cluster_tls_change_restarts_members() -> None:
+    """Alertmanager reads this file only at startup."""
 
     def template(name: str) -> Manifest:
         made = cluster(replicas=2, clusterTLS={"server": CERTIFICATE, "client": {**CERTIFICATE, "serverName": name}})
@@ -140,7 +140,7 @@ def test_members_restart_to_gossip_otherwise() -> None:
     assert template("a") == template("a") != template("b")
 
 
-def test_templates_beside_the_own_configuration_are_there_too() -> None:
+def test_templates_in_the_configuration_secret_are_mounted() -> None:
     (volume,) = (v for v in pod_of(planned(configSecret="mine"))["volumes"] if v["name"] == "config-volume")
     assert volume["projected"]["sources"] == [
         {"secret": {"name": "mine", "optional": True}},
@@ -159,7 +159,7 @@ def _changed(made: Cluster, old: Manifest | None, new: Manifest | None) -> set[s
     return {key.name for key in made.operator.affected(V1ALPHA1.resource, before, now, made.world)}
 
 
-def test_an_alertmanager_looks_again_when_a_team_that_it_takes_changes() -> None:
+def test_selected_alertmanager_config_requeues_its_alertmanager() -> None:
     labelled = {**SELECTING, "alertmanagerConfigSelector": {"matchLabels": {"team": "x"}}}
     made = Cluster(
         alertmanager("all", **SELECTING),
@@ -171,7 +171,7 @@ def test_an_alertmanager_looks_again_when_a_team_that_it_takes_changes() -> None
     assert _changed(made, alertmanager_config("u", team="x"), alertmanager_config("u")) == {"all", "x"}
 
 
-def test_an_unchangeable_field_takes_no_pod_away() -> None:
+def test_immutable_change_deletes_no_pod() -> None:
     made = cluster()
     live = find_applied(made.plan("a", kind="Alertmanager"), "StatefulSet", "alertmanager-a")
     metadata = {**live["metadata"], "uid": "u", "generation": 1}
@@ -184,7 +184,7 @@ def test_an_unchangeable_field_takes_no_pod_away() -> None:
     assert step.action.successor["spec"]["serviceName"] == "other"
 
 
-def test_it_is_no_rival_of_a_prometheus_of_its_name() -> None:
+def test_alertmanager_does_not_conflict_with_a_prometheus_of_the_same_name() -> None:
     made = cluster()
     made.put({**alertmanager("a"), "kind": "Prometheus"})
     assert made.world.rival(Key(KIND.key, "default", "a")) is None

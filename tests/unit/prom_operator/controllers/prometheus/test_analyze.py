@@ -1,4 +1,4 @@
-"""What is done next, and what is said of it."""
+"""The steps and status that are planned for a Prometheus."""
 
 from typing import Any
 
@@ -50,7 +50,7 @@ def pod(name: str, told: str = "", **status: Any) -> Manifest:
 
 
 def running(cluster: Cluster, name: str = "prometheus-p", **status: int) -> None:
-    """The StatefulSet controller reports."""
+    """Set the status of the StatefulSet."""
     plan = cluster.plan()
     live = find_applied(plan, "StatefulSet", name)
     metadata = {**live["metadata"], "uid": f"uid-{name}", "generation": 1}
@@ -69,7 +69,7 @@ def test_a_new_prometheus_gets_all_its_objects_files_first() -> None:
     assert plan.requeue_after is None
 
 
-def test_every_object_but_the_shared_service_belongs_to_it() -> None:
+def test_every_object_but_the_shared_service_is_owned() -> None:
     for manifest in applied(Cluster(prometheus(**EVERYTHING)).plan())[:-1]:
         (owner,) = manifest["metadata"]["ownerReferences"]
         assert (owner["kind"], owner["uid"], owner["controller"]) == ("Prometheus", "uid-p", True)
@@ -84,14 +84,14 @@ def test_paused() -> None:
     assert condition(plan, "Reconciled").reason == "Paused"
 
 
-def test_nothing_is_made_in_a_namespace_that_ends() -> None:
+def test_nothing_is_created_in_a_terminating_namespace() -> None:
     cluster = Cluster(prometheus(**EVERYTHING))
     metadata = {"name": "default", "deletionTimestamp": "2026-01-01T00:00:00Z"}
     cluster.put({"apiVersion": "v1", "kind": "Namespace", "metadata": metadata})
     assert cluster.plan().steps == ()
 
 
-def test_paused_goes_before_refused() -> None:
+def test_pause_takes_precedence_over_validation() -> None:
     assert refusal(paused=True, version="nonsense") == ""
 
 
@@ -110,7 +110,7 @@ def test_available_counts_every_shard() -> None:
     assert condition(cluster.plan(), "Available").status == "True"
 
 
-def test_no_replicas_are_available_at_once() -> None:
+def test_zero_replicas_are_available_immediately() -> None:
     assert condition(Cluster(prometheus(replicas=0)).plan(), "Available").status == "True"
 
 
@@ -122,7 +122,7 @@ def test_resize_changes_replicas_and_nothing_else() -> None:
     assert after["spec"] == {**before["spec"], "replicas": 3}
 
 
-def test_running_pods_hear_of_a_new_configuration_once() -> None:
+def test_running_pods_are_refreshed_once_for_a_new_configuration() -> None:
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("a"))
     cluster.settle()
     cluster.put(pod("prometheus-p-0"))
@@ -131,7 +131,7 @@ def test_running_pods_hear_of_a_new_configuration_once() -> None:
     assert refreshed(plan) == ["prometheus-p-0"]
     (call,) = [s.action for s in plan.steps if isinstance(s.action, Call)]
     assert isinstance(call, RefreshPods)
-    assert isinstance(plan.steps[-1].action, Call), "the pods are told after the files are written"
+    assert isinstance(plan.steps[-1].action, Call), "the pods are refreshed after the files are written"
     told = VolumeRefresh(call.told.digest, len(REFRESH_DELAYS_SECONDS) - 1, call.told.at)
     cluster.put(pod("prometheus-p-0", told=str(told)))
     assert refreshed(cluster.plan()) == []
@@ -140,7 +140,7 @@ def test_running_pods_hear_of_a_new_configuration_once() -> None:
     assert refreshed(cluster.plan()) == ["prometheus-p-0"]
 
 
-def test_a_kubelet_that_was_ahead_of_its_secret_is_told_again() -> None:
+def test_refresh_is_repeated_in_case_the_kubelet_read_a_stale_secret() -> None:
     cluster = Cluster(prometheus())
     cluster.settle()
     cluster.put(pod("prometheus-p-0"))
@@ -173,7 +173,7 @@ def test_a_new_configuration_does_not_touch_the_pod_template() -> None:
     "change",
     [{"storage": LARGER}, {"serviceName": "mine"}, {"podManagementPolicy": "OrderedReady"}, {"storage": None}],
 )
-def test_what_cannot_be_changed_is_made_anew_with_its_pods_running(change: dict[str, Any]) -> None:
+def test_immutable_change_recreates_the_stateful_set_and_keeps_its_pods(change: dict[str, Any]) -> None:
     cluster = Cluster(prometheus(storage=STORAGE))
     cluster.settle()
     assert deletes(cluster.plan()) == []
@@ -194,7 +194,7 @@ def test_volumes_do_not_shrink() -> None:
     assert plan.reasons[0].code == "StorageShrinks"
 
 
-def test_never_back_over_the_change_of_format() -> None:
+def test_downgrade_across_the_storage_format_change_is_refused() -> None:
     cluster = Cluster(prometheus(version="v3.5.0"))
     cluster.settle()
     cluster.put(prometheus(version="v2.53.0"))
@@ -203,14 +203,14 @@ def test_never_back_over_the_change_of_format() -> None:
     assert not cluster.plan().refused
 
 
-def test_surplus_shards_go() -> None:
+def test_surplus_shards_are_deleted() -> None:
     cluster = Cluster(prometheus(shards=2))
     cluster.settle()
     cluster.put(prometheus(shards=1))
     assert [(d.kind, d.name) for d in deletes(cluster.plan())] == [("StatefulSet", "prometheus-p-shard-1")]
 
 
-def test_surplus_files_go_when_no_pod_mounts_them_any_more() -> None:
+def test_surplus_files_are_deleted_once_no_pod_mounts_them() -> None:
     long = {"alert": "a", "expr": "up", "annotations": {"x": "y" * 400_000}}
     cluster = Cluster(prometheus(**EVERYTHING), rules("a", long), rules("b", long))
     cluster.settle()
@@ -230,9 +230,11 @@ def test_the_service_is_shared() -> None:
     new["metadata"]["creationTimestamp"] = "2027-01-15T08:00:00Z"
     cluster.put(new)
     assert find_applied(cluster.plan("a"), "Service", "prometheus-operated") == first, (
-        "not written again by who is in it"
+        "an existing owner does not rewrite the list"
     )
-    assert find_applied(cluster.plan("c"), "Service", "prometheus-operated") == first, "others may be about to come"
+    assert find_applied(cluster.plan("c"), "Service", "prometheus-operated") == first, (
+        "more resources may be created soon"
+    )
     wait = cluster.plan("c").requeue_after
     assert wait is not None
     assert 3 <= wait <= 6
@@ -241,14 +243,14 @@ def test_the_service_is_shared() -> None:
     assert [o["name"] for o in third["metadata"]["ownerReferences"]] == ["a", "b", "c"]
 
 
-def test_fields_that_nothing_is_done_with_are_named() -> None:
+def test_ignored_fields_are_reported() -> None:
     plan = Cluster(prometheus(shardRetentionPolicy={"retain": {"retentionPeriod": "3d"}}, **EVERYTHING)).plan()
     assert condition(plan, "FieldsNotActedOn").message.endswith("spec.shardRetentionPolicy.retain")
     assert not [c for c in Cluster(prometheus()).plan().conditions if c.type == "FieldsNotActedOn"]
 
 
 @pytest.mark.parametrize("name", ["x" * 42, "a.b"])
-def test_names_that_pods_cannot_carry_are_refused(name: str) -> None:
+def test_names_that_are_invalid_for_pods_are_refused(name: str) -> None:
     plan = Cluster(prometheus(name)).plan(name)
     assert plan.refused
     assert plan.reasons[0].code in ("NameTooLong", "NameNotUsable")

@@ -1,4 +1,4 @@
-"""PrometheusAgents: a Prometheus's monitors, sent on; no rules, and names of their own."""
+"""A PrometheusAgent selects monitors like a Prometheus, but has no rules and its own object names."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def arguments(**spec: Any) -> list[str]:
     return list(next(c["args"] for c in containers if c["name"] == "prometheus"))
 
 
-def test_it_scrapes_what_it_selects_and_has_no_rules() -> None:
+def test_agent_scrapes_selected_monitors_and_has_no_rules() -> None:
     plan = Cluster(agent(), service_monitor(), rules()).plan(kind="PrometheusAgent")
     text = config_text(plan, "prom-agent-p")
     assert "serviceMonitor/default/m/0" in text and "remote_write:" in text
@@ -41,7 +41,7 @@ def test_it_scrapes_what_it_selects_and_has_no_rules() -> None:
     assert not [m for m in applied(plan) if m["kind"] == "ConfigMap"]
 
 
-def test_it_shares_nothing_with_a_prometheus_of_its_name() -> None:
+def test_agent_shares_no_object_with_a_prometheus_of_the_same_name() -> None:
     cluster = Cluster(agent(), prometheus(**EVERYTHING))
     made = [{(m["kind"], m["metadata"]["name"]) for m in applied(cluster.settle(kind=kind))}
             for kind in ("Prometheus", "PrometheusAgent")]  # fmt: skip
@@ -53,22 +53,23 @@ def test_it_shares_nothing_with_a_prometheus_of_its_name() -> None:
     ("version", "said"),
     [("v2.53.0", "--enable-feature=agent"), ("v3.5.0", "--agent"), ("v2.32.0", "--enable-feature=agent")],
 )
-def test_each_version_is_told_in_its_own_way(version: str, said: str) -> None:
+def test_agent_flag_depends_on_the_version(version: str, said: str) -> None:
     line = arguments(version=version, walCompression=False)
     assert said in line and "--storage.agent.path=/prometheus" in line and "--no-storage.agent.wal-compression" in line
     assert not [word for word in line if "tsdb" in word]
 
 
 @pytest.mark.parametrize(
-    ("spec", "said"), [({"version": "v2.31.0"}, "has no agent"), ({"mode": "DaemonSet"}, "spec.mode: 'DaemonSet'")]
+    ("spec", "said"),
+    [({"version": "v2.31.0"}, "agent mode requires 2.32.0"), ({"mode": "DaemonSet"}, "spec.mode: 'DaemonSet'")],
 )
-def test_what_cannot_be_is_refused(spec: dict[str, str], said: str) -> None:
+def test_unsupported_agent_spec_is_refused(spec: dict[str, str], said: str) -> None:
     plan = Cluster(agent(**spec)).plan(kind="PrometheusAgent")
     assert plan.refused and not plan.steps
     assert any(said in c.message for c in plan.conditions) or any(said in r.message for r in plan.reasons)
 
 
-def test_a_monitor_is_told_by_which_of_the_two_it_is_left_out() -> None:
+def test_binding_distinguishes_agent_and_server() -> None:
     wrong = service_monitor(endpoints=[{"port": "web", "interval": "soon"}])
     plan = Cluster(agent(), wrong).plan(kind="PrometheusAgent")
     told = [s.action for s in plan.steps if isinstance(s.action, TellVerdicts)]

@@ -1,4 +1,4 @@
-"""ThanosRulers: a Prometheus's rules, evaluated by asking others."""
+"""A ThanosRuler evaluates PrometheusRules against remote query endpoints."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def said(cluster: Cluster) -> list[str]:
     return list(pod(cluster)["containers"][0]["args"])
 
 
-def test_a_wrong_rule_is_left_out_and_told_so_by_the_ruler() -> None:
+def test_invalid_rule_is_skipped_and_reported() -> None:
     cluster = Cluster(ruler(), rules("well", WELL), rules("bad", {"alert": "Down", "expr": "up =="}))
     plan = cluster.plan("r", kind="ThanosRuler")
     files = find_applied(plan, "ConfigMap", "thanos-ruler-r-rulefiles-0")["data"]
@@ -39,8 +39,8 @@ def test_a_wrong_rule_is_left_out_and_told_so_by_the_ruler() -> None:
     assert [(who.name, verdict is not None and verdict.accepted) for who, verdict in told.verdicts] == [("bad", False)]
 
 
-def test_a_group_says_what_becomes_of_partial_answers() -> None:
-    """To Thanos alone: Prometheus refuses a file with a field that it does not know."""
+def test_partial_response_strategy_is_written_only_for_thanos() -> None:
+    """Prometheus rejects a rule file with an unknown field."""
 
     def group(name: str, strategy: str) -> Manifest:
         groups = [{"name": "g", "partial_response_strategy": strategy, "rules": [WELL]}]
@@ -56,13 +56,13 @@ def test_a_group_says_what_becomes_of_partial_answers() -> None:
         assert [strategy for strategy in result if strategy] == told
 
 
-def test_replicas_are_told_apart_but_not_by_alertmanager() -> None:
+def test_replica_label_is_set_and_dropped_from_alerts() -> None:
     line = said(Cluster(ruler(labels={"region": "north"}, alertDropLabels=["region"])))
     assert '--label=thanos_ruler_replica="$(POD_NAME)"' in line and '--label=region="north"' in line
     assert "--alert.label-drop=thanos_ruler_replica" in line and "--alert.label-drop=region" in line
 
 
-def test_the_users_secrets_are_mounted_as_they_are() -> None:
+def test_user_secrets_are_mounted_directly() -> None:
     made = Cluster(ruler(queryConfig={"name": "ask", "key": "q.yaml"}, objectStorageConfig={"name": "s3", "key": "o"}))
     made.secret("ask", q_yaml="- http_config: {}")
     made.secret("s3", o="type: S3")
@@ -76,8 +76,8 @@ MOUNTED = ("queryConfig", "alertmanagersConfig", "objectStorageConfig", "tracing
 
 
 @pytest.mark.parametrize("field", MOUNTED)
-def test_a_ruler_restarts_for_a_changed_file_that_it_reads_at_its_start_alone(field: str) -> None:
-    """Its key alone counts: what else is in that Secret is nothing to the ruler."""
+def test_changed_startup_file_restarts_the_ruler(field: str) -> None:
+    """Only the referenced key counts, not the rest of the Secret."""
     cluster = Cluster(ruler(**{field: {"name": "s", "key": "k"}}))
 
     def template(**data: str) -> Manifest:
@@ -91,8 +91,8 @@ def test_a_ruler_restarts_for_a_changed_file_that_it_reads_at_its_start_alone(fi
 
 
 @pytest.mark.parametrize("local", [True, False])
-def test_the_next_ruler_waits_until_the_one_before_answers(local: bool) -> None:
-    """It answers without the prefix, whatever that is."""
+def test_readiness_probe_gates_the_rollout(local: bool) -> None:
+    """The readiness endpoint ignores the route prefix."""
     probe = pod(Cluster(ruler(listenLocal=local, routePrefix="/rules")))["containers"][0]["readinessProbe"]
     if local:
         assert probe["exec"]["command"][-1] == "http://localhost:10902/-/ready"
@@ -100,16 +100,16 @@ def test_the_next_ruler_waits_until_the_one_before_answers(local: bool) -> None:
         assert probe["httpGet"] == {"path": "/-/ready", "port": "web", "scheme": "HTTP"}
 
 
-def test_a_ruler_that_asks_for_certificates_is_ready_when_its_port_is_open() -> None:
-    """The kubelet has none to show: the first one that restarted was never ready again, and the others kept waiting."""
+def test_ruler_that_requires_client_certificates_has_a_tcp_probe() -> None:
+    """The kubelet has no client certificate, so an HTTPS probe would block the rollout."""
     tls = {"certFile": "/c", "keyFile": "/k", "clientCAFile": "/ca", "clientAuthType": "RequireAndVerifyClientCert"}
     probe = pod(Cluster(ruler(web={"tlsConfig": tls})))["containers"][0]["readinessProbe"]
     assert probe["tcpSocket"] == {"port": "web"}
     assert "httpGet" not in probe
 
 
-def test_a_secret_that_went_restarts_no_ruler() -> None:
-    """It would not come back."""
+def test_deleted_secret_restarts_no_ruler() -> None:
+    """The ruler could not start without it."""
     cluster = Cluster(ruler(queryConfig={"name": "ask", "key": "q"}))
     plan = cluster.plan("r", kind="ThanosRuler")
     assert plan.refused and not applied(plan)
@@ -118,20 +118,20 @@ def test_a_secret_that_went_restarts_no_ruler() -> None:
     assert applied(cluster.plan("r", kind="ThanosRuler"))
 
 
-def test_data_is_where_prometheus_operator_has_it() -> None:
+def test_data_mount_matches_prometheus_operator() -> None:
     claim = {"spec": {"resources": {"requests": {"storage": "1Gi"}}}}
     mounts = pod(Cluster(ruler(storage={"volumeClaimTemplate": claim})))["containers"][0]["volumeMounts"]
     assert {"name": "thanos-ruler-r-data", "mountPath": "/thanos/data"} in mounts
 
 
-def test_samples_that_are_sent_on_are_said_in_a_secret() -> None:
+def test_remote_write_configuration_is_stored_in_a_secret() -> None:
     plan = Cluster(ruler(remoteWrite=[{"url": "http://receive/api"}])).plan("r", kind="ThanosRuler")
     held = find_applied(plan, "Secret", "thanos-ruler-r-config")["data"]["remote-write.yaml"]
     assert yaml.safe_load(base64.b64decode(held)) == {"remote_write": [{"url": "http://receive/api"}]}
 
 
-def test_a_ruler_restarts_to_send_samples_elsewhere() -> None:
-    """It reads where to when it starts, and never again."""
+def test_remote_write_change_restarts_the_ruler() -> None:
+    """Thanos reads this file only at startup."""
 
     def template(*urls: str) -> Manifest:
         plan = Cluster(ruler(remoteWrite=[{"url": url} for url in urls])).plan("r", kind="ThanosRuler")
@@ -142,7 +142,7 @@ def test_a_ruler_restarts_to_send_samples_elsewhere() -> None:
     assert list(template()["metadata"]["annotations"]) == ["kubectl.kubernetes.io/default-container"]
 
 
-def test_an_older_thanos_is_not_given_what_it_does_not_know() -> None:
+def test_newer_flags_are_omitted_for_older_thanos() -> None:
     spec = Cluster(ruler(ruleQueryOffset="1m", ruleConcurrentEval=4)).world.custom
     desired = next(store for store in spec.values() if len(store)).all()
     (one_,) = list(desired)
@@ -155,13 +155,13 @@ def test_an_older_thanos_is_not_given_what_it_does_not_know() -> None:
 @pytest.mark.parametrize(
     "spec", [{"queryEndpoints": []}, {"version": "new"}, {"evaluationInterval": "soon"}, {"retention": "long"}]
 )
-def test_what_would_not_start_is_refused(spec: dict[str, Any]) -> None:
+def test_spec_that_cannot_start_is_refused(spec: dict[str, Any]) -> None:
     plan = Cluster(ruler(**spec)).plan("r", kind="ThanosRuler")
     assert plan.refused and not applied(plan)
 
 
-def test_a_rule_that_was_excluded_by_the_old_field_keeps_its_series() -> None:
-    """Of ThanosRulers and Prometheuses alike."""
+def test_legacy_exclusion_field_exempts_a_rule_from_enforcement() -> None:
+    """This applies to both ThanosRuler and Prometheus."""
     spec: dict[str, Any] = {
         "enforcedNamespaceLabel": "ns",
         "prometheusRulesExcludedFromEnforce": [{"ruleNamespace": "default", "ruleName": "free"}],
@@ -173,7 +173,7 @@ def test_a_rule_that_was_excluded_by_the_old_field_keeps_its_series() -> None:
         assert confined == {"free": False, "held": True}
 
 
-def test_with_a_certificate_the_reloader_speaks_https_too() -> None:
+def test_web_certificate_enables_https_in_the_reloader() -> None:
     certificate = {"cert": {"secret": {"name": "web", "key": "c"}}, "keySecret": {"name": "web", "key": "k"}}
     cluster = Cluster(ruler(web={"tlsConfig": certificate}))
     cluster.secret("web", c="C", k="K")

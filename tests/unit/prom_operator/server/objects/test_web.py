@@ -1,4 +1,4 @@
-"""How a Prometheus answers: by HTTPS with the user's certificate, where that is asked for."""
+"""A Prometheus serves HTTPS with the user's certificate if spec.web configures it."""
 
 from __future__ import annotations
 
@@ -33,7 +33,7 @@ def pod(made: Cluster) -> Manifest:
     return template
 
 
-def test_certificates_are_mounted_from_the_users_own_secret_and_everybody_in_the_pod_speaks_https() -> None:
+def test_certificates_are_mounted_from_the_users_secret_and_all_containers_use_https() -> None:
     made = cluster(tlsConfig=TLS, httpConfig={"http2": False})
     secret = find_applied(made.plan(), "Secret", "prometheus-p-web-config")
     result = yaml.safe_load(base64.b64decode(secret["data"]["web-config.yaml"]))
@@ -62,15 +62,15 @@ FILES = {"tlsConfig": {"certFile": "/own/tls.crt", "keyFile": "/own/tls.key"}}
         ("ThanosRuler", "thanos-ruler-p", resource("ThanosRuler", "p", {"queryEndpoints": ["q:1"], "web": FILES})),
     ],
 )
-def test_the_reloader_does_not_look_for_files_of_the_servers_container(kind: str, name: str, made: Manifest) -> None:
-    """It would end at once, again and again."""
+def test_reloader_does_not_use_paths_in_the_server_container(kind: str, name: str, made: Manifest) -> None:
+    """The reloader would crash-loop on the missing files."""
     template = find_applied(Cluster(made).plan("p", kind=kind), "StatefulSet", name)["spec"]["template"]["spec"]
     (reloader,) = (c["args"] for c in template["containers"] if c["name"] == "config-reloader")
     assert any(a.startswith("--reload-url=https:") for a in reloader)
     assert not any(a.startswith("--web-config-file") for a in reloader)
 
 
-def test_without_it_nothing_is_there_of_it() -> None:
+def test_no_web_configuration_by_default() -> None:
     made = cluster(pageTitle="ours")
     assert not [m for m in applied(made.plan()) if m["metadata"]["name"].endswith("web-config")]
     assert not [word for word in pod(made)["containers"][0]["args"] if "web.config" in word]
@@ -85,7 +85,7 @@ def test_without_it_nothing_is_there_of_it() -> None:
         ({"httpConfig": {"headers": {"xFrameOptions": "Deny"}}}, "v2.30.0", "UnsupportedVersion"),
     ],
 )
-def test_what_would_leave_pods_waiting_or_answering_by_http_is_refused(web: Any, version: str, code: str) -> None:
+def test_unusable_web_configuration_is_refused(web: Any, version: str, code: str) -> None:
     made = cluster()
     made.put(prometheus(**EVERYTHING, web=web, version=version))
     plan = made.plan()

@@ -1,4 +1,4 @@
-"""Who wrote a monitor learns from the monitor why it is left out."""
+"""The status of a monitor reports why it is skipped."""
 
 import asyncio
 from typing import Any
@@ -23,13 +23,13 @@ def told(cluster: Cluster) -> dict[ResourceRef, BindingState | None]:
 
 
 def knowing(cluster: Cluster, monitor: Manifest, verdict: BindingState) -> None:
-    """The monitor's status says so already."""
+    """Store the monitor with this binding already in its status."""
     key = Key(KIND.key, "default", "p")
     status = {"bindings": with_binding(key, verdict, [], 1, "now")}
     cluster.put({**monitor, "status": status})
 
 
-def test_a_wrong_monitor_is_told_once() -> None:
+def test_invalid_monitor_is_reported_once() -> None:
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG), service_monitor("right"))
     ((who, verdict),) = told(cluster).items()
     assert who == ResourceRef("ServiceMonitor", "default", "wrong")
@@ -39,7 +39,7 @@ def test_a_wrong_monitor_is_told_once() -> None:
     assert told(cluster) == {}
 
 
-def test_a_mended_monitor_is_told_so() -> None:
+def test_fixed_monitor_is_reported_as_accepted() -> None:
     cluster = Cluster(prometheus(**EVERYTHING))
     knowing(cluster, pod_monitor("m"), BindingState(False, "InvalidRelabeling", "x"))
     assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): BindingState(True)}
@@ -47,14 +47,14 @@ def test_a_mended_monitor_is_told_so() -> None:
     assert told(cluster) == {}
 
 
-def test_the_word_is_taken_back_where_it_is_no_longer_selected() -> None:
+def test_binding_is_removed_from_a_deselected_monitor() -> None:
     cluster = Cluster(prometheus(podMonitorSelector={"matchLabels": {"a": "b"}}))
     knowing(cluster, pod_monitor("m"), BindingState(True))
     assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): None}
 
 
 class Locked:
-    """Monitors that nobody may write to, until that is allowed."""
+    """A client that is forbidden to write monitors until a test allows it."""
 
     open = False
 
@@ -63,14 +63,14 @@ class Locked:
 
     async def merge_patch(self, *_: Any) -> None:
         if not self.open:
-            raise Forbidden(403, "Forbidden", "a policy says no")
+            raise Forbidden(403, "Forbidden", "denied by a policy")
 
     async def create(self, _: Any) -> None:
-        """An event."""
+        """Accept an event."""
 
 
-def test_one_that_cannot_be_told_holds_nothing_up() -> None:
-    """Else every look at its Prometheus would fail, and the status of that would never tell anything again."""
+def test_forbidden_status_write_does_not_block_the_reconcile() -> None:
+    """Otherwise every reconcile of the Prometheus would fail, and its own status would go stale."""
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
     ((who, verdict),) = told(cluster).items()
     client: Any = Locked()
@@ -78,8 +78,8 @@ def test_one_that_cannot_be_told_holds_nothing_up() -> None:
     assert told(cluster) == {}
 
 
-def test_one_that_can_be_told_at_last_is_told_once() -> None:
-    """What was remembered meanwhile would be taken back again and again once it is no longer selected."""
+def test_binding_is_written_once_after_access_is_granted() -> None:
+    """A binding left in the cache would be removed repeatedly once the monitor is deselected."""
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
     ((who, verdict),) = told(cluster).items()
     client: Any = Locked()
@@ -92,7 +92,7 @@ def test_one_that_can_be_told_at_last_is_told_once() -> None:
     assert told(cluster) == {}
 
 
-def test_what_others_say_stays() -> None:
+def test_bindings_of_other_servers_are_kept() -> None:
     other: dict[str, Any] = {
         "group": "monitoring.coreos.com",
         "resource": "prometheuses",

@@ -33,18 +33,18 @@ def test_each_operator(selector: LabelSelector, found: bool) -> None:
 
 
 @given(labels)
-def test_an_empty_selector_takes_everything_and_an_absent_one_nothing(some: dict[str, str]) -> None:
+def test_empty_selector_matches_everything_and_absent_one_nothing(some: dict[str, str]) -> None:
     assert selects(LabelSelector(), some)
     assert not selects(None, some)
 
 
 @given(labels, st.sampled_from("abc"), st.lists(st.sampled_from("xy"), min_size=1))
-def test_an_expression_and_its_opposite_divide_the_world(some: dict[str, str], key: str, values: list[str]) -> None:
+def test_expression_and_its_negation_are_complementary(some: dict[str, str], key: str, values: list[str]) -> None:
     assert matches(requirement("In", key, *values), some) != matches(requirement("NotIn", key, *values), some)
     assert matches(requirement("Exists", key), some) != matches(requirement("DoesNotExist", key), some)
 
 
-def test_an_absent_namespace_selector_means_the_own_one() -> None:
+def test_absent_namespace_selector_means_the_own_namespace() -> None:
     assert select_namespaces(None, "mine", {"mine": {}, "other": {}}) == {"mine"}
 
 

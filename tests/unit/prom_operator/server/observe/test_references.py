@@ -1,4 +1,4 @@
-"""Secrets that monitors refer to: read when needed, by key, and never more."""
+"""Referenced Secrets are read on demand, and only the referenced keys are kept."""
 
 import base64
 import time
@@ -44,7 +44,7 @@ class Reading(Cluster):
     """A cluster whose Secrets can be read."""
 
     def answer(self, plan: Plan, version: int = 1, /, **data: str) -> None:
-        """What the API server answers to a plan's reads."""
+        """Simulate the API server's response to the reads of a plan."""
         (call,) = calls(plan)
         assert isinstance(call, ReadReferences)
         for reference in call.references:
@@ -65,7 +65,7 @@ class Reading(Cluster):
 
 
 def calls(plan: Plan) -> list[Call]:
-    """Reads of Secrets, and whatever else; what monitors are told is another test's."""
+    """Return the calls of a plan, except binding updates."""
     return [s.action for s in plan.steps if isinstance(s.action, Call) and not isinstance(s.action, TellVerdicts)]
 
 
@@ -93,7 +93,7 @@ def test_a_value_appears_in_the_configuration_secret_only() -> None:
     assert "swordfish" not in repr(told) + repr(others)
 
 
-def test_a_missing_secret_leaves_its_monitor_out_and_its_coming_brings_it_in() -> None:
+def test_monitor_is_skipped_until_its_secret_exists() -> None:
     cluster = Reading(prometheus(**EVERYTHING), service_monitor("a", endpoints=[BASIC]), service_monitor("b"))
     plan = cluster.plan()
     assert config_text(plan).count("job_name:") == 1
@@ -105,14 +105,14 @@ def test_a_missing_secret_leaves_its_monitor_out_and_its_coming_brings_it_in() -
     assert config_text(cluster.plan()).count("job_name:") == 2
 
 
-def test_a_missing_key_leaves_its_monitor_out() -> None:
+def test_monitor_with_a_missing_key_is_skipped() -> None:
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
     cluster.secret_there("s")
     cluster.answer(cluster.plan(), u="me")
     assert "Secret default/s, key p" in repr(cluster.plan().conditions)
 
 
-def test_a_secret_that_went_meanwhile_is_not_asked_for_again() -> None:
+def test_deleted_secret_is_not_read_again() -> None:
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
     cluster.secret_there("s")
     (call,) = calls(cluster.plan())
@@ -125,8 +125,8 @@ def test_a_secret_that_went_meanwhile_is_not_asked_for_again() -> None:
     assert calls(cluster.plan()) == [call]
 
 
-def test_a_secret_with_the_label_of_ours_is_seen_too() -> None:
-    """Some put one label on all that belongs to their monitoring."""
+def test_secret_with_the_operators_label_is_found() -> None:
+    """Some users put the same label on all their monitoring objects."""
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
     labels = {"app.kubernetes.io/managed-by": "prometheus-operator"}
     metadata = {"name": "s", "namespace": "default", "uid": "uid-s", "resourceVersion": "1", "labels": labels}
@@ -146,7 +146,7 @@ def test_a_changed_secret_is_read_again() -> None:
     assert "password: new" in config_text(cluster.plan())
 
 
-def test_an_answer_ahead_of_the_cache_is_taken() -> None:
+def test_response_newer_than_the_informer_is_used() -> None:
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
     cluster.secret_there("s", version=1)
     cluster.answer(cluster.plan(), 2, u="me", p="new")
@@ -173,8 +173,8 @@ def test_tls_files() -> None:
     assert "the private key does not match the certificate" in repr(cluster.plan().conditions)
 
 
-def test_an_authority_is_read_as_prometheus_reads_it() -> None:
-    """The bundles of distributions name authorities in their own languages, between the certificates."""
+def test_ca_bundle_is_parsed_as_prometheus_does() -> None:
+    """Distribution bundles have non-ASCII CA names between the certificates."""
     end = {"port": "web", "tlsConfig": {"ca": {"configMap": {"name": "c", "key": "ca.crt"}}}}
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[end]))
     cluster.secret_there("c", kind="ConfigMap")
@@ -187,8 +187,8 @@ def test_an_authority_is_read_as_prometheus_reads_it() -> None:
     assert "no valid PEM certificate found" in repr(cluster.plan().conditions)
 
 
-def test_the_tls_volume_is_there_from_the_start() -> None:
-    """So that the first monitor with TLS does not restart the servers."""
+def test_tls_volume_is_always_mounted() -> None:
+    """Otherwise the first monitor with TLS would restart the pods."""
     plan = Cluster(prometheus()).plan()
     volumes = find_applied(plan, "StatefulSet", "prometheus-p")["spec"]["template"]["spec"]["volumes"]
     assert {
@@ -206,8 +206,8 @@ def test_additional_scrape_configs() -> None:
 
 
 @pytest.mark.parametrize("word", ["007", "1_000", "12:30", "0x1F", "1.50", ".inf", "yes", "1e3", "2026-01-01"])
-def test_words_without_quotes_mean_there_what_prometheus_makes_of_them(word: str) -> None:
-    """It reads 007 as a password where one is asked for; 7 would not let it in."""
+def test_unquoted_scalars_keep_their_meaning_for_prometheus(word: str) -> None:
+    """Prometheus reads 007 as a string in a password field, so it must not become 7."""
     cluster = Reading(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
     cluster.secret_there("s")
     cluster.answer(
@@ -223,22 +223,22 @@ def test_words_without_quotes_mean_there_what_prometheus_makes_of_them(word: str
     ("said", "written"),
     [("1e3", "1e3"), ("08", "08"), ("-.5", "-.5"), ("y", "y"), ('"y"', '"y"'), ("'08'", '"08"'), ('!!int "8"', "8")],
 )
-def test_a_number_to_go_is_no_text(said: str, written: str) -> None:
-    """Python has other numbers and switches. In quotes, Prometheus refuses its whole file for one."""
+def test_go_numbers_and_booleans_stay_unquoted(said: str, written: str) -> None:
+    """Python parses numbers and booleans differently, and Prometheus rejects the file if one is quoted."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
     cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
     assert f"  said: {written}\n" in config_text(cluster.plan())
 
 
 @pytest.mark.parametrize("said", ["!!int {a: [b]}", '!!float "[1"', '!!bool "a: b"', '!!int ""'])
-def test_what_is_not_what_its_tag_says_is_told(said: str) -> None:
-    """As it stands it would make the whole file unreadable."""
+def test_value_that_contradicts_its_tag_is_reported(said: str) -> None:
+    """Copying it would make the whole file invalid."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
     cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
     assert "invalid YAML in line 2" in cluster.plan().reasons[0].message
 
 
-def test_many_additional_scrape_configs_may_share_what_they_say() -> None:
+def test_additional_scrape_configs_can_share_an_anchor() -> None:
     spec: dict[str, Any] = {"additionalScrapeConfigs": {"name": "s", "key": "more"}, **EVERYTHING}
     cluster = Reading(prometheus(**spec))
     cluster.secret_there("s")
@@ -247,7 +247,7 @@ def test_many_additional_scrape_configs_may_share_what_they_say() -> None:
     assert config_text(cluster.plan()).count("scheme: https") == 201
 
 
-def test_wrong_additional_scrape_configs_are_refused() -> None:
+def test_invalid_additional_scrape_configs_are_refused() -> None:
     bomb = "a0: &a0 [x]\n" + "".join(f"a{n + 1}: &a{n + 1} [{','.join([f'*a{n}'] * 10)}]\n" for n in range(9))
     endless = "- &a {job_name: x, static_configs: [*a]}"
     for text in ("{", "a: b", "- a", "- x: y", "- job_name: serviceMonitor/default/m/0", bomb, endless):
@@ -274,7 +274,7 @@ some_references = st.sets(
 
 
 @given(st.lists(st.tuples(keys, some_references)))
-def test_the_index_tells_who_refers_to_what(history: list[tuple[Key, set[Reference]]]) -> None:
+def test_cache_indexes_referrers(history: list[tuple[Key, set[Reference]]]) -> None:
     cache = ReferenceCache()
     now: dict[Key, set[Reference]] = {}
     for key, references in history:
@@ -288,7 +288,7 @@ def test_the_index_tells_who_refers_to_what(history: list[tuple[Key, set[Referen
 
 
 def test_annotations_of_secrets_are_not_kept() -> None:
-    """`kubectl apply` leaves the whole Secret in one."""
+    """`kubectl apply` copies the whole Secret into an annotation."""
     import msgspec
 
     observed = msgspec.json.decode(
@@ -298,8 +298,8 @@ def test_annotations_of_secrets_are_not_kept() -> None:
     assert "secret" not in repr(observed)
 
 
-def test_while_it_reads_it_says_what_it_said_before() -> None:
-    """A restart reads all credentials anew; nothing has changed, and nothing is to be written."""
+def test_conditions_are_unchanged_while_secrets_are_read() -> None:
+    """An operator restart rereads all credentials, which must not change the status."""
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[BASIC]))
     cluster.secret_there("s")
     result = {"type": "Reconciled", "status": "True", "reason": "Applied", "message": "1 scrape jobs, 0 rule files"}

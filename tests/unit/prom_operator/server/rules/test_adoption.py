@@ -1,4 +1,4 @@
-"""Pods of prometheus-operator run on as they are, until somebody wants them otherwise."""
+"""Pods that prometheus-operator created keep running until an edit changes the pod template."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def stack(kind: str = "Prometheus", **spec: Any) -> AdoptedCluster:
 
 
 @pytest.mark.parametrize("kind", SPECS)
-def test_nothing_restarts_and_the_plan_says_until_when(kind: str) -> None:
+def test_adoption_restarts_nothing_and_reports_pods_kept(kind: str) -> None:
     world = stack(kind)
     before = {at: live["spec"] for at, live in world.live.items() if at[0] == "StatefulSet"}
     plan = world.look()
@@ -41,7 +41,7 @@ def test_nothing_restarts_and_the_plan_says_until_when(kind: str) -> None:
 
 @pytest.mark.parametrize("kind", SPECS)
 @pytest.mark.parametrize("field", EDITS)
-def test_an_edit_that_changes_pods_brings_ours(kind: str, field: str) -> None:
+def test_edit_of_the_pod_template_replaces_adopted_pods(kind: str, field: str) -> None:
     world = stack(kind)
     world.look()
     world.edit(**{field: EDITS[field]})
@@ -51,7 +51,7 @@ def test_an_edit_that_changes_pods_brings_ours(kind: str, field: str) -> None:
 
 
 @pytest.mark.parametrize("kind", SPECS)
-def test_replicas_come_and_go_without_it(kind: str) -> None:
+def test_scaling_keeps_adopted_pods(kind: str) -> None:
     world = stack(kind)
     world.look()
     world.edit(replicas=4)
@@ -60,20 +60,20 @@ def test_replicas_come_and_go_without_it(kind: str) -> None:
     assert world.live["StatefulSet", name]["spec"]["replicas"] == 4
 
 
-def test_an_edit_while_no_operator_ran_is_not_forgotten() -> None:
+def test_edit_made_while_no_operator_ran_is_applied() -> None:
     world = stack()
     world.edit(image=EDITS["image"])
     world.look()
     assert world.theirs() == []
 
 
-def test_nor_is_one_that_was_made_while_it_was_paused() -> None:
+def test_edit_made_while_paused_is_applied() -> None:
     world = AdoptedCluster("Prometheus", SPECS["Prometheus"], paused=True)
     world.look()
     assert world.theirs() == []
 
 
-def test_new_monitors_and_rules_need_no_other_pods() -> None:
+def test_new_monitors_and_rules_keep_adopted_pods() -> None:
     world = stack()
     world.look()
     world.put(service_monitor("another"))
@@ -83,7 +83,7 @@ def test_new_monitors_and_rules_need_no_other_pods() -> None:
     assert len(world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"]) == 2
 
 
-def test_its_pods_hear_of_a_new_configuration_at_once() -> None:
+def test_adopted_pods_are_refreshed_for_a_new_configuration() -> None:
     world = stack()
     template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]
     metadata = {"name": "prometheus-x-0", "namespace": "default", "uid": "u", "labels": template["metadata"]["labels"]}
@@ -93,7 +93,7 @@ def test_its_pods_hear_of_a_new_configuration_at_once() -> None:
     assert told == [(("prometheus-x-0", "u"),)]
 
 
-def test_rules_that_do_not_fit_into_what_is_mounted_do() -> None:
+def test_rules_that_outgrow_the_mounted_config_maps_replace_adopted_pods() -> None:
     world = stack()
     world.look()
     for i in range(2):
@@ -102,7 +102,7 @@ def test_rules_that_do_not_fit_into_what_is_mounted_do() -> None:
     assert world.theirs() == []
 
 
-def test_rules_that_are_divided_otherwise_are_not_lost() -> None:
+def test_rules_that_are_split_differently_are_not_lost() -> None:
     world = stack()
     template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]["spec"]
     template["volumes"] = [v for v in template["volumes"] if v["name"] != "prometheus-x-rulefiles-0"]
@@ -111,7 +111,7 @@ def test_rules_that_are_divided_otherwise_are_not_lost() -> None:
     assert world.theirs() == []
 
 
-def test_a_deleted_rule_goes_though_another_operator_wrote_it() -> None:
+def test_deleted_rule_written_by_prometheus_operator_is_removed() -> None:
     world = stack()
     world.look()
     gone = rules("r", RECORD)
@@ -121,7 +121,7 @@ def test_a_deleted_rule_goes_though_another_operator_wrote_it() -> None:
     assert world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"] == {}
 
 
-def test_pods_change_one_shard_after_the_other_the_one_that_is_not_well_first() -> None:
+def test_shards_are_replaced_one_at_a_time_unhealthy_first() -> None:
     world = stack(shards=3)
     world.look()
     sick = {**world.live["StatefulSet", "prometheus-x-shard-1"], "status": {"replicas": 2, "updatedReplicas": 2}}
@@ -135,7 +135,7 @@ def test_pods_change_one_shard_after_the_other_the_one_that_is_not_well_first() 
     assert step.action.successor["metadata"]["name"] == "prometheus-x-shard-1"
 
 
-def test_an_edit_mends_shards_of_which_none_is_well() -> None:
+def test_edit_is_applied_when_all_shards_are_unhealthy() -> None:
     world = stack(shards=2)
     world.look()
     world.pods_follow = False
@@ -145,7 +145,7 @@ def test_an_edit_mends_shards_of_which_none_is_well() -> None:
     assert [type(step.action) for step in world.plan("x").steps] == [Delete]
 
 
-def test_what_prometheus_operator_writes_later_is_looked_at_anew() -> None:
+def test_later_write_by_prometheus_operator_is_checked_again() -> None:
     world = stack()
     world.look()
     world.edit_under_theirs(image=EDITS["image"])
@@ -153,7 +153,7 @@ def test_what_prometheus_operator_writes_later_is_looked_at_anew() -> None:
     assert world.theirs() == ["prometheus-x"]
 
 
-def test_templates_for_notifications_in_its_copy_stay_until_the_secret_changes() -> None:
+def test_copied_notification_templates_stay_until_the_secret_changes() -> None:
     world = stack("Alertmanager")
     world.secret_there("alertmanager-x", version=1)
     copy = world.live["Secret", "alertmanager-x-generated"]

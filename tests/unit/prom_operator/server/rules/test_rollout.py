@@ -1,4 +1,4 @@
-"""Shards and volumes that change, one after the other, while the servers run on."""
+"""Shards and volumes change one at a time while the servers keep running."""
 
 from __future__ import annotations
 
@@ -22,19 +22,19 @@ def claims(size: str) -> dict[str, Any]:
 
 
 class Running(Cluster):
-    """A Prometheus whose StatefulSets and claims are there."""
+    """A Prometheus whose StatefulSets and PVCs exist."""
 
     def __init__(self, **spec: Any) -> None:
         super().__init__(prometheus(**spec))
         self.reports(*(m["metadata"]["name"] for m in applied(self.plan()) if m["kind"] == "StatefulSet"))
 
     def edit(self, **spec: Any) -> Plan:
-        """Somebody edits the resource."""
+        """Edit the spec and return the next plan."""
         self.put(prometheus(**spec))
         return self.plan()
 
     def reports(self, *names: str, ready: int = 1, plan: Plan | None = None) -> None:
-        """The StatefulSet controller has done what was applied; so many pods are ready."""
+        """Report the StatefulSets as rolled out, with `ready` ready pods each."""
         for name in names:
             live = find_applied(plan or self.plan(), "StatefulSet", name)
             metadata = {**live["metadata"], "uid": f"uid-{name}", "generation": 1}
@@ -42,14 +42,14 @@ class Running(Cluster):
             self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
 
     def forget_notes(self, name: str) -> None:
-        """Its StatefulSet is of an earlier release."""
+        """Remove annotations, as if an earlier release had created the StatefulSet."""
         live = find_applied(self.plan(), "StatefulSet", name)
         metadata = {**live["metadata"], "annotations": {}, "uid": f"uid-{name}", "generation": 1}
         counts = {"replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
         self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
 
     def claim(self, name: str, asked: str, has: str) -> None:
-        """A claim and its volume."""
+        """Add a PVC with a request and a capacity."""
         labels = {"app.kubernetes.io/managed-by": "prometheus-operator"}
         metadata = {"name": name, "namespace": "default", "uid": f"uid-{name}", "labels": labels}
         spec = {"resources": {"requests": {"storage": asked}}, "storageClassName": "standard"}
@@ -63,13 +63,13 @@ def sets(plan: Plan) -> list[str]:
     return [m["metadata"]["name"] for m in applied(plan) if m["kind"] == "StatefulSet"]
 
 
-def test_new_shards_come_together() -> None:
+def test_new_shards_are_created_together() -> None:
     assert sets(Cluster(prometheus(shards=3)).plan()) == [
         "prometheus-p", "prometheus-p-shard-1", "prometheus-p-shard-2",
     ]  # fmt: skip
 
 
-def test_shards_restart_one_after_the_other() -> None:
+def test_shards_restart_one_at_a_time() -> None:
     made = Running(shards=3)
     plan = made.edit(shards=3, version="v3.6.0")
     assert sets(plan) == ["prometheus-p"]
@@ -80,18 +80,18 @@ def test_shards_restart_one_after_the_other() -> None:
     assert sets(made.plan()) == ["prometheus-p", "prometheus-p-shard-1"]
 
 
-def test_a_shard_that_is_not_well_is_mended_first() -> None:
+def test_unhealthy_shard_is_updated_first() -> None:
     made = Running(shards=3)
     made.reports("prometheus-p-shard-1", ready=0)
     assert sets(made.edit(shards=3, version="v3.6.0")) == ["prometheus-p-shard-1"]
 
 
-def test_replicas_come_to_all_shards_at_once() -> None:
+def test_all_shards_scale_at_once() -> None:
     made = Running(shards=2)
     assert sets(made.edit(shards=2, replicas=2)) == ["prometheus-p", "prometheus-p-shard-1"]
 
 
-def test_files_stay_while_an_older_pod_may_look_for_them() -> None:
+def test_files_stay_while_an_older_pod_mounts_them() -> None:
     made = Running()
     old = {
         "apiVersion": "v1", "kind": "ConfigMap",
@@ -115,7 +115,7 @@ def grown(plan: Plan) -> list[str]:
     return [s.action.claim for s in plan.steps if isinstance(s.action, GrowClaim)]
 
 
-def test_volumes_grow_one_after_the_other() -> None:
+def test_pvcs_are_expanded_one_at_a_time() -> None:
     made = Running(replicas=2, storage=claims("2Gi"))
     for i in range(2):
         made.claim(f"prometheus-p-db-prometheus-p-{i}", "1Gi", "1Gi")
@@ -123,21 +123,21 @@ def test_volumes_grow_one_after_the_other() -> None:
     assert grown(plan) == ["prometheus-p-db-prometheus-p-0"]
     assert next(c for c in plan.conditions if c.type == "Reconciled").reason == "GrowingVolumes"
     made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "1Gi")
-    assert grown(made.plan()) == [], "the first has yet to show that it can"
+    assert grown(made.plan()) == [], "the first expansion has not finished"
     made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
     assert grown(made.plan()) == ["prometheus-p-db-prometheus-p-1"]
     made.claim("prometheus-p-db-prometheus-p-1", "2Gi", "2Gi")
     assert grown(made.plan()) == []
 
 
-def test_a_claim_without_a_volume_cannot_ask_for_more() -> None:
+def test_unbound_pvc_is_not_expanded() -> None:
     made = Running(storage=claims("2Gi"))
     made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "0")
     assert grown(made.plan()) == []
 
 
 class Classes:
-    """StorageClasses that all say the same; None: nobody may read them."""
+    """StorageClasses with the same allowVolumeExpansion; None means that they cannot be read."""
 
     def __init__(self, expandable: bool | None) -> None:
         self.expandable = expandable
@@ -151,7 +151,7 @@ class Classes:
 @pytest.mark.parametrize(
     ("expandable", "reason"), [(True, "GrowingVolumes"), (None, "GrowingVolumes"), (False, "VolumesCannotGrow")]
 )
-def test_a_class_that_does_not_let_volumes_grow_is_named(expandable: bool | None, reason: str) -> None:
+def test_storage_class_without_expansion_is_reported(expandable: bool | None, reason: str) -> None:
     made = Running(storage=claims("2Gi"))
     made.world.lookup = Classes(expandable)
     made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
@@ -160,7 +160,7 @@ def test_a_class_that_does_not_let_volumes_grow_is_named(expandable: bool | None
     assert bool(grown(plan)) is (expandable is not False)
 
 
-def test_another_claim_takes_the_stateful_sets_away_one_after_the_other() -> None:
+def test_changed_pvc_template_recreates_stateful_sets_one_at_a_time() -> None:
     made = Running(shards=2, storage=claims("1Gi"))
     plan = made.edit(shards=2, storage=claims("2Gi"))
     check, step = plan.steps
@@ -174,22 +174,22 @@ def test_another_claim_takes_the_stateful_sets_away_one_after_the_other() -> Non
     assert "prometheus-p-shard-1" not in sets(made.plan()), "the API server would refuse it"
 
 
-def test_pods_without_the_volume_go_with_their_stateful_set() -> None:
-    """A new one would never come to restart them, whatever changes later: it cannot give them a volume."""
+def test_pods_without_the_volume_are_deleted_with_their_stateful_set() -> None:
+    """A new StatefulSet cannot add a volume to existing pods, and would never restart them."""
     (deleted,) = [s.action for s in Running().edit(storage=claims("1Gi")).steps if isinstance(s.action, Delete)]
     assert deleted.propagation == "Foreground"
 
 
-def test_what_is_refused_costs_no_stateful_set() -> None:
-    """Nobody would make it anew, and its pods had nobody who looks after them."""
+def test_refused_spec_deletes_no_stateful_set() -> None:
+    """It would not be recreated, which would leave its pods without a controller."""
     password = {"username": {"name": "gone", "key": "u"}, "password": {"name": "gone", "key": "p"}}
     there = Running(storage=claims("1Gi"))
     plan = there.edit(storage=claims("2Gi"), remoteWrite=[{"url": "http://x/", "basicAuth": password}])
     assert (plan.refused, plan.steps) == (True, ())
 
 
-def test_a_size_that_no_volume_came_to_have_can_be_taken_back() -> None:
-    """As the status advises where the StorageClass lets none grow."""
+def test_request_that_no_volume_reached_can_be_reverted() -> None:
+    """The status advises this when the StorageClass does not allow expansion."""
     there = Running(storage=claims("2Gi"))
     there.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
     assert not there.edit(storage=claims("1Gi")).refused
@@ -197,8 +197,8 @@ def test_a_size_that_no_volume_came_to_have_can_be_taken_back() -> None:
     assert there.plan().refused
 
 
-def test_what_a_claim_no_longer_says_makes_the_stateful_set_anew() -> None:
-    """The API server would refuse the change, and with it every later one."""
+def test_field_removed_from_the_pvc_template_recreates_the_stateful_set() -> None:
+    """The API server would reject this update and every later one."""
     template = claims("1Gi")["volumeClaimTemplate"]
     made = Running(storage={"volumeClaimTemplate": {**template, "metadata": {"labels": {"a": "b"}}}})
     check, step = made.edit(storage=claims("1Gi")).steps
@@ -206,8 +206,8 @@ def test_what_a_claim_no_longer_says_makes_the_stateful_set_anew() -> None:
     assert isinstance(step.action, Delete) and step.action.propagation == "Orphan"
 
 
-def test_a_volume_that_the_server_spells_otherwise_is_no_other() -> None:
-    """Else the StatefulSet would be made anew for ever."""
+def test_normalized_quantity_is_not_a_change() -> None:
+    """Otherwise the StatefulSet would be recreated endlessly."""
     made = Running(storage=claims("1536Gi"))
     made.forget_notes("prometheus-p")
     desired = {"requests": {"storage": "1.5Ti"}, "limits": {}}

@@ -28,7 +28,7 @@ RENAMED = {"volumeClaimTemplate": {**STORAGE["volumeClaimTemplate"], "metadata":
 
 @every_kind
 @pytest.mark.parametrize("edit", EDITS)
-def test_a_stateful_set_with_a_terminating_claim_is_not_changed(kind, edit):
+def test_stateful_set_with_a_terminating_pvc_is_not_changed(kind, edit):
     world = Deployed(kind)
     claim = world.delete_claim()
     plan = world.edit(**EDITS[edit])
@@ -40,13 +40,13 @@ def test_a_stateful_set_with_a_terminating_claim_is_not_changed(kind, edit):
     assert condition(plan, "Reconciled").status == "Unknown"
 
 
-def test_a_surplus_shard_with_a_terminating_claim_is_not_deleted():
+def test_surplus_shard_with_a_terminating_pvc_is_not_deleted():
     world = Deployed(shards=3)
     world.delete_claim("prometheus-x-shard-1-0")
     assert [item.name for item in actions(world.edit(shards=1), Delete)] == ["prometheus-x-shard-2"]
 
 
-def test_orphaned_pods_with_a_terminating_claim_are_not_adopted():
+def test_orphaned_pods_with_a_terminating_pvc_are_not_adopted():
     world = Deployed()
     world.delete_claim()
     world.orphan_pods()
@@ -69,7 +69,7 @@ def test_a_rollout_is_paused_once_and_resumed_where_it_was(kind):
     assert sets(plan) == [world.name]
 
 
-def test_a_stateful_set_that_does_not_roll_by_itself_gets_no_partition():
+def test_on_delete_stateful_set_gets_no_partition():
     world = Deployed(updateStrategy={"type": "OnDelete"})
     world.delete_claim()
     assert actions(world.next_plan(), PauseRollout) == []
@@ -84,13 +84,13 @@ def test_the_risk_is_reported_while_the_spec_is_invalid_or_paused(edit, pauses):
     assert len(plan.steps) == len(actions(plan, PauseRollout)) == pauses
 
 
-def test_the_condition_clears_when_the_claim_is_gone():
+def test_condition_clears_when_the_pvc_is_gone():
     world = Deployed()
     world.status = {"conditions": [{"type": "AtRisk", "status": "True", "reason": "PVCTerminating"}]}
     assert condition(world.edit(), "AtRisk").status == "False"
 
 
-def test_adopted_pods_with_a_terminating_claim_keep_their_web_configuration():
+def test_adopted_pods_with_a_terminating_pvc_keep_their_web_configuration():
     world = AdoptedCluster("Prometheus", {"serviceMonitorSelector": {}, "storage": STORAGE, "replicas": 2})
     world.look()
     labels = world.live["StatefulSet", "prometheus-x"]["spec"]["selector"]["matchLabels"]
@@ -104,7 +104,7 @@ def test_adopted_pods_with_a_terminating_claim_keep_their_web_configuration():
 
 @every_kind
 @pytest.mark.parametrize("edit", EDITS)
-def test_the_claims_are_read_live_right_before_pods_are_stopped(kind, edit):
+def test_pvcs_are_read_live_before_pods_are_stopped(kind, edit):
     world = Deployed(kind)
     assert actions(world.next_plan(), ConfirmClaims) == []
     steps = [step.action for step in world.edit(**EDITS[edit]).steps]
@@ -113,7 +113,7 @@ def test_the_claims_are_read_live_right_before_pods_are_stopped(kind, edit):
     assert (following.object["kind"] if isinstance(following, Apply) else following.kind) == "StatefulSet"
 
 
-async def test_the_live_read_stops_the_plan_at_a_terminating_claim():
+async def test_live_read_stops_the_plan_at_a_terminating_pvc():
     class Api:
         async def get_as(self, resource, namespace, name, view):
             deleted = "2026-01-01T00:00:00Z" if name == "terminating" else None
@@ -126,20 +126,20 @@ async def test_the_live_read_stops_the_plan_at_a_terminating_claim():
 
 
 @pytest.mark.parametrize("kind", ["Prometheus", "PrometheusAgent", "Alertmanager"])
-def test_renaming_the_volume_does_not_delete_the_old_claims(kind):
+def test_renaming_the_volume_does_not_delete_the_old_pvcs(kind):
     plan = Deployed(kind, persistentVolumeClaimRetentionPolicy={"whenDeleted": "Delete"}).edit(storage=RENAMED)
     assert (plan.reasons[0].code, plan.steps) == ("WouldDeleteVolumes", ())
     assert [item.propagation for item in actions(Deployed(kind).edit(storage=RENAMED), Delete)] == ["Foreground"]
 
 
 @every_kind
-def test_the_core_finds_the_claims_to_protect_them_from_pruning(kind):
+def test_pvcs_are_protected_from_pruning(kind):
     world = Deployed(kind)
     found = [item.metadata.name for _, item in world.operator.state(world.key, world.world)]
     assert found == [item["metadata"]["name"] for item in world.claims.values()]
 
 
-def test_a_configuration_that_the_user_writes_is_state_too():
+def test_user_managed_configuration_is_protected_from_pruning():
     world = Deployed(serviceMonitorSelector=None)
     world.put(actions(world.next_plan(), CreateConfiguration)[0].secret)
     assert ("Secret", "prometheus-x") in [

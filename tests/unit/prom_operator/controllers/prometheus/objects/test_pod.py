@@ -68,14 +68,14 @@ def test_arguments(spec: dict[str, Any], argument: str) -> None:
     assert argument in arguments(**spec)
 
 
-def test_blocks_of_late_samples_are_left_to_thanos_too() -> None:
+def test_out_of_order_blocks_are_not_compacted_with_thanos() -> None:
     late, flag = {"tsdb": {"outOfOrderTimeWindow": "1h"}}, "--no-storage.tsdb.allow-overlapping-compaction"
     uploading = {"thanos": {"objectStorageConfig": {"name": "s3", "key": "o"}}}
     assert flag in arguments(**late, **uploading)
     assert flag not in arguments(**late) + arguments(**uploading) + arguments(**late, **uploading, version="v2.54.0")
 
 
-def test_no_limit_of_samples_is_that_of_prometheus() -> None:
+def test_zero_max_samples_uses_the_prometheus_default() -> None:
     assert not [a for a in arguments(query={"maxSamples": 0}) if "max-samples" in a]
 
 
@@ -100,7 +100,7 @@ def test_the_reloader() -> None:
     assert "--watch-interval=0" in container("init-config-reloader")["args"]
 
 
-def test_a_server_that_is_told_by_a_signal_takes_no_orders_by_http() -> None:
+def test_signal_reload_disables_the_lifecycle_api() -> None:
     told: dict[str, Any] = {"reloadStrategy": "ProcessSignal", "routePrefix": "/p"}
     assert template(**told)["spec"]["shareProcessNamespace"] is True
     assert "--web.enable-lifecycle" in set(arguments()) - set(arguments(**told))
@@ -130,7 +130,7 @@ def test_the_selector_is_that_of_prometheus_operator() -> None:
     assert spec["selector"]["matchLabels"].items() <= spec["template"]["metadata"]["labels"].items()
 
 
-def test_labels_of_the_user_never_replace_ours() -> None:
+def test_user_labels_do_not_override_operator_labels() -> None:
     meta = {"labels": {"app.kubernetes.io/instance": "other", "team": "a"}, "annotations": {"x": "y"}}
     metadata = template(podMetadata=meta)["metadata"]
     assert (metadata["labels"]["app.kubernetes.io/instance"], metadata["labels"]["team"]) == ("p", "a")
@@ -138,7 +138,7 @@ def test_labels_of_the_user_never_replace_ours() -> None:
 
 
 def test_pods_are_spread_by_their_own_labels() -> None:
-    """The API server would refuse prometheus-operator's field."""
+    """The API server would reject additionalLabelSelectors."""
     zones = {"topologyKey": "zone", "maxSkew": 1, "whenUnsatisfiable": "DoNotSchedule"}
     for which, more in (("OnResource", set()), ("OnShard", {"operator.prometheus.io/shard"})):
         (result,) = template(topologySpreadConstraints=[{**zones, "additionalLabelSelectors": which}])["spec"][
@@ -151,7 +151,7 @@ def test_pods_are_spread_by_their_own_labels() -> None:
 
 
 def test_annotations_of_the_resource_reach_its_stateful_set() -> None:
-    """Tools that restart or scale what is so marked look there."""
+    """Tools that restart or scale annotated workloads read the StatefulSet."""
     marked = prometheus()
     marked["metadata"]["annotations"] = {"reloader.example.org/auto": "true", "kubectl.kubernetes.io/last": "{}"}
     annotations = find_applied(Cluster(marked).plan(), "StatefulSet", "prometheus-p")["metadata"]["annotations"]
@@ -167,12 +167,12 @@ def test_containers_are_merged_by_name() -> None:
     assert pod["containers"][0]["image"].startswith("quay.io")
 
 
-def test_an_older_release_hears_of_its_garbage_collection_too() -> None:
+def test_older_release_gets_gogc_as_a_variable() -> None:
     assert container(runtime={"goGC": 75}, version="v2.52.0")["env"] == [{"name": "GOGC", "value": "75"}]
     assert "env" not in container(runtime={"goGC": 75}, version="v2.53.0")
 
 
-def test_restricted_by_default_and_as_the_user_says_otherwise() -> None:
+def test_security_context_is_restricted_unless_overridden() -> None:
     pod = template()["spec"]
     assert pod["securityContext"]["runAsNonRoot"] is True
     assert all(c["securityContext"]["readOnlyRootFilesystem"] for c in pod["containers"] + pod["initContainers"])
@@ -215,6 +215,6 @@ def test_probes() -> None:
     assert http["startupProbe"]["periodSeconds"] * http["startupProbe"]["failureThreshold"] == 900
     local = container(listenLocal=True)
     assert local["livenessProbe"]["exec"]["command"][:3] == ["/bin/promtool", "check", "healthy"]
-    older = container(listenLocal=True, version="v2.43.1")  # its promtool cannot ask
+    older = container(listenLocal=True, version="v2.43.1")  # its promtool lacks this check
     assert older["livenessProbe"]["exec"]["command"][0] == "wget"
     assert "ports" not in local

@@ -1,4 +1,4 @@
-"""The Thanos sidecar of people who come from prometheus-operator goes on answering and uploading."""
+"""The Thanos sidecar serves queries and uploads blocks as it does under prometheus-operator."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ def containers(**thanos: Any) -> dict[str, Manifest]:
     return {c["name"]: c for c in template["containers"]}
 
 
-def test_uploads_need_the_data_and_blocks_that_stay_as_they_are() -> None:
+def test_uploads_mount_the_data_and_disable_compaction() -> None:
     made = containers(**STORE, version="v0.36.1", logLevel="debug")
     sidecar, server = made["thanos-sidecar"], made["prometheus"]
     assert sidecar["image"] == "quay.io/thanos/thanos:v0.36.1"
@@ -29,26 +29,26 @@ def test_uploads_need_the_data_and_blocks_that_stay_as_they_are() -> None:
     assert {"--storage.tsdb.max-block-duration=2h", "--storage.tsdb.min-block-duration=2h"} <= set(server["args"])
 
 
-def test_blocks_are_as_long_as_is_said() -> None:
+def test_block_duration_is_configurable() -> None:
     args = containers(**STORE, blockSize="4h")["prometheus"]["args"]
     assert {"--storage.tsdb.max-block-duration=4h", "--storage.tsdb.min-block-duration=4h"} <= set(args)
 
 
-def test_an_option_that_came_later_is_left_out_before() -> None:
-    """Thanos does not start with one that it does not know."""
+def test_newer_flag_is_omitted_for_older_thanos() -> None:
+    """Thanos does not start with an unknown flag."""
     options = {"--prometheus.get_config_interval=5s", "--prometheus.get_config_timeout=9s"}
     for version, known in (("v0.28.1", set()), ("v0.29.0", options), ("", options)):
         args = containers(version=version, getConfigInterval="5s", getConfigTimeout="9s")["thanos-sidecar"]["args"]
         assert options & set(args) == known
 
 
-def test_one_that_only_answers_leaves_compaction_on() -> None:
+def test_sidecar_without_uploads_keeps_compaction() -> None:
     made = containers()
     assert made["thanos-sidecar"]["volumeMounts"] == []
     assert not [word for word in made["prometheus"]["args"] if "block-duration" in word]
 
 
-def test_the_service_that_all_share_leads_to_the_sidecars_of_any() -> None:
+def test_shared_service_exposes_grpc_if_any_prometheus_has_a_sidecar() -> None:
     both = Cluster(prometheus("a", **EVERYTHING, thanos={}), prometheus("b", **EVERYTHING))
     ports = [
         [port["name"] for port in find_applied(both.plan(name), "Service", "prometheus-operated")["spec"]["ports"]]

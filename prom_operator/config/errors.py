@@ -6,6 +6,8 @@ import traceback
 from pathlib import Path
 from typing import NamedTuple
 
+from msgspec import Struct
+
 
 class ResourceRef(NamedTuple):
     """A resource that a Prometheus or an Alertmanager selects."""
@@ -40,6 +42,11 @@ def as_config_error(error: Exception) -> ConfigError:
     at = traceback.extract_tb(error.__traceback__)[-1]
     location = f"{type(error).__name__} in {Path(at.filename).name}, line {at.lineno}"
     return ConfigError("NotUnderstood", f"internal operator error ({location}); please report this as a bug")
+
+
+def crd_name(spec: Struct, attribute: str) -> str:
+    """Return the name that an attribute of `spec` has in the CRD, for use in a message."""
+    return spec.__struct_encode_fields__[spec.__struct_fields__.index(attribute)]
 
 
 class Skipped(NamedTuple):

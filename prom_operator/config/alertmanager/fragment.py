@@ -15,7 +15,7 @@ from prom_operator.config.alertmanager.routes import equality_matcher, inhibit_r
 from prom_operator.config.alertmanager.time_intervals import time_intervals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_route
 from prom_operator.config.alertmanager.writer import SectionWriter
-from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.errors import ConfigError, ResourceRef, crd_name
 from prom_operator.config.references import Reference, Resolver, Value, check_variables, references_in
 from prom_operator.config.yaml_text import dump_yaml
 
@@ -128,9 +128,8 @@ def _receiver(
     for name, since in INTEGRATIONS_SINCE.items():
         if name in config and context.version < since:
             needed = ".".join(map(str, since))
-            raise ConfigError(
-                "UnsupportedReceiver", f"{path}.{name}: requires Alertmanager {needed}, not {context.version}"
-            )
+            message = f"{path}.{crd_name(spec, name)}: requires Alertmanager {needed}, not {context.version}"
+            raise ConfigError("UnsupportedReceiver", message)
     return {**config, "name": am_config.qualify(spec.name)}
 
 

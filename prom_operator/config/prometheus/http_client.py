@@ -24,7 +24,7 @@ from prom_operator.api.shared import (
     SecretKey,
     TlsConfig,
 )
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import compat
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.references import Resolver, is_reference
@@ -102,9 +102,9 @@ def proxy(spec: Any, context: PrometheusContext, values: Resolver, path: str = "
 
 def check_credentials(spec: Struct) -> None:
     """Raise ConfigError if more than one kind of credentials is set."""
-    named = credential_fields(spec)
+    named = [crd_name(spec, name) for name in credential_fields(spec)]
     if len(named) > 1:
-        raise ConfigError("ConflictingCredentials", f"{' and '.join(map(_camel, named))} are mutually exclusive")
+        raise ConfigError("ConflictingCredentials", f"{' and '.join(named)} are mutually exclusive")
 
 
 def credential_fields(spec: Struct) -> list[str]:
@@ -124,11 +124,6 @@ def _is_set(credentials: Any) -> bool:
     if isinstance(credentials, SecretKey):
         return bool(credentials.name)
     return credentials not in (None, "", SafeAuthorization())
-
-
-def _camel(name: str) -> str:
-    first, *rest = name.split("_")
-    return first + "".join(word.capitalize() for word in rest)
 
 
 def basic_auth(spec: BasicAuth, values: Resolver) -> dict[str, str]:
@@ -216,10 +211,10 @@ def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[
 
 
 def check_url(text: str, path: str) -> str:
-    """Return `text` if Prometheus accepts it as a URL, or raise ConfigError."""
+    """Return `text` if Prometheus accepts it as a URL. The error omits it because it may contain a password."""
     parts = parse_url(text)
     if parts is None or not (parts.scheme and parts.netloc):
-        raise ConfigError("InvalidURL", f"{path}: {text!r} is not a URL such as http://host/path")
+        raise ConfigError("InvalidURL", f"{path}: must be a URL such as http://host/path")
     return text
 
 

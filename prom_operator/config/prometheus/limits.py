@@ -7,7 +7,7 @@ from typing import Any
 
 from common.kube.quantity import QuantityError, parse
 from prom_operator.api.monitors import Histograms, ScrapeSpec
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.syntax import size_bytes
 
@@ -40,7 +40,7 @@ def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -
 def _limit(spec: ScrapeSpec, name: str, context: PrometheusContext) -> int | None:
     number = _effective(getattr(spec, name), getattr(context.spec, f"enforced_{name}"), context)
     if number is not None and not 0 <= number <= MAX_INT64:
-        raise ConfigError("InvalidLimit", f"{name}: {number} is out of range")
+        raise ConfigError("InvalidLimit", f"{crd_name(spec, name)}: {number} is out of range")
     return number
 
 

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from prom_operator.api.scraping import AzureAd, MetadataConfig, QueueConfig, RemoteEndpoint, RemoteRead, RemoteWrite
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import compat
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.http_client import check_url, client_config, sigv4
@@ -54,9 +54,11 @@ def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: 
         "send_native_histograms": spec.send_native_histograms,
         "write_relabel_configs": context.relabelings(spec.write_relabel_configs, f"{path}.writeRelabelConfigs") or None,
         "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, values, f"{path}.sigv4"),
-        "azuread": None if spec.azure_ad is None else _azure(spec.azure_ad, context, values),
-        "queue_config": None if spec.queue_config is None else _queue(spec.queue_config, context),
-        "metadata_config": None if spec.metadata_config is None else _metadata(spec.metadata_config, context),
+        "azuread": None if spec.azure_ad is None else _azure(spec.azure_ad, f"{path}.azureAd", context, values),
+        "queue_config": None
+        if spec.queue_config is None
+        else _queue(spec.queue_config, f"{path}.queueConfig", context),
+        "metadata_config": None if spec.metadata_config is None else _metadata(spec.metadata_config, path, context),
         "round_robin_dns": spec.round_robin_dns,
     }
     return compat.supported(config, compat.REMOTE_WRITE, context.version)
@@ -84,9 +86,9 @@ def _endpoint(spec: RemoteEndpoint, path: str, context: PrometheusContext, value
     }
 
 
-def _queue(spec: QueueConfig, context: PrometheusContext) -> dict[str, Any]:
+def _queue(spec: QueueConfig, path: str, context: PrometheusContext) -> dict[str, Any]:
     config: dict[str, Any] = {
-        name: _check_range(getattr(spec, name), f"queueConfig.{name}") or None for name in _QUEUE_FIELDS
+        name: _check_range(getattr(spec, name), f"{path}.{crd_name(spec, name)}") or None for name in _QUEUE_FIELDS
     }
     config["retry_on_http_429"] = spec.retry_on_rate_limit or None
     config["sample_age_limit"] = spec.sample_age_limit
@@ -95,11 +97,13 @@ def _queue(spec: QueueConfig, context: PrometheusContext) -> dict[str, Any]:
     return compat.supported(config, compat.QUEUE, context.version)
 
 
-def _metadata(spec: MetadataConfig, context: PrometheusContext) -> dict[str, Any]:
+def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext) -> dict[str, Any]:
     config = {
         "send": spec.send,
         "send_interval": spec.send_interval or None,
-        "max_samples_per_send": check_int64(spec.max_samples_per_send, "metadataConfig.maxSamplesPerSend"),
+        "max_samples_per_send": check_int64(
+            spec.max_samples_per_send, f"{remote_path}.metadataConfig.maxSamplesPerSend"
+        ),
     }
     return compat.supported(config, {"max_samples_per_send": (2, 29)}, context.version)
 
@@ -108,24 +112,23 @@ def _check_range(value: Any, path: str) -> Any:
     return check_int64(value, path) if isinstance(value, int) else value
 
 
-def _azure(spec: AzureAd, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
     oauth, identity, sdk = spec.oauth, spec.managed_identity, spec.sdk
     if sum(item is not None for item in (oauth, identity, sdk)) != 1:
-        raise ConfigError("ConflictingCredentials", "azureAd: set exactly one of managedIdentity, oauth and sdk")
+        raise ConfigError("ConflictingCredentials", f"{path}: set exactly one of managedIdentity, oauth and sdk")
     if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
-        raise ConfigError("InvalidRemote", f"azureAd.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
+        raise ConfigError("InvalidRemote", f"{path}.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
     client = (oauth and oauth.client_id) or (identity and identity.client_id)
     if client and not UUID.fullmatch(client):
-        raise ConfigError("InvalidRemote", f"azureAd: clientId {client!r} must be a UUID")
+        raise ConfigError("InvalidRemote", f"{path}: clientId {client!r} must be a UUID")
     if identity is not None and not identity.client_id and not context.at_least(3, 5):
-        path = "azureAd.managedIdentity.clientId"
-        raise ConfigError("InvalidRemote", f"{path}: required before Prometheus 3.5")
+        raise ConfigError("InvalidRemote", f"{path}.managedIdentity.clientId: required before Prometheus 3.5")
     config = {
         "cloud": spec.cloud,
         "managed_identity": None if identity is None else {"client_id": identity.client_id or ""},
         "oauth": None if oauth is None else {
             "client_id": oauth.client_id,
-            "client_secret": values.secret(oauth.client_secret, "azureAd.oauth.clientSecret"),
+            "client_secret": values.secret(oauth.client_secret, f"{path}.oauth.clientSecret"),
             "tenant_id": oauth.tenant_id,
         },
         "sdk": None if sdk is None else {"tenant_id": sdk.tenant_id or ""},

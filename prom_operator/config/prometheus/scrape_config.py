@@ -6,7 +6,7 @@ from typing import Any
 
 from prom_operator.api.scrape_configs import Discoveries, ScrapeConfigSpec
 from prom_operator.api.v1 import ScrapingSpec
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import job, relabeling
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.sd_config import sd_config
@@ -35,7 +35,8 @@ def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
     }
     for name in SD_SECTIONS:
         if configured := getattr(spec, name):
-            config[name] = [sd_config(name, item, f"{name}[{i}]", source) for i, item in enumerate(configured)]
+            path = crd_name(spec, name)
+            config[name] = [sd_config(name, item, f"{path}[{i}]", source) for i, item in enumerate(configured)]
     targets = [job.SAVE_JOB_NAME, *context.relabelings(scrape_class.relabelings, "scrapeClass.relabelings")]
     if spec.job_name is not None:
         targets.append({**relabeling.set_label("job", spec.job_name), "action": "replace"})

@@ -13,7 +13,7 @@ from msgspec import Struct
 
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import relabeling, sd_validation
 from prom_operator.config.prometheus.context import JobSource
 from prom_operator.config.prometheus.http_client import client_config
@@ -56,7 +56,7 @@ def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str
     config = client_config(spec, source.context, source.values)
     for field in spec.__struct_fields__:
         if field not in _CLIENT_FIELDS:
-            value = _plain(getattr(spec, field), f"{path}.{field}", source)
+            value = _plain(getattr(spec, field), f"{path}.{crd_name(spec, field)}", source)
             if value not in (None, "", [], {}):
                 config[field] = value.lower() if field in _LOWERCASE_FIELDS else value
     config = {field: value for field, value in config.items() if version >= FIELDS_SINCE.get((name, field), ())}

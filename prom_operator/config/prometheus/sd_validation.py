@@ -11,7 +11,7 @@ from urllib.parse import urlsplit
 
 from common.workload.version import Version
 from prom_operator.api import discoveries as sd
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.http_client import check_url
 from prom_operator.config.prometheus.kubernetes_sd import LABEL_KEY, LABEL_VALUE
 
@@ -46,7 +46,7 @@ def _check_role(spec: Any, path: str, of: str) -> str:
 def _require_fields(spec: Any, path: str, *names: str) -> None:
     for name in names:
         if not str(getattr(spec, name) or "").strip():
-            raise _invalid(path, f"{name} is required")
+            raise _invalid(path, f"{crd_name(spec, name)} is required")
 
 
 def _require_version(version: Version, release: tuple[int, int], path: str, what: str) -> None:
@@ -56,7 +56,7 @@ def _require_version(version: Version, release: tuple[int, int], path: str, what
 
 def _check_http_url(text: str, path: str) -> None:
     if urlsplit(check_url(text, path)).scheme.lower() not in ("http", "https"):
-        raise _invalid(path, f"{text!r} must be an http or https URL")
+        raise _invalid(path, "must be an http or https URL, such as https://host/path")
 
 
 def file_sd_configs(spec: sd.FileSdConfig, path: str, version: Version) -> None:
@@ -103,7 +103,7 @@ def consul_sd_configs(spec: sd.ConsulSdConfig, path: str, version: Version) -> N
     _require_fields(spec, path, "server")
     for name, release in (("path_prefix", (2, 45)), ("namespace", (2, 28)), ("partition", (2, 40)), ("filter", (3, 0))):
         if getattr(spec, name) is not None:
-            _require_version(version, release, path, name)
+            _require_version(version, release, path, crd_name(spec, name))
     if spec.token is not None and (spec.authorization is not None or spec.oauth2 is not None):
         raise _invalid(path, "tokenRef, authorization and oauth2 are mutually exclusive")
 
@@ -187,7 +187,7 @@ def docker_sd_configs(spec: sd.DockerSdConfig, path: str, version: Version) -> N
     except ValueError:
         valid = False
     if not valid or re.search(r"[\s\x00-\x1f\x7f]", spec.host):
-        raise _invalid(f"{path}.host", f"{spec.host!r} is not an address such as unix:///var/run/docker.sock")
+        raise _invalid(f"{path}.host", "must be an address such as unix:///var/run/docker.sock")
 
 
 def dockerswarm_sd_configs(spec: sd.DockerSwarmSdConfig, path: str, version: Version) -> None:

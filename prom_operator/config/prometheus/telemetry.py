@@ -49,6 +49,7 @@ def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict
     if spec.compression not in (None, "", "gzip"):
         raise ConfigError("InvalidTracing", f"tracingConfig.compression: {spec.compression!r} must be gzip or empty")
     check_headers(spec.headers, "tracingConfig")
+    tls_path = "tracingConfig.tlsConfig"
     config = {
         "endpoint": spec.endpoint,
         "client_type": spec.client_type,
@@ -57,6 +58,6 @@ def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict
         "headers": dict(sorted(spec.headers.items())) or None,
         "compression": spec.compression or None,
         "timeout": spec.timeout or None,
-        "tls_config": None if spec.tls_config is None else tls(spec.tls_config, context, values, "tracingConfig.tls"),
+        "tls_config": None if spec.tls_config is None else tls(spec.tls_config, context, values, tls_path),
     }
     return {name: value for name, value in config.items() if value is not None}

@@ -91,11 +91,11 @@ def test_template_of_only_braces_is_rejected_quickly() -> None:
 @pytest.mark.parametrize(
     ("monitor", "wrong"),
     [
-        (scrape_config(dockerSDConfigs=[{"host": "tcp://[::1"}]), "'tcp://[::1' is not an address"),
+        (scrape_config(dockerSDConfigs=[{"host": "tcp://[::1"}]), "dockerSDConfigs[0].host: must be an address"),
         (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "followRedirects": False}]), "require apiServer"),
         (scrape_config(kubernetesSDConfigs=[{"role": "Pod", "proxyUrl": "http://p"}]), "require apiServer"),
-        (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://{{ proxy }}:80"}]), "is not a URL such as"),
-        (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://me:50%off@proxy"}]), "is not a URL such as"),
+        (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://{{ proxy }}:80"}]), "proxyUrl: must be a URL"),
+        (service_monitor(endpoints=[{"port": "web", "proxyUrl": "http://me:50%off@proxy"}]), "proxyUrl: must be a URL"),
         (service_monitor(spec={"bodySizeLimit": "9" * 400 + "MB"}), "is not a size such as 10MB"),
         (service_monitor(spec={"nativeHistogramMinBucketFactor": "1e999"}), "1e999 is out of range"),
         (service_monitor(endpoints=[{"port": "web", "params": {"a" * 1025: ["b"]}}]), "a name of 1025 characters"),

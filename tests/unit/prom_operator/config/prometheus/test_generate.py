@@ -225,7 +225,7 @@ def test_long_list_of_skipped_monitors_is_truncated() -> None:
         ({"remoteWrite": [{"url": "nonsense"}]}, "InvalidURL: spec.remoteWrite[0].url"),
         (
             {"version": "v3.4.0", "remoteWrite": [{"url": "http://w", "azureAd": {"managedIdentity": {}}}]},
-            "InvalidRemote: spec.azureAd.managedIdentity.clientId: required before Prometheus 3.5",
+            "InvalidRemote: spec.remoteWrite[0].azureAd.managedIdentity.clientId: required before Prometheus 3.5",
         ),
         ({"additionalArgs": [{"name": "config.file", "value": "/x"}]}, "ArgumentTaken"),
         ({"storage": {"volumeClaimTemplate": {"spec": {}}}}, "storage: Required"),

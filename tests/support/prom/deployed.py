@@ -22,7 +22,7 @@ class Deployed(Cluster):
         self.kind, self.key = kind, Key(self._kinds[kind].key, NAMESPACE, "x")
         self.spec = {**SPECS[kind], "replicas": 2, "storage": STORAGE, **spec}
         self.annotations, self.status, self.generation = {}, {}, 0
-        self.stateful_sets, self.claims = {}, {}
+        self.stateful_sets, self.pvcs = {}, {}
         self.edit()
         for manifest in applied(self.settle("x", kind)):
             if manifest["kind"] == "StatefulSet":
@@ -61,13 +61,13 @@ class Deployed(Cluster):
     def orphan_pods(self):
         self.world.store(STATEFUL_SET).discard(NAMESPACE, self.name)
 
-    def delete_claim(self, pod=None):
+    def delete_pvc(self, pod=None):
         """Delete a PVC and return its name. It stays Terminating because its pod uses it."""
-        claim = self.claims[pod or f"{self.name}-1"]
-        self.put({**claim, "metadata": {**claim["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}})
-        return claim["metadata"]["name"]
+        pvc = self.pvcs[pod or f"{self.name}-1"]
+        self.put({**pvc, "metadata": {**pvc["metadata"], "deletionTimestamp": "2026-01-01T00:00:00Z"}})
+        return pvc["metadata"]["name"]
 
-    def remove_claim(self, name):
+    def remove_pvc(self, name):
         self.world.store(PVC).discard(NAMESPACE, name)
 
     def _start(self, manifest):
@@ -78,9 +78,9 @@ class Deployed(Cluster):
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
             status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
             self.put(_object("Pod", pod, spec["template"]["metadata"]["labels"]) | {"status": status})
-            claim = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
-            self.claims[pod] = _object("PersistentVolumeClaim", claim, spec["selector"]["matchLabels"])
-            self.put(self.claims[pod])
+            pvc = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
+            self.pvcs[pod] = _object("PersistentVolumeClaim", pvc, spec["selector"]["matchLabels"])
+            self.put(self.pvcs[pod])
 
 
 def _object(kind, name, labels):

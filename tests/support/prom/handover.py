@@ -41,7 +41,7 @@ class AdoptedCluster(Cluster):
         self.generation += 1
         self._write_resource()
 
-    def edit_under_theirs(self, **spec: Any) -> None:
+    def edit_under_upstream(self, **spec: Any) -> None:
         """Let prometheus-operator apply an edit that changes the pods."""
         self.edit(**spec)
         self.status = _reconciled_status(self.generation)
@@ -62,7 +62,7 @@ class AdoptedCluster(Cluster):
         self.live[manifest["kind"], name] = live
         self.put(live)
 
-    def look(self) -> Plan:
+    def reconcile(self) -> Plan:
         """Reconcile until nothing is left to do, and return the last plan."""
         for _ in range(15):
             plan = self.plan("x", kind=self.kind)
@@ -72,7 +72,7 @@ class AdoptedCluster(Cluster):
                 return plan
         raise AssertionError(f"reconciliation does not converge: {[s.why for s in plan.steps]}")
 
-    def theirs(self) -> list[str]:
+    def adopted(self) -> list[str]:
         """Return the StatefulSets that still have prometheus-operator's pod template."""
         return [name for (kind, name), live in self.live.items() if kind == "StatefulSet" and _is_upstream(live)]
 

@@ -111,10 +111,10 @@ class Cluster:
 
     def _was_read(self, kind: ReferenceKind, name: str, data: Mapping[str, str], namespace: str = NAMESPACE) -> None:
         self.secret_there(name, namespace=namespace, kind=kind)
-        held = {key.replace("_", "."): text for key, text in data.items()}
+        data_by_key = {key.replace("_", "."): text for key, text in data.items()}
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": "1"}
-        answer = msgspec.convert({"metadata": metadata, "data": held}, ReferencedData)
-        self.cache.store([Reference(kind, namespace, name, key) for key in held], answer)
+        answer = msgspec.convert({"metadata": metadata, "data": data_by_key}, ReferencedData)
+        self.cache.store([Reference(kind, namespace, name, key) for key in data_by_key], answer)
 
     def plan(self, name: str = "p", namespace: str = NAMESPACE, kind: str = "Prometheus") -> Plan:
         key = Key(self._kinds[kind].key, namespace, name)

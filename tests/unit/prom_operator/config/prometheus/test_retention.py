@@ -49,8 +49,8 @@ def stored_retention(world):
 @pytest.mark.parametrize("version", [{"version": NEW}, {}], ids=["version set", "each operator's default version"])
 def test_adopted_pods_keep_their_retention(version):
     world = adopted(retention="1y", retentionSize="400GB", **version)
-    world.look()
-    assert world.theirs() == ["prometheus-x"]
+    world.reconcile()
+    assert world.adopted() == ["prometheus-x"]
     assert stored_retention(world) == {"time": "1y", "size": "400GB"}
 
 
@@ -118,7 +118,7 @@ def test_retention_percentage_is_written_immediately():
 )
 def test_older_version_is_rejected_while_pods_have_no_flags(spec, edit):
     world = adopted(retention="1y", **spec)
-    world.look()
+    world.reconcile()
     world.edit(**edit)
     plan = world.plan("x")
     assert plan.refused

@@ -50,23 +50,25 @@ def test_agent_shares_no_object_with_a_prometheus_of_the_same_name() -> None:
 
 
 @pytest.mark.parametrize(
-    ("version", "said"),
+    ("version", "expected"),
     [("v2.53.0", "--enable-feature=agent"), ("v3.5.0", "--agent"), ("v2.32.0", "--enable-feature=agent")],
 )
-def test_agent_flag_depends_on_the_version(version: str, said: str) -> None:
+def test_agent_flag_depends_on_the_version(version: str, expected: str) -> None:
     line = arguments(version=version, walCompression=False)
-    assert said in line and "--storage.agent.path=/prometheus" in line and "--no-storage.agent.wal-compression" in line
+    assert (
+        expected in line and "--storage.agent.path=/prometheus" in line and "--no-storage.agent.wal-compression" in line
+    )
     assert not [word for word in line if "tsdb" in word]
 
 
 @pytest.mark.parametrize(
-    ("spec", "said"),
+    ("spec", "expected"),
     [({"version": "v2.31.0"}, "agent mode requires 2.32.0"), ({"mode": "DaemonSet"}, "spec.mode: 'DaemonSet'")],
 )
-def test_unsupported_agent_spec_is_refused(spec: dict[str, str], said: str) -> None:
+def test_unsupported_agent_spec_is_refused(spec: dict[str, str], expected: str) -> None:
     plan = Cluster(agent(**spec)).plan(kind="PrometheusAgent")
     assert plan.refused and not plan.steps
-    assert any(said in c.message for c in plan.conditions) or any(said in r.message for r in plan.reasons)
+    assert any(expected in c.message for c in plan.conditions) or any(expected in r.message for r in plan.reasons)
 
 
 def test_binding_distinguishes_agent_and_server() -> None:

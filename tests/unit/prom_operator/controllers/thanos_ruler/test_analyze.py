@@ -26,7 +26,7 @@ def pod(cluster: Cluster) -> Manifest:
     return template
 
 
-def said(cluster: Cluster) -> list[str]:
+def arguments(cluster: Cluster) -> list[str]:
     return list(pod(cluster)["containers"][0]["args"])
 
 
@@ -57,7 +57,7 @@ def test_partial_response_strategy_is_written_only_for_thanos() -> None:
 
 
 def test_replica_label_is_set_and_dropped_from_alerts() -> None:
-    line = said(Cluster(ruler(labels={"region": "north"}, alertDropLabels=["region"])))
+    line = arguments(Cluster(ruler(labels={"region": "north"}, alertDropLabels=["region"])))
     assert '--label=thanos_ruler_replica="$(POD_NAME)"' in line and '--label=region="north"' in line
     assert "--alert.label-drop=thanos_ruler_replica" in line and "--alert.label-drop=region" in line
 
@@ -66,7 +66,7 @@ def test_user_secrets_are_mounted_directly() -> None:
     made = Cluster(ruler(queryConfig={"name": "ask", "key": "q.yaml"}, objectStorageConfig={"name": "s3", "key": "o"}))
     made.secret("ask", q_yaml="- http_config: {}")
     made.secret("s3", o="type: S3")
-    line, template = said(made), pod(made)
+    line, template = arguments(made), pod(made)
     assert "--query.config-file=/etc/thanos/config/query-config/q.yaml" in line
     assert not [word for word in line if word.startswith("--query=")]
     assert {"query-config", "objstorage-config"} <= {v["name"] for v in template["volumes"]}
@@ -126,8 +126,8 @@ def test_data_mount_matches_prometheus_operator() -> None:
 
 def test_remote_write_configuration_is_stored_in_a_secret() -> None:
     plan = Cluster(ruler(remoteWrite=[{"url": "http://receive/api"}])).plan("r", kind="ThanosRuler")
-    held = find_applied(plan, "Secret", "thanos-ruler-r-config")["data"]["remote-write.yaml"]
-    assert yaml.safe_load(base64.b64decode(held)) == {"remote_write": [{"url": "http://receive/api"}]}
+    encoded = find_applied(plan, "Secret", "thanos-ruler-r-config")["data"]["remote-write.yaml"]
+    assert yaml.safe_load(base64.b64decode(encoded)) == {"remote_write": [{"url": "http://receive/api"}]}
 
 
 def test_remote_write_change_restarts_the_ruler() -> None:
@@ -166,11 +166,11 @@ def test_legacy_exclusion_field_exempts_a_rule_from_enforcement() -> None:
         "enforcedNamespaceLabel": "ns",
         "prometheusRulesExcludedFromEnforce": [{"ruleNamespace": "default", "ruleName": "free"}],
     }
-    cluster = Cluster(ruler(**spec), prometheus(ruleSelector={}, **spec), rules("free", WELL), rules("held", WELL))
+    cluster = Cluster(ruler(**spec), prometheus(ruleSelector={}, **spec), rules("free", WELL), rules("enforced", WELL))
     for kind, name, files in (("ThanosRuler", "r", "thanos-ruler-r"), ("Prometheus", "p", "prometheus-p")):
         data = find_applied(cluster.plan(name, kind=kind), "ConfigMap", f"{files}-rulefiles-0")["data"]
         confined = {file.split("-")[1]: "ns:" in text for file, text in data.items()}
-        assert confined == {"free": False, "held": True}
+        assert confined == {"free": False, "enforced": True}
 
 
 def test_web_certificate_enables_https_in_the_reloader() -> None:

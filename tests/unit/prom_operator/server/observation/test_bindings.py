@@ -17,40 +17,40 @@ from tests.support.prom.observations import EVERYTHING, Cluster, Manifest, pod_m
 WRONG = [{"port": "("}]
 
 
-def told(cluster: Cluster) -> dict[ResourceRef, BindingState | None]:
+def binding_updates(cluster: Cluster) -> dict[ResourceRef, BindingState | None]:
     calls = [s.action for s in cluster.plan().steps if isinstance(s.action, TellVerdicts)]
     return dict(calls[0].verdicts) if calls else {}
 
 
-def knowing(cluster: Cluster, monitor: Manifest, verdict: BindingState) -> None:
+def put_with_binding(cluster: Cluster, monitor: Manifest, state: BindingState) -> None:
     """Store the monitor with this binding already in its status."""
     key = Key(KIND.key, "default", "p")
-    status = {"bindings": with_binding(key, verdict, [], 1, "now")}
+    status = {"bindings": with_binding(key, state, [], 1, "now")}
     cluster.put({**monitor, "status": status})
 
 
 def test_invalid_monitor_is_reported_once() -> None:
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG), service_monitor("right"))
-    ((who, verdict),) = told(cluster).items()
-    assert who == ResourceRef("ServiceMonitor", "default", "wrong")
-    assert verdict is not None
-    assert (verdict.accepted, verdict.reason) == (False, "InvalidRelabeling")
-    knowing(cluster, service_monitor("wrong", WRONG), verdict)
-    assert told(cluster) == {}
+    ((ref, state),) = binding_updates(cluster).items()
+    assert ref == ResourceRef("ServiceMonitor", "default", "wrong")
+    assert state is not None
+    assert (state.accepted, state.reason) == (False, "InvalidRelabeling")
+    put_with_binding(cluster, service_monitor("wrong", WRONG), state)
+    assert binding_updates(cluster) == {}
 
 
 def test_fixed_monitor_is_reported_as_accepted() -> None:
     cluster = Cluster(prometheus(**EVERYTHING))
-    knowing(cluster, pod_monitor("m"), BindingState(False, "InvalidRelabeling", "x"))
-    assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): BindingState(True)}
-    knowing(cluster, pod_monitor("m"), BindingState(True))
-    assert told(cluster) == {}
+    put_with_binding(cluster, pod_monitor("m"), BindingState(False, "InvalidRelabeling", "x"))
+    assert binding_updates(cluster) == {ResourceRef("PodMonitor", "default", "m"): BindingState(True)}
+    put_with_binding(cluster, pod_monitor("m"), BindingState(True))
+    assert binding_updates(cluster) == {}
 
 
 def test_binding_is_removed_from_a_deselected_monitor() -> None:
     cluster = Cluster(prometheus(podMonitorSelector={"matchLabels": {"a": "b"}}))
-    knowing(cluster, pod_monitor("m"), BindingState(True))
-    assert told(cluster) == {ResourceRef("PodMonitor", "default", "m"): None}
+    put_with_binding(cluster, pod_monitor("m"), BindingState(True))
+    assert binding_updates(cluster) == {ResourceRef("PodMonitor", "default", "m"): None}
 
 
 class Locked:
@@ -72,24 +72,24 @@ class Locked:
 def test_forbidden_status_write_does_not_block_the_reconcile() -> None:
     """Otherwise every reconcile of the Prometheus would fail, and its own status would go stale."""
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
-    ((who, verdict),) = told(cluster).items()
+    ((ref, state),) = binding_updates(cluster).items()
     client: Any = Locked()
-    asyncio.run(write_binding(Key(KIND.key, "default", "p"), who, verdict, client, cluster.cache, 0.0))
-    assert told(cluster) == {}
+    asyncio.run(write_binding(Key(KIND.key, "default", "p"), ref, state, client, cluster.cache, 0.0))
+    assert binding_updates(cluster) == {}
 
 
 def test_binding_is_written_once_after_access_is_granted() -> None:
     """A binding left in the cache would be removed repeatedly once the monitor is deselected."""
     cluster = Cluster(prometheus(**EVERYTHING), service_monitor("wrong", WRONG))
-    ((who, verdict),) = told(cluster).items()
+    ((ref, state),) = binding_updates(cluster).items()
     client: Any = Locked()
     key = Key(KIND.key, "default", "p")
-    asyncio.run(write_binding(key, who, verdict, client, cluster.cache, 0.0))
+    asyncio.run(write_binding(key, ref, state, client, cluster.cache, 0.0))
     client.open = True
     cluster.put(prometheus())
-    assert told(cluster) == {who: None}
-    asyncio.run(write_binding(key, who, None, client, cluster.cache, 0.0))
-    assert told(cluster) == {}
+    assert binding_updates(cluster) == {ref: None}
+    asyncio.run(write_binding(key, ref, None, client, cluster.cache, 0.0))
+    assert binding_updates(cluster) == {}
 
 
 def test_bindings_of_other_servers_are_kept() -> None:

@@ -87,10 +87,10 @@ def test_a_value_appears_in_the_configuration_secret_only() -> None:
     cluster.secret_there("s")
     cluster.answer(cluster.plan(), u="me", p="swordfish")
     plan = cluster.plan()
-    told = (plan.conditions, plan.status, plan.reasons, [s.why for s in plan.steps])
+    reported = (plan.conditions, plan.status, plan.reasons, [s.why for s in plan.steps])
     others = [m for m in applied(plan) if m["metadata"]["name"] != "prometheus-p"]
     assert "swordfish" in config_text(plan)
-    assert "swordfish" not in repr(told) + repr(others)
+    assert "swordfish" not in repr(reported) + repr(others)
 
 
 def test_monitor_is_skipped_until_its_secret_exists() -> None:
@@ -157,19 +157,19 @@ def test_tls_files() -> None:
     cluster = Reading(prometheus(**EVERYTHING), service_monitor(endpoints=[TLS]))
     cluster.secret_there("s")
     cluster.secret_there("c", kind="ConfigMap")
-    authority = generate_ca("test", time.time())
-    pair = issue_certificate(authority, Subject(common_name="p", client=True), time.time(), 3600)
-    held = {"ca.crt": authority.certificate.decode(), "c": pair.certificate.decode(), "k": pair.key.decode()}
-    cluster.answer(cluster.plan(), 1, **held)
+    ca = generate_ca("test", time.time())
+    pair = issue_certificate(ca, Subject(common_name="p", client=True), time.time(), 3600)
+    data = {"ca.crt": ca.certificate.decode(), "c": pair.certificate.decode(), "k": pair.key.decode()}
+    cluster.answer(cluster.plan(), 1, **data)
     plan = cluster.plan()
     files = {
         n: base64.b64decode(v).decode()
         for n, v in find_applied(plan, "Secret", "prometheus-p-tls-assets-0")["data"].items()
     }
-    assert files == {"1_default_c_ca.crt": held["ca.crt"], "0_default_s_c": held["c"], "0_default_s_k": held["k"]}
+    assert files == {"1_default_c_ca.crt": data["ca.crt"], "0_default_s_c": data["c"], "0_default_s_k": data["k"]}
     assert "/etc/prometheus/certs/1_default_c_ca.crt" in config_text(plan)
     cluster.secret_there("s", 2)
-    cluster.answer(cluster.plan(), 2, **{**held, "k": authority.key.decode()})
+    cluster.answer(cluster.plan(), 2, **{**data, "k": ca.key.decode()})
     assert "the private key does not match the certificate" in repr(cluster.plan().conditions)
 
 
@@ -220,21 +220,21 @@ def test_unquoted_scalars_keep_their_meaning_for_prometheus(word: str) -> None:
 
 
 @pytest.mark.parametrize(
-    ("said", "written"),
+    ("value", "written"),
     [("1e3", "1e3"), ("08", "08"), ("-.5", "-.5"), ("y", "y"), ('"y"', '"y"'), ("'08'", '"08"'), ('!!int "8"', "8")],
 )
-def test_go_numbers_and_booleans_stay_unquoted(said: str, written: str) -> None:
+def test_go_numbers_and_booleans_stay_unquoted(value: str, written: str) -> None:
     """Python parses numbers and booleans differently, and Prometheus rejects the file if one is quoted."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
-    cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
-    assert f"  said: {written}\n" in config_text(cluster.plan())
+    cluster.secret("s", more=f"- job_name: a\n  value: {value}\n")
+    assert f"  value: {written}\n" in config_text(cluster.plan())
 
 
-@pytest.mark.parametrize("said", ["!!int {a: [b]}", '!!float "[1"', '!!bool "a: b"', '!!int ""'])
-def test_value_that_contradicts_its_tag_is_reported(said: str) -> None:
+@pytest.mark.parametrize("value", ["!!int {a: [b]}", '!!float "[1"', '!!bool "a: b"', '!!int ""'])
+def test_value_that_contradicts_its_tag_is_reported(value: str) -> None:
     """Copying it would make the whole file invalid."""
     cluster = Cluster(prometheus(additionalScrapeConfigs={"name": "s", "key": "more"}, **EVERYTHING))
-    cluster.secret("s", more=f"- job_name: a\n  said: {said}\n")
+    cluster.secret("s", more=f"- job_name: a\n  value: {value}\n")
     assert "invalid YAML in line 2" in cluster.plan().reasons[0].message
 
 

@@ -33,7 +33,7 @@ def stack(kind: str = "Prometheus", **spec: Any) -> AdoptedCluster:
 def test_adoption_restarts_nothing_and_reports_pods_kept(kind: str) -> None:
     world = stack(kind)
     before = {at: live["spec"] for at, live in world.live.items() if at[0] == "StatefulSet"}
-    plan = world.look()
+    plan = world.reconcile()
     assert {at: live["spec"] for at, live in world.live.items() if at[0] == "StatefulSet"} == before
     assert [reason.code for reason in plan.reasons] == ["PodsKept"]
     assert next(c for c in plan.conditions if c.type == "Reconciled").status == "True"
@@ -43,43 +43,43 @@ def test_adoption_restarts_nothing_and_reports_pods_kept(kind: str) -> None:
 @pytest.mark.parametrize("field", EDITS)
 def test_edit_of_the_pod_template_replaces_adopted_pods(kind: str, field: str) -> None:
     world = stack(kind)
-    world.look()
+    world.reconcile()
     world.edit(**{field: EDITS[field]})
-    plan = world.look()
-    assert world.theirs() == []
+    plan = world.reconcile()
+    assert world.adopted() == []
     assert plan.reasons == ()
 
 
 @pytest.mark.parametrize("kind", SPECS)
 def test_scaling_keeps_adopted_pods(kind: str) -> None:
     world = stack(kind)
-    world.look()
+    world.reconcile()
     world.edit(replicas=4)
-    world.look()
-    (name,) = world.theirs()
+    world.reconcile()
+    (name,) = world.adopted()
     assert world.live["StatefulSet", name]["spec"]["replicas"] == 4
 
 
 def test_edit_made_while_no_operator_ran_is_applied() -> None:
     world = stack()
     world.edit(image=EDITS["image"])
-    world.look()
-    assert world.theirs() == []
+    world.reconcile()
+    assert world.adopted() == []
 
 
 def test_edit_made_while_paused_is_applied() -> None:
     world = AdoptedCluster("Prometheus", SPECS["Prometheus"], paused=True)
-    world.look()
-    assert world.theirs() == []
+    world.reconcile()
+    assert world.adopted() == []
 
 
 def test_new_monitors_and_rules_keep_adopted_pods() -> None:
     world = stack()
-    world.look()
+    world.reconcile()
     world.put(service_monitor("another"))
     world.put(rules("another", RECORD))
-    world.look()
-    assert world.theirs() == ["prometheus-x"]
+    world.reconcile()
+    assert world.adopted() == ["prometheus-x"]
     assert len(world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"]) == 2
 
 
@@ -88,18 +88,18 @@ def test_adopted_pods_are_refreshed_for_a_new_configuration() -> None:
     template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]
     metadata = {"name": "prometheus-x-0", "namespace": "default", "uid": "u", "labels": template["metadata"]["labels"]}
     world.put({"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "status": {"phase": "Running"}})
-    world.look()
+    world.reconcile()
     told = [step.action.pods for step in world.plan("x").steps if isinstance(step.action, RefreshPods)]
     assert told == [(("prometheus-x-0", "u"),)]
 
 
 def test_rules_that_outgrow_the_mounted_config_maps_replace_adopted_pods() -> None:
     world = stack()
-    world.look()
+    world.reconcile()
     for i in range(2):
         world.put(rules(f"long{i}", {**RECORD, "labels": {"a": str(i) * 400_000}}))
-    world.look()
-    assert world.theirs() == []
+    world.reconcile()
+    assert world.adopted() == []
 
 
 def test_rules_that_are_split_differently_are_not_lost() -> None:
@@ -107,23 +107,23 @@ def test_rules_that_are_split_differently_are_not_lost() -> None:
     template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]["spec"]
     template["volumes"] = [v for v in template["volumes"] if v["name"] != "prometheus-x-rulefiles-0"]
     world.write(world.live["StatefulSet", "prometheus-x"])
-    world.look()
-    assert world.theirs() == []
+    world.reconcile()
+    assert world.adopted() == []
 
 
 def test_deleted_rule_written_by_prometheus_operator_is_removed() -> None:
     world = stack()
-    world.look()
+    world.reconcile()
     gone = rules("r", RECORD)
     gone["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     world.put(gone)
-    world.look()
+    world.reconcile()
     assert world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"] == {}
 
 
 def test_shards_are_replaced_one_at_a_time_unhealthy_first() -> None:
     world = stack(shards=3)
-    world.look()
+    world.reconcile()
     sick = {**world.live["StatefulSet", "prometheus-x-shard-1"], "status": {"replicas": 2, "updatedReplicas": 2}}
     sick["metadata"]["resourceVersion"] = "999999"
     world.put(sick)
@@ -137,9 +137,9 @@ def test_shards_are_replaced_one_at_a_time_unhealthy_first() -> None:
 
 def test_edit_is_applied_when_all_shards_are_unhealthy() -> None:
     world = stack(shards=2)
-    world.look()
+    world.reconcile()
     world.pods_follow = False
-    for name in world.theirs():
+    for name in world.adopted():
         world.write(world.live["StatefulSet", name])
     world.edit(image=EDITS["image"])
     assert [type(step.action) for step in world.plan("x").steps] == [Delete]
@@ -147,10 +147,10 @@ def test_edit_is_applied_when_all_shards_are_unhealthy() -> None:
 
 def test_later_write_by_prometheus_operator_is_checked_again() -> None:
     world = stack()
-    world.look()
-    world.edit_under_theirs(image=EDITS["image"])
-    world.look()
-    assert world.theirs() == ["prometheus-x"]
+    world.reconcile()
+    world.edit_under_upstream(image=EDITS["image"])
+    world.reconcile()
+    assert world.adopted() == ["prometheus-x"]
 
 
 def test_copied_notification_templates_stay_until_the_secret_changes() -> None:
@@ -158,15 +158,15 @@ def test_copied_notification_templates_stay_until_the_secret_changes() -> None:
     world.secret_there("alertmanager-x", version=1)
     copy = world.live["Secret", "alertmanager-x-generated"]
     world.write({**copy, "data": {**copy["data"], "mine.tmpl": ""}})
-    world.look()
-    assert world.theirs() == ["alertmanager-x"]
+    world.reconcile()
+    assert world.adopted() == ["alertmanager-x"]
     assert "mine.tmpl" in world.live["Secret", "alertmanager-x-generated"]["data"]
     world.secret_there("alertmanager-x", version=2)
     world.pods_follow = False
-    world.look()
-    assert world.theirs() == []
+    world.reconcile()
+    assert world.adopted() == []
     assert "mine.tmpl" in world.live["Secret", "alertmanager-x-generated"]["data"], "some pods still need it"
     world.pods_follow = True
     world.write(world.live["StatefulSet", "alertmanager-x"])
-    world.look()
+    world.reconcile()
     assert "mine.tmpl" not in world.live["Secret", "alertmanager-x-generated"]["data"]

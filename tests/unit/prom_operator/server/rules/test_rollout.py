@@ -17,7 +17,7 @@ from tests.support.prom.observations import Cluster, applied, find_applied, prom
 Sizes = dict[str, tuple[str, str]]
 
 
-def claims(size: str) -> dict[str, Any]:
+def storage_of(size: str) -> dict[str, Any]:
     return {"volumeClaimTemplate": {"spec": {"resources": {"requests": {"storage": size}}}}}
 
 
@@ -41,14 +41,14 @@ class Running(Cluster):
             counts = {"replicas": 1, "updatedReplicas": ready, "availableReplicas": ready}
             self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
 
-    def forget_notes(self, name: str) -> None:
+    def drop_annotations(self, name: str) -> None:
         """Remove annotations, as if an earlier release had created the StatefulSet."""
         live = find_applied(self.plan(), "StatefulSet", name)
         metadata = {**live["metadata"], "annotations": {}, "uid": f"uid-{name}", "generation": 1}
         counts = {"replicas": 1, "updatedReplicas": 1, "availableReplicas": 1}
         self.put({**live, "metadata": metadata, "status": {"observedGeneration": 1, **counts}})
 
-    def claim(self, name: str, asked: str, has: str) -> None:
+    def put_pvc(self, name: str, asked: str, has: str) -> None:
         """Add a PVC with a request and a capacity."""
         labels = {"app.kubernetes.io/managed-by": "prometheus-operator"}
         metadata = {"name": name, "namespace": "default", "uid": f"uid-{name}", "labels": labels}
@@ -116,23 +116,23 @@ def grown(plan: Plan) -> list[str]:
 
 
 def test_pvcs_are_expanded_one_at_a_time() -> None:
-    made = Running(replicas=2, storage=claims("2Gi"))
+    made = Running(replicas=2, storage=storage_of("2Gi"))
     for i in range(2):
-        made.claim(f"prometheus-p-db-prometheus-p-{i}", "1Gi", "1Gi")
+        made.put_pvc(f"prometheus-p-db-prometheus-p-{i}", "1Gi", "1Gi")
     plan = made.plan()
     assert grown(plan) == ["prometheus-p-db-prometheus-p-0"]
     assert next(c for c in plan.conditions if c.type == "Reconciled").reason == "GrowingVolumes"
-    made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "1Gi")
+    made.put_pvc("prometheus-p-db-prometheus-p-0", "2Gi", "1Gi")
     assert grown(made.plan()) == [], "the first expansion has not finished"
-    made.claim("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
+    made.put_pvc("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
     assert grown(made.plan()) == ["prometheus-p-db-prometheus-p-1"]
-    made.claim("prometheus-p-db-prometheus-p-1", "2Gi", "2Gi")
+    made.put_pvc("prometheus-p-db-prometheus-p-1", "2Gi", "2Gi")
     assert grown(made.plan()) == []
 
 
 def test_unbound_pvc_is_not_expanded() -> None:
-    made = Running(storage=claims("2Gi"))
-    made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "0")
+    made = Running(storage=storage_of("2Gi"))
+    made.put_pvc("prometheus-p-db-prometheus-p-0", "1Gi", "0")
     assert grown(made.plan()) == []
 
 
@@ -152,17 +152,17 @@ class Classes:
     ("expandable", "reason"), [(True, "GrowingVolumes"), (None, "GrowingVolumes"), (False, "VolumesCannotGrow")]
 )
 def test_storage_class_without_expansion_is_reported(expandable: bool | None, reason: str) -> None:
-    made = Running(storage=claims("2Gi"))
+    made = Running(storage=storage_of("2Gi"))
     made.world.lookup = Classes(expandable)
-    made.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
+    made.put_pvc("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
     plan = made.plan()
     assert plan.reasons[0].code == reason
     assert bool(grown(plan)) is (expandable is not False)
 
 
 def test_changed_pvc_template_recreates_stateful_sets_one_at_a_time() -> None:
-    made = Running(shards=2, storage=claims("1Gi"))
-    plan = made.edit(shards=2, storage=claims("2Gi"))
+    made = Running(shards=2, storage=storage_of("1Gi"))
+    plan = made.edit(shards=2, storage=storage_of("2Gi"))
     check, step = plan.steps
     assert check.action == ConfirmClaims(("prometheus-p-db-prometheus-p-0",))
     assert isinstance(step.action, Delete)
@@ -170,46 +170,46 @@ def test_changed_pvc_template_recreates_stateful_sets_one_at_a_time() -> None:
     assert step.action.successor is not None, "the API server may refuse it"
     (claim,) = step.action.successor["spec"]["volumeClaimTemplates"]
     assert claim["spec"]["resources"]["requests"]["storage"] == "2Gi"
-    made.reports("prometheus-p-shard-1", ready=0, plan=Cluster(prometheus(shards=2, storage=claims("1Gi"))).plan())
+    made.reports("prometheus-p-shard-1", ready=0, plan=Cluster(prometheus(shards=2, storage=storage_of("1Gi"))).plan())
     assert "prometheus-p-shard-1" not in sets(made.plan()), "the API server would refuse it"
 
 
 def test_pods_without_the_volume_are_deleted_with_their_stateful_set() -> None:
     """A new StatefulSet cannot add a volume to existing pods, and would never restart them."""
-    (deleted,) = [s.action for s in Running().edit(storage=claims("1Gi")).steps if isinstance(s.action, Delete)]
+    (deleted,) = [s.action for s in Running().edit(storage=storage_of("1Gi")).steps if isinstance(s.action, Delete)]
     assert deleted.propagation == "Foreground"
 
 
 def test_refused_spec_deletes_no_stateful_set() -> None:
     """It would not be recreated, which would leave its pods without a controller."""
     password = {"username": {"name": "gone", "key": "u"}, "password": {"name": "gone", "key": "p"}}
-    there = Running(storage=claims("1Gi"))
-    plan = there.edit(storage=claims("2Gi"), remoteWrite=[{"url": "http://x/", "basicAuth": password}])
+    there = Running(storage=storage_of("1Gi"))
+    plan = there.edit(storage=storage_of("2Gi"), remoteWrite=[{"url": "http://x/", "basicAuth": password}])
     assert (plan.refused, plan.steps) == (True, ())
 
 
 def test_request_that_no_volume_reached_can_be_reverted() -> None:
     """The status advises this when the StorageClass does not allow expansion."""
-    there = Running(storage=claims("2Gi"))
-    there.claim("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
-    assert not there.edit(storage=claims("1Gi")).refused
-    there.claim("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
+    there = Running(storage=storage_of("2Gi"))
+    there.put_pvc("prometheus-p-db-prometheus-p-0", "1Gi", "1Gi")
+    assert not there.edit(storage=storage_of("1Gi")).refused
+    there.put_pvc("prometheus-p-db-prometheus-p-0", "2Gi", "2Gi")
     assert there.plan().refused
 
 
 def test_field_removed_from_the_pvc_template_recreates_the_stateful_set() -> None:
     """The API server would reject this update and every later one."""
-    template = claims("1Gi")["volumeClaimTemplate"]
+    template = storage_of("1Gi")["volumeClaimTemplate"]
     made = Running(storage={"volumeClaimTemplate": {**template, "metadata": {"labels": {"a": "b"}}}})
-    check, step = made.edit(storage=claims("1Gi")).steps
+    check, step = made.edit(storage=storage_of("1Gi")).steps
     assert isinstance(check.action, ConfirmClaims)
     assert isinstance(step.action, Delete) and step.action.propagation == "Orphan"
 
 
 def test_normalized_quantity_is_not_a_change() -> None:
     """Otherwise the StatefulSet would be recreated endlessly."""
-    made = Running(storage=claims("1536Gi"))
-    made.forget_notes("prometheus-p")
+    made = Running(storage=storage_of("1536Gi"))
+    made.drop_annotations("prometheus-p")
     desired = {"requests": {"storage": "1.5Ti"}, "limits": {}}
     plan = made.edit(storage={"volumeClaimTemplate": {"spec": {"resources": desired}}})
     assert not [s for s in plan.steps if isinstance(s.action, Delete)]

@@ -30,25 +30,25 @@ RENAMED = {"volumeClaimTemplate": {**STORAGE["volumeClaimTemplate"], "metadata":
 @pytest.mark.parametrize("edit", EDITS)
 def test_stateful_set_with_a_terminating_pvc_is_not_changed(kind, edit):
     world = Deployed(kind)
-    claim = world.delete_claim()
+    pvc = world.delete_pvc()
     plan = world.edit(**EDITS[edit])
     assert (sets(plan), actions(plan, Delete)) == ([], [])
     assert applied(plan), "the configuration is still written"
     at_risk = condition(plan, "AtRisk")
     assert (at_risk.status, at_risk.reason) == ("True", "PVCTerminating")
-    assert claim in at_risk.message
+    assert pvc in at_risk.message
     assert condition(plan, "Reconciled").status == "Unknown"
 
 
 def test_surplus_shard_with_a_terminating_pvc_is_not_deleted():
     world = Deployed(shards=3)
-    world.delete_claim("prometheus-x-shard-1-0")
+    world.delete_pvc("prometheus-x-shard-1-0")
     assert [item.name for item in actions(world.edit(shards=1), Delete)] == ["prometheus-x-shard-2"]
 
 
 def test_orphaned_pods_with_a_terminating_pvc_are_not_adopted():
     world = Deployed()
-    world.delete_claim()
+    world.delete_pvc()
     world.orphan_pods()
     assert sets(world.edit(**RESTART)) == []
 
@@ -57,13 +57,13 @@ def test_orphaned_pods_with_a_terminating_pvc_are_not_adopted():
 def test_a_rollout_is_paused_once_and_resumed_where_it_was(kind):
     world = Deployed(kind)
     world.change_stateful_set(spec={"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 1}}})
-    claim = world.delete_claim()
+    pvc = world.delete_pvc()
     (pause,) = actions(world.next_plan(), PauseRollout)
     assert (pause.stateful_set, pause.partition, pause.previous) == (world.name, 2, 1)
     paused = {"updateStrategy": {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}}
     world.change_stateful_set(annotations={PAUSED_ROLLOUT: "1"}, spec=paused)
     assert actions(world.next_plan(), PauseRollout, ResumeRollout) == []
-    world.remove_claim(claim)
+    world.remove_pvc(pvc)
     plan = world.edit(**RESTART)
     assert [item.partition for item in actions(plan, ResumeRollout)] == [1]
     assert sets(plan) == [world.name]
@@ -71,14 +71,14 @@ def test_a_rollout_is_paused_once_and_resumed_where_it_was(kind):
 
 def test_on_delete_stateful_set_gets_no_partition():
     world = Deployed(updateStrategy={"type": "OnDelete"})
-    world.delete_claim()
+    world.delete_pvc()
     assert actions(world.next_plan(), PauseRollout) == []
 
 
 @pytest.mark.parametrize(("edit", "pauses"), [({"version": "nonsense"}, 1), ({"paused": True}, 0)])
 def test_the_risk_is_reported_while_the_spec_is_invalid_or_paused(edit, pauses):
     world = Deployed()
-    world.delete_claim()
+    world.delete_pvc()
     plan = world.edit(**edit)
     assert condition(plan, "AtRisk").status == "True"
     assert len(plan.steps) == len(actions(plan, PauseRollout)) == pauses
@@ -92,7 +92,7 @@ def test_condition_clears_when_the_pvc_is_gone():
 
 def test_adopted_pods_with_a_terminating_pvc_keep_their_web_configuration():
     world = AdoptedCluster("Prometheus", {"serviceMonitorSelector": {}, "storage": STORAGE, "replicas": 2})
-    world.look()
+    world.reconcile()
     labels = world.live["StatefulSet", "prometheus-x"]["spec"]["selector"]["matchLabels"]
     metadata = {"name": "prometheus-x-db-prometheus-x-1", "namespace": "default", "deletionTimestamp": "now"}
     world.put({"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {**metadata, "labels": labels}})
@@ -108,7 +108,7 @@ def test_pvcs_are_read_live_before_pods_are_stopped(kind, edit):
     world = Deployed(kind)
     assert actions(world.next_plan(), ConfirmClaims) == []
     steps = [step.action for step in world.edit(**EDITS[edit]).steps]
-    check = ConfirmClaims(tuple(item["metadata"]["name"] for item in world.claims.values()))
+    check = ConfirmClaims(tuple(item["metadata"]["name"] for item in world.pvcs.values()))
     following = steps[steps.index(check) + 1]
     assert (following.object["kind"] if isinstance(following, Apply) else following.kind) == "StatefulSet"
 
@@ -136,7 +136,7 @@ def test_renaming_the_volume_does_not_delete_the_old_pvcs(kind):
 def test_pvcs_are_protected_from_pruning(kind):
     world = Deployed(kind)
     found = [item.metadata.name for _, item in world.operator.state(world.key, world.world)]
-    assert found == [item["metadata"]["name"] for item in world.claims.values()]
+    assert found == [item["metadata"]["name"] for item in world.pvcs.values()]
 
 
 def test_user_managed_configuration_is_protected_from_pruning():

@@ -101,10 +101,10 @@ def test_the_reloader() -> None:
 
 
 def test_signal_reload_disables_the_lifecycle_api() -> None:
-    told: dict[str, Any] = {"reloadStrategy": "ProcessSignal", "routePrefix": "/p"}
-    assert template(**told)["spec"]["shareProcessNamespace"] is True
-    assert "--web.enable-lifecycle" in set(arguments()) - set(arguments(**told))
-    reloader = container("config-reloader", **told)["args"]
+    spec: dict[str, Any] = {"reloadStrategy": "ProcessSignal", "routePrefix": "/p"}
+    assert template(**spec)["spec"]["shareProcessNamespace"] is True
+    assert "--web.enable-lifecycle" in set(arguments()) - set(arguments(**spec))
+    reloader = container("config-reloader", **spec)["args"]
     assert "--reload-method=signal" in reloader
     assert [a for a in reloader if "-url=" in a] == [
         "--runtimeinfo-url=http://localhost:9090/p/api/v1/status/runtimeinfo"

@@ -1,12 +1,12 @@
-"""`python -m es_operator run | plan | crds`, and what its Jobs run."""
+"""The entry point for `python -m es_operator`: the operator's commands and those that its Jobs run."""
 
 from __future__ import annotations
 
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    JobCommand("snapshot", "take one snapshot into S3 (what the Jobs run)", "es_operator.jobs.backup"),
-    JobCommand("restore", "put indices back from a snapshot (what the Jobs run)", "es_operator.jobs.restore"),
+    JobCommand("snapshot", "take one snapshot and store it in S3 (run by Jobs)", "es_operator.jobs.backup"),
+    JobCommand("restore", "restore indices from a snapshot (run by Jobs)", "es_operator.jobs.restore"),
 )
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The Elasticsearch operator, wired."""
+"""The definition of the Elasticsearch operator: its reconcilers and watches."""
 
 from __future__ import annotations
 

@@ -21,11 +21,11 @@ from es_operator.observe.cache import CLUSTER_KINDS, cluster_keys
 
 
 def affected_keys(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-    """Their keys."""
+    """Return the keys that a change to this object affects, besides the key of its owner."""
     if resource == SECRET:
         observed = (new or old).metadata
         on_demand = pending_resource_keys(world, (v1_snapshot.KIND, v1_restore.KIND), observed.namespace)
-        if observed.labels.get(MANAGED_BY) == OPERATOR:  # its own cluster hears of it anyway, and no other names it
+        if observed.labels.get(MANAGED_BY) == OPERATOR:  # only its owner uses it, and the owner is queued anyway
             return on_demand
         return (*on_demand, *_clusters_referencing(world, observed.namespace, observed.name))
     if resource in (JOB, POD) and (on_demand := (new or old).metadata.labels.get(ON_DEMAND_LABEL)):
@@ -55,7 +55,7 @@ def _secret_references(key: Key, resource: CustomResource) -> frozenset[str]:
 
 
 def _accepted_spec_references(key: Key, submitted: CustomResource, world: World, secret: str) -> bool:
-    """While an edit is rejected, the Secrets of the last accepted spec matter too."""
+    """Whether the last accepted spec, which stays in effect while an edit is rejected, references the Secret."""
     in_effect = world.resource(key)
     return in_effect is not None and in_effect is not submitted and secret in referenced_secrets(in_effect.hub)
 

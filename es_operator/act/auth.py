@@ -1,8 +1,7 @@
 """Writes the Secrets that hold passwords and the file realm, and sets the owner references of Secrets.
 
-They need neither a master nor an index: so the operator gets in whatever state the cluster is in, and a restored
-snapshot, which may bring other users along, locks nobody out.
-Source: Elasticsearch, "File-based user authentication".
+The file realm needs neither a master nor an index. The operator can therefore authenticate in any cluster state,
+including after a restore that replaces other users. Source: Elasticsearch, "File-based user authentication".
 """
 
 from __future__ import annotations
@@ -30,15 +29,15 @@ from es_operator.observation.layout import Layout
 from es_operator.observe.auth import USERS_ANNOTATION, read_password, realm_digest
 from es_operator.observe.cache import secrets_with_wrong_owner
 
-PBKDF2_ROUNDS = 10_000  # as Elasticsearch itself makes such hashes
-PBKDF2_ROUNDS_LONG_PASSWORD = 1_000  # the least that it makes: who guesses a random password gets nowhere with any
-GENERATED_PASSWORD_LENGTH = 32  # characters of a password that the operator makes
-PASSWORD_BYTES = GENERATED_PASSWORD_LENGTH * 3 // 4  # random ones, of which each three make four characters
-SALT_BYTES = 32  # bytes
+PBKDF2_ROUNDS = 10_000  # Elasticsearch's default
+PBKDF2_ROUNDS_LONG_PASSWORD = 1_000  # Elasticsearch's minimum; enough for a long random password
+GENERATED_PASSWORD_LENGTH = 32
+PASSWORD_BYTES = GENERATED_PASSWORD_LENGTH * 3 // 4  # base64 encodes three bytes as four characters
+SALT_BYTES = 32
 
 
 class FileRealmWriter:
-    """Writes the users of one cluster. Can be cut off anywhere and made again."""
+    """Writes the users of one cluster. It is safe to interrupt and repeat."""
 
     def __init__(self, key: Key, resource: CustomResource, layout: Layout, world: World, client: Client) -> None:
         self._key = key
@@ -49,7 +48,7 @@ class FileRealmWriter:
         self._realm = desired_realm(layout, resource.hub.auth)
 
     async def write(self, call: WriteUsers) -> None:
-        """Passwords first, then what nodes read."""
+        """Generate the missing passwords, then write the realm files."""
         await asyncio.gather(
             *(self._generate_password(user) for user in call.new_passwords if user in self._realm.users)
         )
@@ -69,21 +68,21 @@ class FileRealmWriter:
         data = {key: base64.b64encode(value.encode()).decode() for key, value in values.items()}
         try:
             response = await self._client.create(self._secret(source.name, {}, data))
-        except Conflict:  # there is one, of which the caches do not know yet
+        except Conflict:  # the Secret exists, but is not in the cache yet
             return
         self._world.remember(SECRET, response)
         if self._world.secrets is not None:
             self._world.secrets.keep(response)
 
     async def _previous_hashes(self, name: str) -> dict[str, str]:
-        """The hashes so far: who has no password any more keeps the one he had. A lost Secret must lock nobody out."""
+        """Return the existing hashes. A user whose password Secret was deleted keeps the previous password."""
         known = self._world.store(SECRET).get(self._key.namespace, name)
         before = await read_secret(self._client, self._key.namespace, name) if known is not None else None
         hashes = parse_users_file(before.data.get(USERS_FILE, b"")) if before is not None else {}
         return {user: text for user, text in hashes.items() if user in self._realm.users}
 
     async def _read(self, name: str) -> Secret | None:
-        """As it was last seen, or later. Should it change meanwhile, the next look finds another state of it."""
+        """Read a Secret at its cached version or later. A concurrent change is handled by the next reconcile."""
         known = self._world.store(SECRET).get(self._key.namespace, name)
         if known is None or self._world.secrets is None:
             return await read_secret(self._client, self._key.namespace, name)
@@ -98,7 +97,7 @@ def _hash_passwords(passwords: Mapping[str, bytes]) -> dict[str, str]:
 
 
 def hash_password(password: bytes) -> str:
-    """A password as the file holds it. All versions take PBKDF2, whichever they make themselves."""
+    """Hash a password for the users file. Every version accepts PBKDF2, whatever its default algorithm is."""
     salt = secrets.token_bytes(SALT_BYTES)
     rounds = PBKDF2_ROUNDS_LONG_PASSWORD if len(password) >= GENERATED_PASSWORD_LENGTH else PBKDF2_ROUNDS
     key = hashlib.pbkdf2_hmac("sha512", password, salt, rounds, 32)

@@ -35,7 +35,7 @@ from es_operator.rules.tls import can_remove_previous_ca
 
 
 async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
-    """Carry out one call; raises when it could not be, and then the next look decides anew."""
+    """Execute one call. If it raises, the next reconcile plans again."""
     match call:
         case calls.ReplaceBrokenPod(pod=name, uid=uid):
             await replace_broken_pod(kubernetes, key, world, name, uid)
@@ -84,7 +84,7 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
 
 
 async def _call_elasticsearch(client: Client, call: Call) -> None:
-    """The calls that change nothing but Elasticsearch's own mind."""
+    """Execute a call that changes only Elasticsearch, not Kubernetes."""
     match call:
         case calls.ExcludeFromAllocation(nodes=nodes):
             current = settings.parse_exclusions((await client.settings()).get(settings.EXCLUDE_SETTING, ""))
@@ -108,7 +108,7 @@ async def _call_elasticsearch(client: Client, call: Call) -> None:
         case calls.RetryAllocation():
             await client.retry_allocation()
         case _:
-            raise TypeError(f"no such call: {call!r}")
+            raise TypeError(f"Unknown call: {call!r}")
 
 
 SecurityCall = TlsCall | calls.CopyCertificate | calls.WriteUsers | calls.TellPods
@@ -117,7 +117,7 @@ SecurityCall = TlsCall | calls.CopyCertificate | calls.WriteUsers | calls.TellPo
 async def _act_on_security(
     call: SecurityCall, key: Key, resource: CustomResource, world: World, kubernetes: Kubernetes
 ) -> None:
-    """Carry out one call. Raises Conflict where things are not (any more) as it was decided on."""
+    """Execute a TLS or user call. Raises Conflict if the state has changed since it was planned."""
     if isinstance(call, calls.TellPods):
         note = {FILES_ANNOTATION: str(call.told)}
         await asyncio.gather(*(annotate_pod(kubernetes, key.namespace, name, uid, note) for name, uid in call.pods))
@@ -130,5 +130,5 @@ async def _act_on_security(
             await FileRealmWriter(key, resource, observed.layout, world, kubernetes).write(call)
         case TlsCall():
             if isinstance(call, DropAuthority) and not can_remove_previous_ca(await observe(key, resource, world)):
-                raise Conflict(409, "Changed", "the former authority is still needed")
+                raise Conflict(409, "Changed", "The previous CA is still in use")
             await certificate_issuer(observed, resource, world, kubernetes).do(call)

@@ -29,11 +29,11 @@ from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observe.cache import node_pods
 
 ENTRIES_KEY = "entries.json"
-"""In the Secret beside the keystores: what they hold, to be able to write them anew."""
+"""The Secret key that lists the keystore's entries, so that the keystore files can be regenerated."""
 SECRET_PROPAGATION_SECONDS = 1.0
-"""For the kubelet to hear of a changed Secret. Only then does it help to have it look at a pod."""
+"""The time for the kubelet to notice a changed Secret. Triggering a volume sync any earlier has no effect."""
 S3_KEY_FIELDS = {"access-key": "access_key", "secret-key": "secret_key", "session-token": "session_token"}
-"""Keys of the Secret, and what the keystore calls them."""
+"""Maps Secret keys to the names of S3 client settings."""
 _AWS_FILE_FIELDS = {
     "aws_access_key_id": "access_key",
     "aws_secret_access_key": "secret_key",
@@ -42,11 +42,11 @@ _AWS_FILE_FIELDS = {
 
 
 async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, world: World, client: Client) -> None:
-    """Write the keystore anew where keys or formats are missing; of a cluster that may have changed meanwhile."""
+    """Write the keystore with the requested credentials and formats, based on a live read of the Secrets."""
     layout = layout_of(key, resource, resource.hub)
     before = await read_secret(client, key.namespace, layout.keystore)
     if before is not None and (owner := before.metadata.controller) is not None and owner.uid != resource.metadata.uid:
-        raise Conflict(409, "Changed", f"the Secret {layout.keystore} is of an earlier cluster, which is about to go")
+        raise Conflict(409, "Changed", f"Secret {layout.keystore} of a deleted cluster has not been removed yet")
     known = state.decode_keystore_state(before.metadata.annotations) if before is not None else state.KeystoreState()
     stored = _stored_entries(before)
     needed = () if call.remove_s3_keys else {*known.origins, *call.secrets}
@@ -83,10 +83,10 @@ async def write_keystore(call: KeepKeys, key: Key, resource: CustomResource, wor
 
 
 async def _require_secret(client: Client, namespace: str, name: str) -> Secret:
-    """A Secret that was deleted by mistake takes no setting out of the keystore."""
+    """Read a Secret or raise Conflict, so that an accidental deletion removes no setting from the keystore."""
     found = await read_secret(client, namespace, name)
     if found is None:
-        raise Conflict(409, "Changed", f"the Secret {name} of spec.secureSettings is gone")
+        raise Conflict(409, "Changed", f"Secret {name} in spec.secureSettings does not exist")
     return found
 
 
@@ -99,7 +99,7 @@ def _stored_entries(before: Secret | None) -> dict[str, str]:
 def _desired_entries(
     stored: Mapping[str, str], known: state.KeystoreState, sources: Mapping[str, Secret | None]
 ) -> tuple[dict[str, state.S3KeySource], dict[str, str]]:
-    """Where the entries come from, and all entries: those of each Secret, and of its keys from before."""
+    """Return the credential sources and the keystore entries, which include each Secret's previous credentials."""
     origins: dict[str, state.S3KeySource] = {}
     desired = {SEED_ENTRY: stored[SEED_ENTRY]}
     for name, secret in sorted(sources.items()):
@@ -109,7 +109,7 @@ def _desired_entries(
         version = secret.metadata.resource_version
         if not found:
             needed = " and ".join(list(S3_KEY_FIELDS)[:2])
-            complaint = f"the Secret {name} holds neither {needed} nor an AWS file credentials with a default profile"
+            complaint = f"Secret {name} needs the keys {needed}, or an AWS credentials file with a default profile"
             origins[name] = state.S3KeySource(version=version, complaint=complaint)
             continue
         client = keystore.s3_client_name(name, found, stored[SEED_ENTRY])
@@ -131,7 +131,7 @@ async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: 
 
 
 async def _trigger_volume_sync(key: Key, world: World, client: Client, told: str) -> None:
-    """A kubelet looks at mounted Secrets once a minute, and at once when the pod changed."""
+    """Annotate the pods. The kubelet syncs Secret volumes once a minute, but immediately when a pod changes."""
     pods = [p.metadata for p in node_pods(key, world)]
     annotations = {state.KEYSTORE_ANNOTATION: told}
     await asyncio.gather(*(annotate_pod(client, key.namespace, p.name, p.uid, annotations) for p in pods))
@@ -140,7 +140,7 @@ async def _trigger_volume_sync(key: Key, world: World, client: Client, told: str
 async def write_legacy_s3_secret(
     call: MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
 ) -> None:
-    """Write the Secret as the resource says now."""
+    """Copy the plaintext S3 credentials of a legacy resource into a Secret."""
     legacy: ClusterSpec = resource.spec
     keys = legacy.snapshot.repo_authentication
     meta = resource.metadata
@@ -164,7 +164,7 @@ async def write_legacy_s3_secret(
 async def act_on_keystore(
     call: KeepKeys | MoveKeys, key: Key, resource: CustomResource, world: World, client: Client
 ) -> None:
-    """Carry out either call about keys."""
+    """Execute a KeepKeys or MoveKeys call."""
     if isinstance(call, MoveKeys):
         await write_legacy_s3_secret(call, key, resource, world, client)
     else:
@@ -172,7 +172,7 @@ async def act_on_keystore(
 
 
 def parse_s3_credentials(data: Mapping[str, bytes]) -> dict[str, str]:
-    """The keys, from fields of their own or the AWS file `credentials`; none where the Secret has no pair of them."""
+    """Read S3 credentials from individual keys or an AWS `credentials` file. The result is empty if incomplete."""
     found = {name: _decode(data[field]) for field, name in S3_KEY_FIELDS.items() if data.get(field)}
     if "credentials" in data and not found:
         found = _parse_aws_file(_decode(data["credentials"]))

@@ -1,9 +1,9 @@
-"""The file `elasticsearch.keystore`, as bytes.
+"""Encodes the `elasticsearch.keystore` file.
 
-Elasticsearch's own tool is a JVM that has to run beside every node, each time a key changes. The file is small and its
-form has been the same since 6.8: a Lucene header and footer around entries that AES-GCM protects, with a key that is
-derived from the password, which is empty here. Whoever may read the Secret that it comes in may read it anyway.
-Sources: elasticsearch, common/settings/KeyStoreWrapper.java; lucene, codecs/CodecUtil.java.
+Elasticsearch's own tool would need a JVM next to every node for each change. The layout has been stable since 6.8: a
+Lucene header and footer around entries encrypted with AES-GCM. The key is derived from the password, which is empty
+here, so access to the Secret is what protects the file. Sources: elasticsearch, common/settings/KeyStoreWrapper.java;
+lucene, codecs/CodecUtil.java.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from collections.abc import Mapping
 from functools import lru_cache
 
 SEED_ENTRY = "keystore.seed"
-"""Without this entry a node writes the file anew when it starts."""
+"""Without this entry, a node rewrites the keystore at startup."""
 _SEED_LENGTH = 20
 _MAGIC = 0x3FD76C17
 _SALT_BYTES, _IV_BYTES = 64, 12
@@ -26,9 +26,9 @@ _MORE_ITERATIONS_SINCE, _LONGER_KEY_SINCE = 6, 7
 
 
 def encode_keystore(entries: Mapping[str, str | bytes], format_version: int, program: str = "elasticsearch") -> bytes:
-    """A keystore without a password, as nodes of this format write it themselves. Among the entries is the seed.
+    """Encode a keystore without a password. The entries must include the seed.
 
-    It says its own name, `<program>.keystore`, and is read under no other.
+    The header contains the file name, `<program>.keystore`, and a node rejects a file with any other name in it.
     """
     salt, key = _salt_and_key(format_version)
     iv = secrets.token_bytes(_IV_BYTES)
@@ -44,14 +44,14 @@ def encode_keystore(entries: Mapping[str, str | bytes], format_version: int, pro
 
 @lru_cache
 def _salt_and_key(format_version: int) -> tuple[bytes, bytes]:
-    """Derived once in a process: it takes a tenth of a second, and protects nothing without a password."""
+    """Derive the key once per process. It takes 0.1 s, and without a password a fresh salt adds no protection."""
     salt = secrets.token_bytes(_SALT_BYTES)
     iterations = 210_000 if format_version >= _MORE_ITERATIONS_SINCE else 10_000
     return salt, hashlib.pbkdf2_hmac("sha512", b"", salt, iterations, 32 if format_version >= _LONGER_KEY_SINCE else 16)
 
 
 def _encrypt(entries: Mapping[str, str | bytes], key: bytes, salt: bytes, iv: bytes, *, typed: bool) -> bytes:
-    # Imported here: 10 MiB that an operator without clusters need not pay.
+    # Imported lazily to save 10 MiB in an operator without clusters.
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
     plain = struct.pack(">i", len(entries)) + b"".join(
@@ -67,5 +67,5 @@ def _encode_entry(name: str, value: str | bytes, *, typed: bool) -> bytes:
 
 
 def new_seed() -> str:
-    """Elasticsearch takes it for the first password of `elastic` where none is given: nobody may guess it."""
+    """Generate an unguessable seed. Elasticsearch uses it as the default bootstrap password of `elastic`."""
     return "".join(secrets.choice(string.ascii_letters + string.digits) for _ in range(_SEED_LENGTH))

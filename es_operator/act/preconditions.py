@@ -22,7 +22,7 @@ from es_operator.observe.workloads import parse_pod
 
 
 class PreconditionFailed(Conflict):
-    """What a step rests on is no longer so: look again."""
+    """The state that a call was planned on has changed, so the resource has to be reconciled again."""
 
     def __init__(self, message: str) -> None:
         super().__init__(409, "Changed", message)
@@ -55,7 +55,7 @@ async def read_cluster_state(client: Client) -> ClusterState:
 async def refresh_cache(
     kind: Resource, type_: type[Object], kubernetes: Kubernetes, key: Key, world: World, name: str
 ) -> None:
-    """Bring the cache up to date with something that was deleted: it is gone, or on its way."""
+    """Update the cache after a deletion: drop the object, or store its terminating state."""
     going, known = await kubernetes.get_as(kind, key.namespace, name, type_), world.store(kind)
     if going is None:
         known.discard(key.namespace, name)
@@ -67,7 +67,7 @@ def ready_addresses(key: Key, world: World) -> list[str]:
     """The IP addresses of the ready pods. Raises PreconditionFailed if there are none."""
     addresses = [p.status.pod_ip for p in node_pods(key, world) if p.ready]
     if not addresses:
-        raise PreconditionFailed("no node of the cluster is ready")
+        raise PreconditionFailed("No Elasticsearch pod is ready")
     return addresses
 
 
@@ -75,7 +75,7 @@ def require_resource(key: Key, world: World) -> CustomResource:
     """The cluster's resource. Raises PreconditionFailed if it was deleted or cannot be parsed."""
     resource = world.resource(key)
     if resource is None or resource.spec is None:
-        raise PreconditionFailed("the resource is gone")
+        raise PreconditionFailed("The resource was deleted or is invalid")
     return resource
 
 
@@ -85,8 +85,8 @@ def label_selector(key: Key) -> str:
 
 
 async def node_versions(client: Client) -> list[Version]:
-    """Of the nodes that have joined: a path that one of them does not know is no path."""
+    """Return the versions of the joined nodes, which determine the API paths that can be used."""
     versions = parse_versions(n.version for n in await client.nodes())
     if not versions:
-        raise PreconditionFailed("no master is elected")
+        raise PreconditionFailed("The cluster has no elected master")
     return versions

@@ -25,16 +25,17 @@ from es_operator.rules.rollout_predicates import restart_blockers
 
 
 async def restart_node(client: Client, kubernetes: Kubernetes, key: Key, world: World, call: RestartNode) -> None:
-    """Only if no rule holds the node back when everything is looked at anew: the caches may not know yet that another
-    pod was deleted a moment ago, and that one's node still answers.
+    """Restart a node after rechecking the restart predicates against live state.
+
+    The caches may not show yet that another pod was just deleted, and its node may still respond.
     """
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     observed = msgspec.structs.replace(observed, cluster=await observe_elasticsearch(client, observed))
     if call.uid not in [p.uid for p in observed.outdated]:
-        raise PreconditionFailed(f"{call.pod} need not restart any more")
+        raise PreconditionFailed(f"{call.pod} no longer needs a restart")
     blocker = restart_blockers(observed).get(call.pod)
     if blocker is not None:
-        raise PreconditionFailed(f"{call.pod} is not restarted: {blocker.message}")
+        raise PreconditionFailed(f"Cannot restart {call.pod}: {blocker.message}")
     await _delete_pod(kubernetes, key, world, call.pod, call.uid)
     for pod in restart_batch(observed, call.pod):
         if pod.name in call.along:
@@ -46,7 +47,7 @@ async def replace_rejected_node(
 ) -> None:
     """Delete the pod of a node that cannot join, unless it has joined in the meantime."""
     if (await read_cluster_state(client)).node(call.pod) is not None:
-        raise PreconditionFailed(f"{call.pod} has joined")
+        raise PreconditionFailed(f"{call.pod} has joined the cluster and is not replaced")
     await _delete_pod(kubernetes, key, world, call.pod, call.uid)
 
 
@@ -57,21 +58,19 @@ async def replace_broken_pod(kubernetes: Kubernetes, key: Key, world: World, nam
         return
     current = parse_pod(pod)
     if current.ready or (current.started and not current.trouble):
-        raise PreconditionFailed(f"{name} runs")  # it may be a master already, for whose vote the others wait
+        raise PreconditionFailed(f"{name} has started and is not replaced")  # the other masters may need its vote
     await _delete_pod(kubernetes, key, world, name, uid)
 
 
 async def _delete_pod(kubernetes: Kubernetes, key: Key, world: World, name: str, uid: str) -> None:
-    """Delete a pod, and know at once that it goes.
+    """Delete a pod and update the cache immediately.
 
-    Its node answers for some seconds more. A look that saw it ready and joined would take the restart for done, and let
-    its shards be built elsewhere.
+    The node responds for a few more seconds. A reconcile that found it ready and joined would consider the restart
+    complete and let its shards be rebuilt on other nodes.
     """
     claims, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
     for claim in (found.metadata for found in claims):
         if claim.deletion_timestamp is not None and claim.name.endswith(f"-{name}"):
-            raise PreconditionFailed(
-                f"{name} is not restarted: PVC {claim.name} is being deleted, and would go with it"
-            )
+            raise PreconditionFailed(f"Cannot restart {name}: its terminating PVC {claim.name} would be lost")
     await kubernetes.delete(POD, key.namespace, name, uid=uid)
     await refresh_cache(POD, Pod, kubernetes, key, world, name)

@@ -26,22 +26,22 @@ from es_operator.rules.storage import scale_down_in_progress, terminating_pvc_bl
 
 
 async def scale_down(client: Client, kubernetes: Kubernetes, key: Key, world: World, call: LowerReplicas) -> None:
-    """Only while the nodes that go hold nothing, by a live look, and the StatefulSet is the one that was seen.
+    """Scale down if a live read shows that the nodes hold no shards and the StatefulSet is unchanged.
 
-    A cache that lagged behind once scaled a cluster down (ECK #5274).
+    A stale cache must never cause a scale-down (ECK #5274).
     """
     cluster = await read_cluster_state(client)
     for name in call.nodes:
         copies = cluster.copies_on(name)
         if copies:
-            raise PreconditionFailed(f"{name} is not taken away: it holds {len(copies)} shards")
+            raise PreconditionFailed(f"Cannot remove {name}: it holds {len(copies)} shards")
         if cluster.may_hold_missing_shard(name):
-            raise PreconditionFailed(f"{name} is not taken away: a shard is missing, and may be on its volume")
+            raise PreconditionFailed(f"Cannot remove {name}: a missing shard may be on its volume")
         if joined_twice(cluster, name):
-            raise PreconditionFailed(f"{name} is not taken away: another node of its name has not left yet")
+            raise PreconditionFailed(f"Cannot remove {name}: another node with this name has not left yet")
     staying = [n.name for n in cluster.nodes if n.master and n.name not in call.nodes]
     if not staying:
-        raise PreconditionFailed("the last master is not taken away")
+        raise PreconditionFailed("Cannot remove the last master-eligible node")
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     if (terminating := terminating_pvc_blocker(observed)) is not None:
         raise PreconditionFailed(terminating.message)
@@ -52,10 +52,10 @@ async def scale_down(client: Client, kubernetes: Kubernetes, key: Key, world: Wo
 
 
 async def reset_retention_policy(kubernetes: Kubernetes, key: Key, world: World, call: KeepVolumes) -> None:
-    """Only if no drained node is there any more, by a live look: its volume goes by the policy that this one ends."""
+    """Reset `whenScaled` once a live read shows that the drained nodes are gone; their PVCs depend on the policy."""
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     if scale_down_in_progress(call.workload, call.replicas, observed.pods, observed.claims):
-        raise PreconditionFailed(f"a node of {call.workload} is still on its way out")
+        raise PreconditionFailed(f"A node of {call.workload} is still being removed")
     await _patch_replicas(kubernetes, key, world, call)
 
 
@@ -66,17 +66,17 @@ async def _patch_replicas(kubernetes: Kubernetes, key: Key, world: World, call: 
         "spec": {"replicas": call.replicas, "persistentVolumeClaimRetentionPolicy": policy},
     }
     written = await kubernetes.merge_patch(STATEFUL_SET, key.namespace, call.workload, patch)
-    # into the cache at once: the next look would otherwise ask for the old number again
+    # Update the cache now, or the next reconcile would apply the old replica count again.
     world.store(STATEFUL_SET).put(msgspec.json.decode(written, type=StatefulSet))
 
 
 async def abandon_initial_masters(kubernetes: Kubernetes, key: Key, world: World, call: GiveUpMasters) -> None:
-    """A master that had no place a moment ago may form the cluster now; its volume would keep others off the list."""
+    """Delete the StatefulSet unless one of its pods is starting, because that master may bootstrap the cluster."""
     pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
     for pod in map(parse_pod, pods):
         waits = pod.trouble or pod.leaving or world.now - pod.created > STARTUP_TIMEOUT_SECONDS
         if pod.group == call.name and (pod.started or not waits):
-            raise PreconditionFailed(f"{pod.name} starts after all")
+            raise PreconditionFailed(f"{pod.name} is starting, so its StatefulSet is not deleted")
     await kubernetes.delete(
         STATEFUL_SET, key.namespace, call.name, uid=call.uid, resource_version=call.resource_version
     )

@@ -49,7 +49,7 @@ async def _enable_allocation(key: Key, world: World) -> None:
 
 
 def _may_be_restarting(resource: CustomResource, observed: Observation) -> bool:
-    """Judged without a request, so that settled clusters do not delay the exit. A paused cluster is never changed."""
+    """Whether a restart may be in progress, judged without a request to keep the exit fast. False if paused."""
     if resource.hub.paused:
         return False
     conditions = resource.status.get("conditions") or ()

@@ -38,7 +38,7 @@ async def _annotate_pvc(
 async def delete_drained_pvc(
     client: Client, kubernetes: Kubernetes, key: Key, world: World, call: DeleteDrainedClaim
 ) -> None:
-    """The mark says what was true when the node was removed. What is true now is read again."""
+    """Delete a drained PVC after rechecking live state, which may have changed since the PVC was marked."""
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     claim = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
     if claim is not None:
@@ -46,10 +46,10 @@ async def delete_drained_pvc(
         if observed.pod(call.node) is not None or (
             owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
         ):
-            raise PreconditionFailed(f"PVC {call.claim} is not deleted: {call.node} is running again")
+            raise PreconditionFailed(f"Cannot delete PVC {call.claim}: {call.node} is running again")
         if terminating_pvc_blocker(observed) is not None or not (await read_cluster_state(client)).is_complete_without(
             call.node
         ):
-            raise PreconditionFailed(f"PVC {call.claim} is not deleted: the cluster may still need its data")
+            raise PreconditionFailed(f"Cannot delete PVC {call.claim}: the cluster may still need its data")
         await kubernetes.delete(PVC, key.namespace, call.claim, uid=call.uid, resource_version=claim.resource_version)
     await refresh_cache(PVC, PersistentVolumeClaim, kubernetes, key, world, call.claim)

@@ -28,14 +28,14 @@ from es_operator.observe.tls import validate_certificate
 async def copy_certificate(
     call: CopyCertificate, key: Key, resource: CustomResource, layout: Layout, world: World, client: Client
 ) -> None:
-    """Raises Conflict where the user's Secret is not any more, or cannot be used: the next look says why."""
+    """Copy a user's certificate. Raises Conflict if it is missing or invalid; the next reconcile reports why."""
     source = await read_secret(client, key.namespace, call.source)
     if source is None:
-        raise Conflict(409, "Changed", f"the Secret {call.source} is gone")
+        raise Conflict(409, "Changed", f"Secret {call.source} does not exist")
     try:
         validate_certificate(source, world.now)
     except InvalidCertificate as error:
-        raise Conflict(409, "Changed", f"the Secret {call.source} {error}") from None
+        raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
     keys = find_keys(ACCEPTED_SECRET_KEYS, source.data) or STANDARD_KEYS
     annotations = secret_annotations.leaf_annotations(
         parse_certificate(source.data[keys.certificate]), secret_version(source.metadata), 0
@@ -50,7 +50,7 @@ async def copy_certificate(
 
 
 def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:
-    """Where the certificates of one cluster are made."""
+    """Return the issuer of the cluster's certificates."""
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
     shape = partial(secret_manifest, observed.key, resource, observed.layout, TLS_SECRET_TYPE)
     return Issuer(OPERATOR, observed.key, resource, needed, shape, world, client)

@@ -14,12 +14,12 @@ PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret
 
 
 class Credentials(Struct, frozen=True, kw_only=True):
-    """Whom to trust, and who is asking. Its representation shows no password."""
+    """The trusted CAs and the user for a connection. The repr omits the password."""
 
     authorities: bytes
-    """Certificates (PEM) of those who may have certified a node."""
+    """The CA bundle in PEM format."""
     server_name: str
-    """A name that every node's certificate carries."""
+    """A name that every node's certificate contains."""
     user: str
     password: str
 
@@ -28,7 +28,7 @@ class Credentials(Struct, frozen=True, kw_only=True):
 
 
 def parse_credentials(http_secret: Data, user_secret: Data, service_name: str) -> Credentials | None:
-    """From the Secrets' values: what nodes show to clients, and the operator's user. `usual` names the Service."""
+    """Build credentials from the data of the HTTP certificate and operator user Secrets; None if incomplete."""
     if PASSWORD_KEY not in user_secret or not {CERTIFICATE, CA_BUNDLE} <= http_secret.keys():
         return None
     return Credentials(
@@ -40,7 +40,7 @@ def parse_credentials(http_secret: Data, user_secret: Data, service_name: str) -
 
 
 def _server_name(certificate: bytes, service_name: str) -> str:
-    """The clients' Service, if the certificate is good for it; a user's may be for other names only."""
+    """Return the Service name if the certificate covers it. A user's certificate may cover only other names."""
     names = parse_certificate(certificate).names
     if matches_hostname(service_name, names) or not names:
         return service_name

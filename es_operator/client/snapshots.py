@@ -1,4 +1,4 @@
-"""Elasticsearch's API of repositories and snapshots, 6.8 to 9, with every refusal turned into a Failure."""
+"""A client for the snapshot and repository APIs of Elasticsearch 6.8 to 9. It raises every error as a Failure."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ PLUGIN_MISSING = "PluginMissing"
 BUSY = "Busy"
 UNREACHABLE = "ElasticsearchUnreachable"
 REQUEST_REJECTED = "ElasticsearchRefused"
-REPOSITORY_TIMEOUT_SECONDS = 120.0  # seconds for calls that make every node talk with S3
+REPOSITORY_TIMEOUT_SECONDS = 120.0  # for requests that make every node contact S3
 _REASON_BY_ERROR_TEXT = (
     ("Unknown s3 client", KEYS_NOT_LOADED),
     ("repository type [s3] does not exist", PLUGIN_MISSING),
@@ -41,11 +41,11 @@ _REASON_BY_ERROR_TEXT = (
     ("ConnectException", failure.ENDPOINT_UNREACHABLE),
     ("Unable to execute HTTP request", failure.ENDPOINT_UNREACHABLE),
 )
-"""What Elasticsearch and its S3 client say, and what that means. The first that is found counts."""
+"""Maps error text from Elasticsearch and its S3 client to a reason. The first match wins."""
 
 
 class ShardFailure(Struct, frozen=True):
-    """Why one shard is not in a snapshot."""
+    """The reason why a shard is missing from a snapshot."""
 
     index: str = ""
     shard_id: int = 0
@@ -53,7 +53,7 @@ class ShardFailure(Struct, frozen=True):
 
 
 class ShardCounts(Struct, frozen=True):
-    """How many shards are in it."""
+    """The shard counts of a snapshot."""
 
     total: int = 0
     failed: int = 0
@@ -61,7 +61,7 @@ class ShardCounts(Struct, frozen=True):
 
 
 class IndexDetails(Struct, frozen=True):
-    """Of one index in a snapshot."""
+    """The size of one index in a snapshot."""
 
     size_in_bytes: int = 0
 
@@ -82,28 +82,28 @@ class SnapshotInfo(Struct, frozen=True, kw_only=True):
 
     @property
     def taken(self) -> float:
-        """Seconds since the epoch."""
+        """The start time, in seconds since the epoch."""
         return self.start_time_in_millis / 1000
 
     @property
     def size(self) -> int:
-        """Bytes of all indices in it; 0 where the version does not say."""
+        """The total size in bytes, or 0 if this version does not report it."""
         return sum(d.size_in_bytes for d in self.index_details.values())
 
 
 class SnapshotClient:
-    """Asks one cluster."""
+    """A snapshot client for one cluster."""
 
     def __init__(self, client: Client, version: Version) -> None:
         self._client = client
         self.version = version
 
     async def reload_secure_settings(self) -> None:
-        """Have every node read its keystore anew."""
+        """Reload the keystore on every node."""
         await self._request("POST", "/_nodes/reload_secure_settings?filter_path=_nodes.failed")
 
     async def repository(self, name: str) -> dict[str, Any] | None:
-        """Type and settings of a repository; None where there is none of that name."""
+        """Return the type and settings of a repository, or None if it is not registered."""
         try:
             return dict((await self._request("GET", f"/_snapshot/{_quote(name)}"))[name])
         except Failure as missing:
@@ -112,24 +112,24 @@ class SnapshotClient:
             return None
 
     async def register(self, name: str, settings: Mapping[str, str]) -> None:
-        """Without trying it. Raises Failure BUSY while it is in use."""
+        """Register a repository without verifying it. Raises Failure with BUSY while it is in use."""
         body = {"type": "s3", "settings": settings}
         await self._request("PUT", f"/_snapshot/{_quote(name)}?verify=false", body)
 
     async def unregister(self, name: str) -> None:
-        """Take a repository out. What is in S3 stays."""
+        """Unregister a repository. Its data stays in S3."""
         await self._request("DELETE", f"/_snapshot/{_quote(name)}")
 
     async def verify(self, name: str) -> None:
-        """Have every node that holds data or may be master write to it, and read."""
+        """Verify that every data and master-eligible node can write to and read from the repository."""
         await self._request("POST", f"/_snapshot/{_quote(name)}/_verify")
 
     async def start(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
-        """Begin a snapshot."""
+        """Start a snapshot without waiting for it."""
         await self._request("PUT", f"/_snapshot/{_quote(repository)}/{_quote(name)}?wait_for_completion=false", body)
 
     async def list_(self, repository: str, names: str = "*") -> list[SnapshotInfo]:
-        """Snapshots by name or pattern, oldest first."""
+        """Return the snapshots that match a name or pattern, oldest first."""
         details = "&index_details=true" if self.version.api >= Version(7, 13, 0) else ""
         response = await self._request(
             "GET", f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
@@ -138,16 +138,16 @@ class SnapshotClient:
         return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))
 
     async def delete(self, repository: str, name: str) -> None:
-        """Returns when it is gone from the repository."""
+        """Delete a snapshot and wait for the deletion to finish."""
         await self._request("DELETE", f"/_snapshot/{_quote(repository)}/{_quote(name)}", timeout=3600.0)
 
     async def restore(self, repository: str, name: str, body: Mapping[str, Any]) -> None:
-        """Begin to put indices back."""
+        """Start a restore without waiting for it."""
         path = f"/_snapshot/{_quote(repository)}/{_quote(name)}/_restore?wait_for_completion=false"
         await self._request("POST", path, body)
 
     async def request(self, method: str, path: str, body: Any = None) -> Any:
-        """Any further call."""
+        """Send any other request and return the response body."""
         return await self._request(method, path, body)
 
     async def _request(
@@ -163,14 +163,15 @@ class SnapshotClient:
 
 
 def failure_from_response(response: Any) -> Failure:
-    """What went wrong, in one word and in Elasticsearch's own."""
+    """Convert an error response into a Failure with a reason and Elasticsearch's own message."""
     error = response.get("error") if isinstance(response, Mapping) else response
     errors = list(dict.fromkeys(_causes(error)))
     text = "; ".join(errors)
     reason = next((meaning for parts, meaning in _REASON_BY_ERROR_TEXT if parts in text), REQUEST_REJECTED)
-    # The last cause is the one that a person can do something about; the first says where it was met.
+    # The first error gives the context, and the last one is the root cause.
     return Failure(
-        reason, " ".join(" … ".join(dict.fromkeys((errors[0], errors[-1]))).split())[:1000] if errors else "no reason"
+        reason,
+        " ".join(" … ".join(dict.fromkeys((errors[0], errors[-1]))).split())[:1000] if errors else ("Unknown error"),
     )
 
 

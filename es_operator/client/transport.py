@@ -9,14 +9,14 @@ from elastic_transport import AiohttpHttpNode, BaseNode, NodeSelector
 
 
 class StickyNodeSelector(NodeSelector):
-    """The one that answered last, for as long as it does.
+    """Keeps using the same node for as long as it responds.
 
-    The transport asks all in turn otherwise. A node may run and not be in the cluster, as one that the newer ones shut
-    out: of every few answers one would be that there is no master.
+    The default is round robin. A node can run without being in the cluster, for example after newer nodes rejected it,
+    and its share of the responses would then report that there is no master.
     """
 
     def select(self, nodes: Sequence[BaseNode]) -> BaseNode:
-        """One that failed comes last when it is tried again."""
+        """Return the first live node. The pool moves a failed node to the end."""
         return nodes[0]
 
 
@@ -38,4 +38,4 @@ class NoRedirectNode(AiohttpHttpNode):
 
 async def _reject_redirect(_session: object, _context: object, redirect: aiohttp.TraceRequestRedirectParams) -> None:
     redirect.response.close()
-    raise aiohttp.ClientError(f"{redirect.url.host} answered with a redirect")
+    raise aiohttp.ClientError(f"{redirect.url.host} responded with a redirect")

@@ -1,4 +1,4 @@
-"""ElasticsearchRestore: one Job that puts indices back, how far it is, and what came of it."""
+"""The ElasticsearchRestore controller: runs one restore Job and reports its progress and result."""
 
 from __future__ import annotations
 
@@ -36,20 +36,20 @@ from es_operator.observe.cache import find_cluster
 from es_operator.observe.restore import locate_snapshot, restore_progress
 
 JOB_SUFFIX = "esrestore"
-PROGRESS_POLL_SECONDS = 3.0  # seconds between looks at how far it is
-PENDING_POLL_SECONDS = 10.0  # seconds between looks at what no watch tells of
+PROGRESS_POLL_SECONDS = 3.0
+PENDING_POLL_SECONDS = 10.0  # a pending restore may wait for something that no watch reports
 
 
 class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
-    """An ElasticsearchRestore and its cluster at one moment."""
+    """The observed state of an ElasticsearchRestore and its target cluster."""
 
     spec: ElasticsearchRestoreSpec
     source: ClusterAccess | None = None
-    """How the cluster is reached; None where there is none."""
+    """None if the cluster does not exist."""
     formed: bool = False
-    """The cluster has had an elected master."""
+    """Whether the cluster has ever elected a master."""
     place: SnapshotLocation | str = ""
-    """Where the snapshots are, or why that is not known."""
+    """The location of the snapshots, or a message that explains why it is unknown."""
     missing_secrets: tuple[str, ...] = ()
     run: ObservedJob[RestoreResult] | None = None
     percent: str = ""
@@ -58,7 +58,7 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
-    """See the cluster, the Job where there is one, and how much is back."""
+    """Observe the target cluster, the restore Job and its progress."""
     spec: ElasticsearchRestoreSpec = resource.spec
     observed = RestoreObservation(key=key, meta=resource.metadata, spec=spec, status=resource.status, now=world.now)
     found = find_cluster(world, key.namespace, spec.cluster_name)
@@ -85,7 +85,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
 
 
 def analyze(observed: RestoreObservation) -> Plan:
-    """Make the Job once, and report it."""
+    """Create the restore Job once and report its state."""
     if observed.status.get("phase") in FINAL_PHASES:
         return Plan(status=observed.status, conditions=(_final_condition(observed.status),))
     if observed.run is not None:
@@ -99,29 +99,31 @@ def analyze(observed: RestoreObservation) -> Plan:
     if observed.missing_secrets:
         return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secrets[0]))
     if not observed.formed:
-        return _in_progress(observed, "Pending", f"{observed.spec.cluster_name} has not elected a master yet")
+        return _in_progress(observed, "Pending", f"Waiting for cluster {observed.spec.cluster_name} to elect a master")
     client = observed.source.s3_client(observed.place.destination)
     if isinstance(client, Plan):
         return _in_progress(observed, "Pending", client.reasons[0].message, client.steps)
     target, meta, safety = observed.source.target, observed.meta, observed.safety_repository
     desired = restore_task(target, observed.place, client, observed.spec, observed.key.name, meta.uid, safety)
-    step = Step(Apply(build_job(on_demand_job_name(meta, JOB_SUFFIX), desired)), "indices are put back")
-    return _in_progress(observed, "Restoring", "the snapshot is chosen", (step,))
+    step = Step(Apply(build_job(on_demand_job_name(meta, JOB_SUFFIX), desired)), "Starting the restore Job")
+    return _in_progress(observed, "Restoring", "Selecting the snapshot", (step,))
 
 
 def _without_cluster(observed: RestoreObservation) -> Plan:
     name = observed.spec.cluster_name
     if observed.spec.template is None:
         return _in_progress(
-            observed, "Pending", f"there is no Elasticsearch cluster {name}; create it, or give a template"
+            observed, "Pending", f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
         )
-    template = msgspec.structs.replace(observed.spec.template, restore_from=None)  # this one restores it
+    template = msgspec.structs.replace(observed.spec.template, restore_from=None)  # prevents a second restore
     call = create_cluster_call(v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template)
-    return _in_progress(observed, "Pending", f"{name} is made", (Step(call, "there is no such cluster yet"),))
+    return _in_progress(
+        observed, "Pending", f"Creating cluster {name}", (Step(call, "Creating the cluster from spec.template"),)
+    )
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Make the cluster, or bring the keys into its keystore."""
+    """Create the cluster, or add the S3 credentials to its keystore."""
     if isinstance(call, CreateCluster):
         await create_restored_cluster(call, v1.KIND.resource, client)
     else:
@@ -131,7 +133,7 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
 def _report_job(observed: RestoreObservation, run: ObservedJob[RestoreResult]) -> Plan:
     if run.ended:
         return _finished(observed, run.result, succeeded=run.succeeded)
-    result = run.start_error or ("shards come back" if observed.percent else "the snapshot is chosen")
+    result = run.start_error or ("Restoring shards" if observed.percent else "Selecting the snapshot")
     return _in_progress(observed, "Restoring", result)
 
 
@@ -175,7 +177,7 @@ def _undo_instructions(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
 
 
 def _final_condition(status: dict[str, Any]) -> Condition:
-    """The condition of one that is over, from its status."""
+    """Derive the condition of a finished restore from its status."""
     return final_condition(
-        status, "Restored", f"{status.get('indices', 0)} indices are back from {status.get('key', '')}"
+        status, "Restored", f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
     )

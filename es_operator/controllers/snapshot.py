@@ -1,4 +1,4 @@
-"""ElasticsearchSnapshot: one Job, and what became of it."""
+"""The ElasticsearchSnapshot controller: runs one snapshot Job and reports its result."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ act = add_s3_keys
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotObservation:
-    """See the cluster, and the Job where there is one."""
+    """Observe the cluster and the snapshot Job."""
     observed: SnapshotObservation = observe_snapshot_request(key, resource, JOB_SUFFIX)
     found = find_cluster(world, key.namespace, observed.spec.cluster_name)
     if found is None:
@@ -45,7 +45,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> SnapshotO
 
 
 def analyze(observed: SnapshotObservation) -> Plan:
-    """Make the Job once, and report it. Raises Refused where only a person can go on."""
+    """Create the snapshot Job once and report its state. Raises Refused if manual action is required."""
 
     def job(access: ClusterAccess, destination: Destination) -> JobTemplate | Plan:
         client = access.s3_client(destination)

@@ -42,27 +42,27 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {PLUGIN_MISSING, SNAPSHOT_PARTIAL}
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
-    """All that a run needs to know."""
+    """The parameters of one snapshot run."""
 
     host: str
     base_path: str
     repository: str
     client: str = ""
-    """Name of the S3 client in the nodes' keystore; empty where the nodes' own identity is used."""
+    """The S3 client in the nodes' keystore; empty to use the nodes' own cloud identity."""
     label: str = ""
-    """What the snapshot's name ends with: the schedule, or the resource by hand."""
+    """The suffix of the snapshot name: the name of the schedule or of the ElasticsearchSnapshot."""
     run: str = ""
-    """The Job: what it began and was cut off from, it goes on with."""
+    """The Job's name, by which a replacement pod finds the snapshot in progress."""
     style: str = "plain"
     indices: tuple[str, ...] = ()
     only_repository: bool = False
-    """Take no snapshot: find out whether one could be taken."""
+    """Verify the repository without taking a snapshot."""
 
 
 async def run_backup(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
-    """Take it, and let those go that retention does not keep. Raises Failure."""
+    """Connect, record the owner of the bucket path and take the snapshot. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, identity):
         owner = msgspec.structs.replace(request.owner, cluster_id=identity)
         if request.place.credentials:
@@ -73,7 +73,7 @@ async def run_backup(
 async def take_snapshot(
     snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, clock: Callable[[], float]
 ) -> tuple[SnapshotResult, list[SnapshotEntry]]:
-    """The same, of a cluster that answers, into a place that is the owner's."""
+    """Take a snapshot and apply retention. Return the result and the newest snapshots of the schedule."""
     settings = repository_settings(request.place, request.base_path, request.client)
     await ensure_repository(snapshots, request.repository, settings, KEY_PROPAGATION_SECONDS)
     base = SnapshotResult(bucket=request.place.bucket, repository=request.repository)
@@ -83,17 +83,17 @@ async def take_snapshot(
     done = await await_snapshot(snapshots, request.repository, name)
     deleted, newest, warning = await _apply_retention(snapshots, request, owner, clock())
     _require_success(done)
-    log.info("The snapshot is taken", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
+    log.info("Snapshot completed", extra={"snapshot": name, "bytes": done.size, "indices": len(done.indices)})
     return msgspec.structs.replace(base, taken=snapshot_entry(done), deleted=deleted, warning=warning), newest
 
 
 def _claim_path(request: SnapshotRequest, owner: Owner) -> None:
-    """One writer for each path, also between clusters that know nothing of each other. Says early what is wrong."""
+    """Ensure that only one cluster writes to the path. This also detects S3 errors early."""
     claim_prefix(Bucket(request.place), request.base_path, owner)
 
 
 async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float) -> str:
-    """Begin one, or go on with what this very Job had begun before its pod was taken away."""
+    """Start a snapshot, or resume the one that an earlier pod of this Job started, and return its name."""
     for left in await snapshots.list_(request.repository, "_current"):
         if request.run and (left.metadata or {}).get("run") == request.run:
             return left.snapshot
@@ -101,7 +101,7 @@ async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, o
     body: dict[str, object] = {
         "indices": ",".join(request.indices) or "*",
         "ignore_unavailable": True,
-        # A cluster that misses a shard still has all others to save; what is missing makes the run fail, by name.
+        # Save the available shards even if some are missing. The run then fails and lists the missing ones.
         "partial": True,
         "include_global_state": True,
     }
@@ -117,7 +117,7 @@ async def _start_snapshot(snapshots: SnapshotClient, request: SnapshotRequest, o
 
 
 def snapshot_name(request: SnapshotRequest, now: float) -> str:
-    """Names sort by time. Elasticsearch takes no capitals."""
+    """Return a name that sorts by time. Elasticsearch requires lowercase names."""
     moment = datetime.fromtimestamp(now, UTC)
     if request.style == "2017":
         return f"snapshot_{moment:%Y-%m-%d-%H-%M-%S}"
@@ -125,18 +125,20 @@ def snapshot_name(request: SnapshotRequest, now: float) -> str:
 
 
 def _require_success(done: SnapshotInfo) -> None:
-    """PARTIAL is no success: what is missing cannot be restored."""
+    """Raise Failure unless the snapshot succeeded. PARTIAL is a failure: its missing shards cannot be restored."""
     if done.state == "SUCCESS":
         return
     lost = "; ".join(f"{f.index}[{f.shard_id}]: {f.reason}" for f in done.failures[:5])
     if done.state == "PARTIAL":
         shards = done.shards
-        raise Failure(SNAPSHOT_PARTIAL, f"{done.snapshot} lacks {shards.failed} of {shards.total} shards: {lost}")
-    raise Failure(SNAPSHOT_FAILED, f"{done.snapshot} is {done.state}: {done.reason or lost}")
+        raise Failure(
+            SNAPSHOT_PARTIAL, f"Snapshot {done.snapshot} lacks {shards.failed} of {shards.total} shards: {lost}"
+        )
+    raise Failure(SNAPSHOT_FAILED, f"Snapshot {done.snapshot} ended as {done.state}: {done.reason or lost}")
 
 
 def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
-    """A snapshot in short."""
+    """Summarize a snapshot for the termination message."""
     time_ = datetime.fromtimestamp(one.taken, UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
     return SnapshotEntry(one.snapshot, time_, len(one.indices), one.size, one.version)
 
@@ -144,7 +146,7 @@ def snapshot_entry(one: SnapshotInfo) -> SnapshotEntry:
 async def _apply_retention(
     snapshots: SnapshotClient, request: SnapshotRequest, owner: Owner, now: float
 ) -> tuple[int, list[SnapshotEntry], str]:
-    """Retention, one deletion at a time, and the list of what there is. What fails here is told, and no more."""
+    """Delete expired snapshots one at a time. Return their number, the snapshots kept, and any error as a warning."""
     try:
         owned = [s for s in await snapshots.list_(request.repository) if belongs_to_schedule(s, request, owner)]
         good = [s for s in owned if s.state == "SUCCESS"]
@@ -158,7 +160,7 @@ async def _apply_retention(
 
 
 def belongs_to_schedule(one: SnapshotInfo, request: SnapshotRequest, owner: Owner) -> bool:
-    """Of the same schedule of the same cluster. Nobody else's snapshot is ever deleted, whoever took it."""
+    """Whether this schedule of this cluster took the snapshot. Retention never deletes any other snapshot."""
     if one.metadata is not None:
         theirs = Owner(uid=str(one.metadata.get("owner")), cluster_id=str(one.metadata.get("cluster")))
         return owner.is_same(theirs) and one.metadata.get("schedule") == request.schedule != ""
@@ -172,10 +174,10 @@ def belongs_to_schedule(one: SnapshotInfo, request: SnapshotRequest, owner: Owne
 def snapshots_to_delete(
     owned: Sequence[SnapshotInfo], count: int | None, max_age: float | None, now: float
 ) -> list[SnapshotInfo]:
-    """Of one schedule's snapshots, oldest first, those beyond `count` or `max_age` seconds, and those nobody restores.
+    """Select the expired and the obsolete incomplete snapshots from those of one schedule, given oldest first.
 
-    While an index is red each one is PARTIAL, maybe for months. No good one goes then, for only they have that index;
-    the partial ones are counted among themselves, or the bucket would fill up.
+    While an index is red, every snapshot is PARTIAL, possibly for months. Successful snapshots are then kept, because
+    only they contain that index. Retention applies to the partial ones separately, so that the bucket does not fill up.
     """
     good = [s for s in owned if s.state == "SUCCESS"]
     newest = max((s.taken for s in good), default=0.0)
@@ -193,7 +195,7 @@ def _failed_shards(one: SnapshotInfo) -> set[tuple[str, int]]:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
+    """Take one snapshot, write the result to the termination message, and return the exit code."""
     options = parser().parse_args(arguments)
 
     def work() -> bytes:
@@ -203,18 +205,20 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def parser() -> argparse.ArgumentParser:
-    """The options; objects/ writes them."""
+    """Return the parser for the options that objects/backup.py passes."""
     known = snapshot_parser("es-operator", CONNECT_TIMEOUT_SECONDS)
-    known.add_argument("--host", required=True, help="a Service or address of the cluster")
+    known.add_argument("--host", required=True, help="Service name or address of the cluster")
     known.add_argument("--repository", required=True, metavar="NAME")
     known.add_argument("--base-path", default="", metavar="PATH")
-    known.add_argument("--client", default="", metavar="NAME", help="of the S3 client in the nodes' keystore")
+    known.add_argument("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
     known.add_argument("--style", default="plain", choices=("plain", "2017"))
     known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
-    known.add_argument("--only-repository", action="store_true", help="register and try it, and take no snapshot")
-    known.add_argument("--label", default="", help="what the snapshot's name ends with")
-    # A Job's pods are named after it.
-    known.add_argument("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job")
+    known.add_argument("--only-repository", action="store_true", help="verify the repository and take no snapshot")
+    known.add_argument("--label", default="", help="suffix of the snapshot name (default: the schedule name)")
+    # A pod's name is its Job's name plus a random suffix.
+    known.add_argument(
+        "--run", default=socket.gethostname().rpartition("-")[0], help=("name of the Job, used to resume a snapshot")
+    )
     return known
 
 

@@ -30,7 +30,7 @@ class _Recoveries(Struct, frozen=True):
 
 
 async def _recovered_indices(snapshots: SnapshotClient, repository: str) -> list[str]:
-    """Indices that have shards from this repository."""
+    """Return the indices that have shards recovered from this repository."""
     fields = "*.shards.stage,*.shards.source.repository"
     response = await snapshots.request("GET", f"/_recovery?filter_path={fields}")
     found = msgspec.convert(response, dict[str, _Recoveries])
@@ -47,9 +47,9 @@ class _IndexRouting(Struct, frozen=True):
 
 
 async def _failed_indices(snapshots: SnapshotClient, repository: str) -> list[str]:
-    """Indices with shards from this repository that found no place, such as those whose files are damaged.
+    """Return the indices with unassigned shards from this repository, for example because their files are corrupt.
 
-    Their recovery is not listed any more, so whoever looks there alone takes nothing for a success.
+    `_recovery` no longer lists failed recoveries, so it alone would make such a restore appear successful.
     """
     fields = ",".join(f"routing_table.indices.*.shards.*.{name}" for name in ("state", "recovery_source.repository"))
     response = await snapshots.request("GET", f"/_cluster/state/routing_table?filter_path={fields}")
@@ -63,14 +63,14 @@ async def _failed_indices(snapshots: SnapshotClient, repository: str) -> list[st
 
 
 async def _is_in_progress(snapshots: SnapshotClient, repository: str) -> bool:
-    """Elasticsearch keeps an entry of each restore until its last shard has started or failed."""
+    """Whether a restore is running. It stays in the cluster state until its last shard has started or failed."""
     response = await snapshots.request("GET", "/_cluster/state/customs?filter_path=restore.snapshots.repository")
     entries = response.get("restore", {}).get("snapshots", [])
     return any(e.get("repository") == repository for e in entries)
 
 
 async def restore_has_started(snapshots: SnapshotClient, repository: str) -> bool:
-    """A Job whose pod was taken away goes on with what it had begun."""
+    """Whether an earlier pod of this Job has already started the restore."""
     if await _is_in_progress(snapshots, repository):
         return True
     return bool(await _recovered_indices(snapshots, repository) or await _failed_indices(snapshots, repository))
@@ -78,7 +78,7 @@ async def restore_has_started(snapshots: SnapshotClient, repository: str) -> boo
 
 async def await_restore(snapshots: SnapshotClient, repository: str, safety_snapshot: str = "") -> list[str]:
     """Wait for the restore and return the restored indices. Raises Failure if any of them is incomplete."""
-    # another process's work: nothing tells of its end
+    # Elasticsearch sends no notification when a restore ends, so poll.
     while await retry_while_unreachable(lambda: _is_in_progress(snapshots, repository)):  # noqa: ASYNC110
         await asyncio.sleep(POLL_SECONDS)
     names = await _recovered_indices(snapshots, repository)
@@ -86,7 +86,8 @@ async def await_restore(snapshots: SnapshotClient, repository: str, safety_snaps
     if lost:
         undo = f". The previous data is in the snapshot {safety_snapshot}" if safety_snapshot else ""
         raise Failure(
-            RESTORE_INCOMPLETE, f"{', '.join(lost[:10])} did not come back whole; see _cluster/allocation/explain{undo}"
+            RESTORE_INCOMPLETE,
+            f"Restore is incomplete for {', '.join(lost[:10])}. See _cluster/allocation/explain{undo}",
         )
     return names
 

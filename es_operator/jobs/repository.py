@@ -23,28 +23,27 @@ from es_operator.observation.backup import TRUST_MOUNT, USER_MOUNT
 
 log = logging.getLogger(__name__)
 KEY_PROPAGATION_SECONDS = 180.0
-"""For a changed Secret to reach every node: the kubelet looks about once a minute."""
+"""How long a changed Secret may take to reach every node. The kubelet syncs volumes about once a minute."""
 BUSY_TIMEOUT_SECONDS = 3600.0
-"""For what uses the repository to end: before 7.9 one snapshot or deletion at a time."""
+"""How long to wait for a busy repository. Before 7.9, only one snapshot or deletion runs at a time."""
 OUTAGE_TIMEOUT_SECONDS = 600.0
-"""For Elasticsearch to answer again in the middle of its work: its only master may restart."""
+"""How long Elasticsearch may be unreachable during an operation, for example while its only master restarts."""
 RETRY_SECONDS = 3.0
 VERIFICATION_SUFFIX = "-trial"
 T = TypeVar("T")
 SECRETS_DIRECTORY = Path(SECRETS)
-CONNECT_TIMEOUT_SECONDS = 60.0  # for a cluster that elects, or whose Service is as new as itself
-POLL_SECONDS = 1.0, 10.0  # the first pause between looks at a snapshot, and the longest
+CONNECT_TIMEOUT_SECONDS = 60.0  # covers a master election or a newly created Service
+POLL_SECONDS = 1.0, 10.0  # the initial and the maximum interval
 SNAPSHOT_FAILED = "SnapshotFailed"
 
 
 async def ensure_repository(
     snapshots: SnapshotClient, name: str, settings: Mapping[str, str], timeout: float = KEY_PROPAGATION_SECONDS
 ) -> None:
-    """Register it, or change it. Raises Failure; then what was registered before stands as it was.
+    """Register or update a repository. Raises Failure, and then leaves the existing registration unchanged.
 
-    The name of a client in the keystore changes with its keys (see act/keystore.py). So a node that has not read
-    the new keystore yet says so, and new keys are tried from every node by a repository of their own, before the
-    one that is in use is told to use them.
+    The S3 client's name changes with its credentials (see objects/keystore.py), so a node with a stale keystore reports
+    an unknown client. New settings are verified on every node in a temporary repository first.
     """
     found = await snapshots.repository(name)
     if found is not None and _same_settings(found.get("settings") or {}, settings):
@@ -57,7 +56,7 @@ async def ensure_repository(
         with contextlib.suppress(Failure):
             await snapshots.unregister(verification)
     await retry_while_busy(lambda: snapshots.register(name, settings))
-    log.info("The repository is registered", extra={"repository": name})
+    log.info("Registered the snapshot repository", extra={"repository": name})
 
 
 async def _verify_with_retries(
@@ -70,7 +69,7 @@ async def _verify_with_retries(
             await snapshots.verify(verification)
         except Failure as failed:
             if failed.reason == OBJECT_MISSING and time.monotonic() < deadline:
-                await snapshots.register(verification, settings)  # another Job tried the same, and tidied up
+                await snapshots.register(verification, settings)  # a concurrent Job unregistered it
                 continue
             if failed.reason == KEYS_NOT_LOADED and time.monotonic() < deadline:
                 await asyncio.sleep(RETRY_SECONDS)
@@ -78,19 +77,19 @@ async def _verify_with_retries(
             if failed.reason == KEYS_NOT_LOADED:
                 raise Failure(
                     KEYS_NOT_LOADED,
-                    f"nodes do not find the keys in their keystore: does the image bring one along? {failed.message}",
+                    f"Nodes cannot find the S3 credentials. Check if the image has its own keystore. {failed.message}",
                 ) from None
             raise
         return
 
 
 async def retry_while_busy(call: Callable[[], Awaitable[None]], timeout: float = BUSY_TIMEOUT_SECONDS) -> None:
-    """Make a call, again and again while something else is at work in the repository."""
+    """Retry a call while another operation is using the repository."""
     await _retry_on(BUSY, call, timeout)
 
 
 async def retry_while_unreachable(call: Callable[[], Awaitable[T]], timeout: float = OUTAGE_TIMEOUT_SECONDS) -> T:
-    """What a look at work under way says, once somebody answers: Elasticsearch goes on with it by itself."""
+    """Retry a status request while Elasticsearch is unreachable. The operation continues in the meantime."""
     return await _retry_on(UNREACHABLE, call, timeout)
 
 
@@ -119,12 +118,12 @@ def repository_settings(bucket: BucketConfig, base_path: str, client: str) -> di
 
 
 def _same_settings(found: Mapping[str, object], desired: Mapping[str, str]) -> bool:
-    """Elasticsearch gives every value back as text, and adds none of its own."""
+    """Compare settings as strings, which is how Elasticsearch returns them. It adds no settings of its own."""
     return {name: str(value).lower() for name, value in found.items()} == {n: v.lower() for n, v in desired.items()}
 
 
 def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
-    """From the mounted files; None where there are none, for a cluster that speaks plain text."""
+    """Read the credentials from the mounted Secrets. Return None for a cluster without TLS."""
     if not (folder / USER_MOUNT).is_dir():
         return None
     http_secret = {name: (folder / TRUST_MOUNT / name).read_bytes() for name in (CA_BUNDLE, CERTIFICATE)}
@@ -133,7 +132,7 @@ def read_mounted_credentials(folder: Path, host: str) -> Credentials | None:
 
 @asynccontextmanager
 async def connect_when_ready(host: str, timeout: float) -> AsyncIterator[tuple[SnapshotClient, str]]:
-    """The cluster once it answers, and its UUID."""
+    """Wait until the cluster has a master, then yield a client and the cluster UUID."""
     async with connect([host], read_mounted_credentials(SECRETS_DIRECTORY, host)) as client:
         deadline = time.monotonic() + timeout
         while True:
@@ -147,18 +146,18 @@ async def connect_when_ready(host: str, timeout: float) -> AsyncIterator[tuple[S
             if uuid and versions:
                 break
             if time.monotonic() >= deadline:
-                raise Failure(UNREACHABLE, f"{host}: {why}")
+                raise Failure(UNREACHABLE, f"Cannot reach {host}: {why}")
             await asyncio.sleep(1)
         yield SnapshotClient(client, min(versions)), uuid
 
 
 async def await_snapshot(snapshots: SnapshotClient, repository: str, name: str) -> SnapshotInfo:
-    """Wait for it. The Job's own limit ends the wait; the snapshot goes on then, and the next run finds it."""
+    """Wait for a snapshot to end. If the Job's deadline expires first, the snapshot continues for the next run."""
     pause, longest = POLL_SECONDS
     while True:
         found = await retry_while_unreachable(lambda: snapshots.list_(repository, name))
         if not found:
-            raise Failure(SNAPSHOT_FAILED, f"{name} is not in the repository any more: somebody deleted it")
+            raise Failure(SNAPSHOT_FAILED, f"Snapshot {name} was deleted from the repository before it completed")
         if found[0].state != "IN_PROGRESS":
             return found[0]
         await asyncio.sleep(pause)

@@ -33,15 +33,15 @@ log = logging.getLogger(__name__)
 SNAPSHOT_MISSING, INDEX_EXISTS = "SnapshotMissing", "IndexExists"
 FEATURE_STATES_UNSUPPORTED = "FeatureStatesUnsupported"
 INDEX_LATEST_BLOB, SNAPSHOT_BLOB_PREFIX = "index.latest", "snap-"
-"""Every repository has this object at its top, and one that begins so for each snapshot."""
+"""The blob at the root of every repository, and the prefix of the blob that each snapshot adds there."""
 NODE_FILTER_SETTINGS = [
     f"index.routing.allocation.{kind}.{by}"
     for kind in ("require", "include", "exclude")
     for by in ("_name", "_id", "_ip", "_host", "_host_ip", "_publish_ip")
 ]
-"""Index settings that name nodes of the cluster that was snapshotted: its shards would never find a place here."""
+"""Index settings that name nodes of the source cluster. If restored, they would leave shards unassigned."""
 ALLOCATION_SETTINGS = ("enable", "awareness.*", "exclude.*", "include.*", "require.*")
-"""Persistent settings that global state brings back, from a moment when the former cluster may have drained a node."""
+"""Settings to reset after restoring global state: the source cluster may have been draining a node."""
 PERMANENT_FAILURES = PERMANENT_REASONS | {
     PLUGIN_MISSING,
     SNAPSHOT_MISSING,
@@ -52,15 +52,15 @@ PERMANENT_FAILURES = PERMANENT_REASONS | {
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):
-    """All that a run needs to know."""
+    """The parameters of one restore."""
 
     host: str
     place: BucketConfig
     base_path: str = ""
     below: str = ""
-    """Where the repository is not known exactly: the newest one below this path."""
+    """If the exact path is unknown, the prefix under which to find the newest repository."""
     repository: str
-    """A name of its own for each restore. By it a Job finds again what it had begun."""
+    """Unique per restore, so that a replacement pod can find the restore in progress."""
     client: str = ""
     key: str = ""
     before: str = ""
@@ -76,7 +76,7 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
 
 
 async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_SECONDS) -> RestoreResult:
-    """Restore, and return when every shard is back. Raises Failure."""
+    """Run the restore and wait until every shard has recovered. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, cluster_uuid):
         base = (
             await asyncio.to_thread(lambda: newest_repository_path(Bucket(request.place), request))
@@ -98,17 +98,17 @@ async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_
 
 
 async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> RestoreResult:
-    """The same, into a cluster that answers, from a repository that is known."""
+    """Restore from the repository at the base path `base`."""
     if request.feature_states and not snapshots.version.has_feature_states:
         raise Failure(
             FEATURE_STATES_UNSUPPORTED,
             "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead.",
         )
-    settings = repository_settings(request.place, base, request.client) | {"readonly": "true"}  # only one may write
+    settings = repository_settings(request.place, base, request.client) | {"readonly": "true"}  # one writer only
     await ensure_repository(snapshots, request.repository, settings)
     try:
         chosen = select_snapshot(await snapshots.list_(request.repository, request.key or "*"), request, base)
-        log.info("The snapshot is chosen", extra={"snapshot": chosen.snapshot, "state": chosen.state})
+        log.info("Selected the snapshot to restore", extra={"snapshot": chosen.snapshot, "state": chosen.state})
         overwrites = bool(request.global_state or request.feature_states)
         if not await restore_has_started(snapshots, request.repository):
             closed = await safety.closed_indices(snapshots)
@@ -122,7 +122,7 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
             await _start_restore(snapshots, request, chosen)
         saved = safety.snapshot_name(request.repository)
         saved = saved if await safety.exists(snapshots, request.safety_repository, saved) else ""
-        if request.global_state:  # also where another pod began: it may have ended before it came to this
+        if request.global_state:  # also when resuming: the earlier pod may have exited before this step
             await _reset_allocation_settings(snapshots)
         names = await await_restore(snapshots, request.repository, saved)
     finally:
@@ -134,9 +134,9 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
 
 
 def newest_repository_path(bucket: Bucket, request: RestoreRequest) -> str:
-    """The repository that was written to last: that of a cluster whose resource, and so its UID, is gone.
+    """Return the most recently written repository, for a cluster whose resource and UID no longer exist.
 
-    Not one that has nothing from before the time that is asked for, such as that of the new cluster of the name.
+    Repositories with no snapshot before the cutoff are skipped, such as that of a new cluster with the same name.
     """
     before = _parse_cutoff(request.before)
     folders = [
@@ -146,7 +146,7 @@ def newest_repository_path(bucket: Bucket, request: RestoreRequest) -> str:
     ]
     found = [o for folder in folders for o in bucket.list_(f"{folder}{INDEX_LATEST_BLOB}")]
     if not found:
-        raise Failure(SNAPSHOT_MISSING, f"{bucket.name} has no snapshots below {request.below}/")
+        raise Failure(SNAPSHOT_MISSING, f"Bucket {bucket.name} has no snapshots under {request.below}/")
     return max(found, key=lambda o: o.modified).key.removesuffix(f"/{INDEX_LATEST_BLOB}")
 
 
@@ -155,7 +155,7 @@ def _parse_cutoff(before: str) -> float:
 
 
 def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> SnapshotInfo:
-    """The one that is named, else the newest good one. A partial one only where it is named."""
+    """Return the named snapshot, or else the newest successful one. A partial snapshot has to be named."""
     before = _parse_cutoff(request.before)
     usable = (
         found
@@ -194,7 +194,7 @@ async def _start_restore(snapshots: SnapshotClient, request: RestoreRequest, cho
         await snapshots.restore(request.repository, chosen.snapshot, body)
     except Failure as refused:
         if "open index with same name" in refused.message:
-            raise Failure(INDEX_EXISTS, f"{refused.message}; delete it, or give spec.rename") from None
+            raise Failure(INDEX_EXISTS, f"{refused.message}. Delete the index or set spec.rename.") from None
         raise
 
 
@@ -204,7 +204,7 @@ async def _reset_allocation_settings(snapshots: SnapshotClient) -> None:
 
 
 def find_earlier_paths(bucket: Bucket, current: str, cluster_uuid: str) -> list[str]:
-    """The sibling paths that belong to this Elasticsearch cluster UUID, most recently claimed first."""
+    """Return the sibling paths that belong to this Elasticsearch cluster UUID, newest owner marker first."""
     folders = (folder for folder in bucket.folders(f"{current.rpartition('/')[0]}/") if folder != f"{current}/")
     markers = sorted(
         (found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)), key=lambda o: -o.modified
@@ -224,7 +224,7 @@ def _owner_cluster_uuid(bucket: Bucket, key: str) -> str:
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Restore, and say in the termination message what became of it. Returns the exit code."""
+    """Run the restore, write the result to the termination message, and return the exit code."""
     options = parser().parse_args(arguments)
 
     def work() -> RestoreResult:
@@ -234,15 +234,15 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def parser() -> argparse.ArgumentParser:
-    """The options; objects/ writes them."""
-    known = argparse.ArgumentParser(prog="es-operator restore", description="Put indices back from a snapshot in S3.")
-    known.add_argument("--host", required=True, help="a Service or address of the cluster")
+    """Return the parser for the options that objects/restore.py passes."""
+    known = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot in S3.")
+    known.add_argument("--host", required=True, help="Service name or address of the cluster")
     add_bucket_options(known)
     place = known.add_mutually_exclusive_group()
-    place.add_argument("--base-path", default="", metavar="PATH", help="of the repository")
-    place.add_argument("--below", default="", metavar="PATH", help="the newest repository below this path")
-    known.add_argument("--repository", required=True, metavar="NAME", help="that it is registered as for the time")
-    known.add_argument("--client", default="", metavar="NAME", help="of the S3 client in the nodes' keystore")
+    place.add_argument("--base-path", default="", metavar="PATH", help="path of the repository in the bucket")
+    place.add_argument("--below", default="", metavar="PATH", help="use the newest repository under this path")
+    known.add_argument("--repository", required=True, metavar="NAME", help="temporary name of the repository")
+    known.add_argument("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
     known.add_argument("--key", default="", metavar="SNAPSHOT")
     known.add_argument("--before", default="", metavar="TIME")
     known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
@@ -250,7 +250,7 @@ def parser() -> argparse.ArgumentParser:
     known.add_argument("--rename-replacement", default="")
     known.add_argument("--global-state", action="store_true")
     known.add_argument("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME")
-    known.add_argument("--safety-repository", default="", metavar="NAME", help="save what is overwritten there first")
+    known.add_argument("--safety-repository", default="", metavar="NAME", help="repository for the safety snapshot")
     known.add_argument("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
     known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
     add_termination_log_option(known)

@@ -14,12 +14,12 @@ SAFETY_SNAPSHOT_FAILED = "SafetySnapshotFailed"
 
 
 def snapshot_name(restore_repository: str) -> str:
-    """The same for every pod of one restore."""
+    """Return the safety snapshot's name, which is the same for every pod of one restore."""
     return PREFIX + restore_repository.removeprefix("restore-")
 
 
 async def closed_indices(snapshots: SnapshotClient) -> set[str]:
-    """Elasticsearch refuses to restore over an open index, and silently replaces a closed one."""
+    """Return the closed indices. A restore fails on an open index, but silently replaces a closed one."""
     response = await snapshots.request("GET", "/_cluster/state/metadata?filter_path=metadata.indices.*.state")
     return {
         name for name, index in response.get("metadata", {}).get("indices", {}).items() if index["state"] == "close"
@@ -27,12 +27,12 @@ async def closed_indices(snapshots: SnapshotClient) -> set[str]:
 
 
 async def exists(snapshots: SnapshotClient, repository: str, name: str) -> bool:
-    """Whether an earlier pod of this restore started it."""
+    """Whether an earlier pod of this restore has started the safety snapshot."""
     return await is_registered(snapshots, repository) and bool(await snapshots.list_(repository, name))
 
 
 async def is_registered(snapshots: SnapshotClient, repository: str) -> bool:
-    """A cluster has a repository to write to once one of its schedules has been verified."""
+    """Whether the repository is registered, which it is once one of the cluster's schedules has been verified."""
     return bool(repository) and await snapshots.repository(repository) is not None
 
 

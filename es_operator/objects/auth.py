@@ -16,30 +16,30 @@ from es_operator.observation.layout import Layout
 
 OPERATOR_ROLE: Mapping[str, Any] = {
     "cluster": ["all"],
-    # Not `all`: it looks after indices, and has no business in reading them.
+    # Not `all`: the operator manages indices, but must not read their documents.
     "indices": [{"names": ["*"], "privileges": ["manage"], "allow_restricted_indices": True}],
 }
 USERS_FILE, USERS_ROLES_FILE, ROLES_FILE = "users", "users_roles", "roles.yml"
 
 
 class RealmUser(Struct, frozen=True, kw_only=True):
-    """A user as he is wanted."""
+    """A desired user of the file realm."""
 
     roles: tuple[str, ...]
     password: PasswordSource
     made: bool = False
-    """The operator makes the password where there is none."""
+    """Whether the operator generates a missing password."""
 
 
 class FileRealm(Struct, frozen=True, kw_only=True):
-    """Users and roles as they are wanted, the operator's own among them."""
+    """The desired users and roles, including the operator's own."""
 
     users: Mapping[str, RealmUser]
     roles: Mapping[str, Mapping[str, Any]]
 
 
 def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
-    """What the resource asks for, and what is always there."""
+    """Return the users and roles in the spec, plus those that the operator always creates."""
     auth, secrets = auth or Auth(), layout.secrets
     users = {user.name: RealmUser(roles=tuple(user.roles), password=user.password_secret) for user in auth.users}
     users[OPERATOR_USER] = RealmUser(
@@ -58,7 +58,7 @@ def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
 
 
 def _role_definition(role: ElasticsearchRole) -> dict[str, Any]:
-    """As roles.yml has it."""
+    """Convert a role to the format of roles.yml."""
     indices = [
         {"names": i.names, "privileges": i.privileges, "allow_restricted_indices": i.allow_restricted_indices}
         for i in role.indices
@@ -69,7 +69,7 @@ def _role_definition(role: ElasticsearchRole) -> dict[str, Any]:
 
 
 def realm_files(realm: FileRealm, hashes: Mapping[str, str]) -> dict[str, bytes]:
-    """All three. A user without a hash is left out."""
+    """Render the three realm files. Users without a password hash are skipped."""
     members: dict[str, list[str]] = defaultdict(list)
     for name, user in sorted(realm.users.items()):
         for role in user.roles:
@@ -79,11 +79,11 @@ def realm_files(realm: FileRealm, hashes: Mapping[str, str]) -> dict[str, bytes]
     return {
         USERS_FILE: "".join(f"{name}:{text}\n" for name, text in sorted(hashes.items())).encode(),
         USERS_ROLES_FILE: "".join(f"{role}:{','.join(names)}\n" for role, names in sorted(members.items())).encode(),
-        ROLES_FILE: roles.encode(),  # JSON is YAML, so nothing that a user writes can break out of its line
+        ROLES_FILE: roles.encode(),  # JSON is valid YAML and escapes user input
     }
 
 
 def parse_users_file(users: bytes) -> dict[str, str]:
-    """What a file of users holds."""
+    """Return the password hash of each user in a users file."""
     pairs = (line.partition(":") for line in users.decode().splitlines())
     return {name: text for name, _, text in pairs if text}

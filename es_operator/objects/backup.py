@@ -32,19 +32,18 @@ from es_operator.observation.layout import Layout
 
 SNAPSHOT_APPLICATION = "elasticsearch-snapshot"
 RESTORE_APPLICATION = "elasticsearch-restore"
-"""The labels that keep these pods out of the Services and the count of nodes."""
+"""Application labels that exclude Job pods from the Services and from the node count."""
 VERIFICATION_LABEL = "triad.dev/trial"
-"""Label: a run that takes no snapshot and finds out whether one could be taken."""
+"""Marks a Job that only verifies the repository."""
 JOB_DEADLINE_SECONDS = 86400.0
-"""After which a run is ended. The first snapshot of some terabytes takes hours."""
+"""The first snapshot of several terabytes can take hours."""
 
 
 def repository_for(key: Key, uid: str, destination: Destination) -> Repository:
-    """Where a cluster's own snapshots go: by its UID, so that a cluster made anew never writes over a former one's.
+    """Return the cluster's repository. Its path contains the UID, so a recreated cluster gets a new one.
 
-    Two clusters that write to one path destroy each other's snapshots. Users of 2017 know the repository by the
-    bucket's name, with everything at its top.
-    Source: Elasticsearch, "Register a snapshot repository": only one cluster should have write access.
+    Two clusters that write to one path corrupt each other's snapshots. The legacy API names the repository after the
+    bucket and uses the bucket's root. Source: Elasticsearch, "Register a snapshot repository".
     """
     legacy = _is_legacy(key)
     default = "" if legacy else f"{key.namespace}/{key.name}/{uid}"
@@ -111,7 +110,7 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
 
 
 def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
-    """The CronJob of a schedule."""
+    """Build the CronJob of a snapshot schedule."""
     desired = snapshot_task(observed_job_target(observed), _scheduled_job_spec(observed, schedule, client))
     return build_cron_job(
         snapshot_cron_job_name(observed.key, schedule.name), desired, schedule.schedule, suspend=schedule.suspend
@@ -119,19 +118,19 @@ def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: st
 
 
 def snapshot_cron_job_name(key: Key, schedule: str) -> str:
-    """The CronJob's name; users of 2017 know theirs."""
+    """Return the CronJob's name. The legacy API has a fixed name for it."""
     return f"elastic-{key.name}-snapshot"[:52] if _is_legacy(key) else cron_job_name(cron_job_prefix(key), schedule)
 
 
 def cron_job_prefix(key: Key) -> str:
-    """What the names of its CronJobs begin with: an etcd cluster of the same name may have schedules of the same."""
+    """Return the prefix of CronJob names, which avoids collisions with an etcd cluster of the same name."""
     return f"{key.name}-es"
 
 
 def verification_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
-    """A Job that registers a schedule's repository and tries it from every node, long before the first snapshot is due.
+    """Build the Job that registers a schedule's repository and verifies it from every node.
 
-    Named for all that decides the outcome: another bucket, or other keys, are another trial.
+    Its name contains a hash of everything that affects the result, so a new bucket or new credentials get a new Job.
     """
     job_spec = _scheduled_job_spec(observed, schedule, client)
     place = job_spec.repository
@@ -144,10 +143,9 @@ def verification_job(observed: Observation, schedule: IndexSchedule, client: str
 
 
 def snapshot_job(observed: Observation, name: str) -> Manifest | None:
-    """A Job that takes one snapshot of this cluster now, under a name of the caller's.
+    """Build a Job that takes one snapshot to the default destination; None without one, or without credentials.
 
-    To be applied while `seen.snapshots.run(name)` is None, and never again: a Job cannot be changed. It goes to where
-    the first schedule puts its own; None where there is none, or where its keys are not in the keystore yet.
+    Jobs are immutable, so apply it only while `observed.snapshots.run(name)` is None.
     """
     place = default_destination(observed.hub.snapshots)
     client = (
@@ -175,7 +173,7 @@ def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: 
 
 
 def observed_job_target(observed: Observation) -> JobTarget:
-    """How the cluster is reached."""
+    """Return the Job target for an observed cluster."""
     owner = owner_reference(observed.resource, observed.meta)
     secured = observed.tls.config.secured
     return job_target(
@@ -193,7 +191,7 @@ def job_target(
     *,
     secured: bool,
 ) -> JobTarget:
-    """The same, for those who have seen no more of it."""
+    """Return the Job target for callers that have no full observation."""
     return JobTarget(
         key=key,
         owner=owner,

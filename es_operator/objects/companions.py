@@ -1,4 +1,4 @@
-"""What stands beside a cluster: Kibana, Cerebro, and who may connect. All of it goes again when it is not asked for."""
+"""Builds the optional objects of a cluster (Kibana, Cerebro, NetworkPolicy) and deletes the unused ones."""
 
 from __future__ import annotations
 
@@ -17,12 +17,12 @@ from es_operator.observation.tls import HTTP
 
 PORTS = {"kibana": 5601, "cerebro": 9000}
 PULL_POLICIES = ("Always", "IfNotPresent", "Never")
-RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # of the images of both
-_KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # of Kibana; before, it knew one URL only
+RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in both images
+_KIBANA_HOSTS_SINCE = Version(6, 6, 0)  # older Kibana versions accept only one URL
 
 
 def companion_objects(observed: Observation) -> Iterator[dict[str, Any]]:
-    """Deployment and Service of each, and what it is set up by."""
+    """Yield the Deployment, Service and configuration of each companion."""
     for companion in observed.layout.companions:
         yield from TEMPLATES.render_all(
             companion.kind, **_template_values(observed, companion), **_application_values(observed, companion)
@@ -30,7 +30,7 @@ def companion_objects(observed: Observation) -> Iterator[dict[str, Any]]:
 
 
 def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
-    """Who may connect, where the resource says so."""
+    """Yield the NetworkPolicy if the spec requests one."""
     spec = observed.hub.network_policy
     if spec is None:
         return
@@ -47,12 +47,12 @@ def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
 
 
 def delete_unused_objects(observed: Observation) -> Iterator[Step]:
-    """What stands there and is not asked for any more."""
+    """Delete the optional objects that the spec no longer requests."""
     desired = {(o["kind"], o["metadata"]["name"]) for o in (*companion_objects(observed), *network_policies(observed))}
     for found in observed.beside:
         if (found.kind, found.name) not in desired:
             delete = Delete(found.api_version, found.kind, observed.key.namespace, found.name, found.uid)
-            yield Step(delete, f"{found.name} is not asked for any more")
+            yield Step(delete, f"Deleting {found.kind} {found.name}: the spec no longer requests it")
 
 
 def _template_values(observed: Observation, companion: Companion) -> dict[str, Any]:
@@ -74,7 +74,7 @@ def _template_values(observed: Observation, companion: Companion) -> dict[str, A
 
 
 def _certificate_revision(observed: Observation, companion: Companion) -> str:
-    """Kibana shows one itself, which is renewed every two months. Both go by an authority that may change."""
+    """Return a value that changes with the CA bundle and, for Kibana, with the certificate that it serves."""
     leaf = observed.tls.leaves.get(HTTP)
     if leaf is None:
         return ""
@@ -104,7 +104,7 @@ def _auxiliary_metadata(observed: Observation, name: str, beside: str) -> dict[s
 
 
 def _pod_labels(observed: Observation, companion: Companion) -> dict[str, str]:
-    """Those of 2017, and the name of the application: none by which a pod would be taken for a node."""
+    """Return the legacy labels and the application name, but no label that would select the pod as a node."""
     return {
         "app.kubernetes.io/name": companion.kind,
         "app.kubernetes.io/instance": observed.key.name,

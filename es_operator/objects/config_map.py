@@ -17,7 +17,7 @@ from es_operator.observation.upgrade import Release
 def config_map(
     observed: Observation, release: Release, initial_masters: Sequence[str], abandoned_masters: Sequence[str]
 ) -> dict[str, Any]:
-    """elasticsearch.yml of each group, and what has to be remembered."""
+    """Build the ConfigMap with each group's elasticsearch.yml and the cluster record."""
     data = _files_in_use(observed)
     for group in observed.layout.groups:
         effective = group_release(observed, group, release)
@@ -44,9 +44,9 @@ def config_map(
 
 
 def _files_in_use(observed: Observation) -> dict[str, str]:
-    """Those that a pod or a template still names; all of a group that is being removed, since they cannot be rebuilt.
+    """Return the files that a pod or template still mounts, and all files of removed groups, which cannot be rebuilt.
 
-    During an import, or with a late cache, only its PVCs or Elasticsearch may show that such a group exists.
+    During an import, or with a stale cache, only its PVCs or Elasticsearch may show that such a group exists.
     """
     named = {settings_file(p.group, p.config) for p in observed.pods}
     named |= {settings_file(w.name, w.config) for w in observed.workloads}

@@ -20,35 +20,35 @@ _FORMATS = (
     (Version(8, 14, 0), 6),
     (Version(8, 0, 0), 5),
     (Version(7, 1, 0), 4),
-    (Version(7, 0, 0), 3),  # older than 6.8
+    (Version(7, 0, 0), 3),  # an older format than that of 6.8
     (Version(6, 8, 0), 4),
     (Version(6, 3, 0), 3),
 )
-"""From which version on nodes write which format. One that finds an older one writes the file anew when it starts."""
+"""The first version that writes each format. A node rewrites a keystore with an older format at startup."""
 _INVALID_NAME_CHARACTERS = re.compile(r"[^a-z0-9-]")
 KEYS_GENERATION_ANNOTATION = "triad.dev/keys-of-generation"
-"""Annotation of the Secret: the generation of the resource that its keys are from."""
+"""The generation of the resource that the Secret's credentials were copied from."""
 
 
 def keystore_format(version: Version) -> int:
-    """The format that a version writes itself."""
+    """Return the keystore format that this version writes."""
     return next((number for since, number in _FORMATS if version.api >= since), _FORMATS[-1][1])
 
 
 def supports_generated_keystore(version: Version) -> bool:
-    """Before 6.3 the file was a Java keystore: such a node makes one of its own, and its snapshots have no keys."""
+    """Whether the version reads this keystore. Before 6.3, nodes create a Java keystore without S3 credentials."""
     return version.api >= _FORMATS[-1][0]
 
 
 def keystore_file_name(format_version: int) -> str:
-    """The key, in the Secret, of a keystore of a format."""
+    """Return the Secret key that holds the keystore in this format."""
     return f"{KEYSTORE_FILE}.{format_version}"
 
 
 def s3_client_name(secret: str, credentials: Mapping[str, str], seed: str) -> str:
-    """Another name for other keys: so a node that has not read them yet is told from one that has.
+    """Return a client name that changes with the credentials, so that a node with a stale keystore can be detected.
 
-    The seed keeps the name from telling anything about the keys.
+    The hash is keyed with the seed, so the name reveals nothing about the credentials.
     """
     parts = "\0".join(f"{name}={credentials[name]}" for name in sorted(credentials))
     digest = hmac.new(seed.encode(), parts.encode(), hashlib.sha256).hexdigest()[:8]
@@ -56,14 +56,14 @@ def s3_client_name(secret: str, credentials: Mapping[str, str], seed: str) -> st
 
 
 def s3_client_entries(client: str, credentials: Mapping[str, str]) -> dict[str, str]:
-    """Of the keystore."""
+    """Return the keystore entries of an S3 client."""
     return {f"s3.client.{client}.{name}": value for name, value in credentials.items()}
 
 
 def secure_settings_entries(secrets: Sequence[Secret], seed: str) -> tuple[dict[str, bytes], SecureSettingsState]:
-    """The entries of these Secrets, of which the later one wins, and what is noted of them.
+    """Merge the entries of these Secrets, with later ones winning, and return them with the state to persist.
 
-    The digest stands in pods: the seed keeps those who may read these from trying passwords against it.
+    The digest appears in pods, so it is keyed with the seed to prevent offline password guessing.
     """
     entries = {name: value for secret in secrets for name, value in secret.data.items()}
     digest = hmac.new(seed.encode(), msgspec.json.encode(entries, order="sorted"), hashlib.sha256).hexdigest()[:16]

@@ -22,9 +22,9 @@ GROUP_LABEL = "triad.dev/group"
 MASTER_LABEL = "triad.dev/master-eligible"
 SERVING_LABEL = "triad.dev/serves-clients"
 AUXILIARY_LABEL = "triad.dev/beside"
-"""Label of what is no part of the cluster itself, and goes when it is not asked for any more."""
+"""Marks optional objects, which are deleted when the spec no longer requests them."""
 FILES_ANNOTATION = "triad.dev/files"
-"""Annotation of pods: which certificates and users their kubelet was told to fetch (see common/workload/told.py)."""
+"""Records on a pod which certificates and users its kubelet was last prompted to sync."""
 DRAINED_ANNOTATION = "triad.dev/drained"
 """Annotation of a PVC whose node held no shard when it was removed. The value is the PVC's own UID."""
 CLUSTER_RECORD_ANNOTATION = "triad.dev/cluster-record"
@@ -33,7 +33,7 @@ _INVALID_NAME_CHARACTERS = re.compile(r"[^a-z0-9]+")
 
 
 def layout_of(key: Key, resource: CustomResource, hub: ElasticsearchClusterSpec) -> Layout:
-    """The layout of a resource, by its type."""
+    """Return the layout for the resource's API group."""
     if resource.kind.key == enterprises_v1.KIND.key:
         return _legacy_layout(key.name, resource.spec, hub)
     return _v1_layout(key.name, hub)
@@ -45,16 +45,16 @@ def cluster_labels(key: Key, layout: Layout) -> dict[str, str]:
 
 
 def settings_file(group: str, config: str) -> str:
-    """The key of a group's elasticsearch.yml in the ConfigMap, by the hash of its settings.
+    """Return the ConfigMap key of a group's elasticsearch.yml, which contains the hash of its settings.
 
-    Each edit makes a new file: a node that dies before its turn comes back with the settings that it knows. Otherwise a
-    mistake in spec.config, or a setting of the next version, would take down whatever happens to restart.
+    Each edit creates a new file, so a node that crashes before its turn restarts with its old settings. Otherwise, an
+    error in spec.config or a setting of the next version would break any node that happened to restart.
     """
     return f"{group}-{config}.yml"
 
 
 def distribute(count: int, parts: int) -> list[int]:
-    """`count` dealt out round robin: 4 over 3 is 2, 1, 1."""
+    """Split `count` evenly: 4 over 3 parts is 2, 1, 1."""
     return [count // parts + (i < count % parts) for i in range(parts)]
 
 
@@ -86,7 +86,7 @@ def _v1_layout(name: str, hub: ElasticsearchClusterSpec) -> Layout:
 
 
 def _legacy_layout(name: str, legacy: ClusterSpec, hub: ElasticsearchClusterSpec) -> Layout:
-    """Names as of 2017: es-data-<cluster>-<zone>, with the class or `default` where no zones are given."""
+    """Use the legacy names: es-data-<cluster>-<zone>, or the StorageClass or `default` in place of the zone."""
     groups: list[NodeGroup] = []
     own_class = legacy.storage.storage_class or None
     zone_classes = bool(legacy.storage.storage_class_provisioner and legacy.zones and own_class is None)
@@ -158,11 +158,11 @@ def _groups_by_zone(
 
 
 def _sanitize(text: str) -> str:
-    """Text as part of an object's name: zones are label values and may hold capitals, dots and underscores."""
+    """Make text valid in an object name. Zones are label values, which allow capitals, dots and underscores."""
     return _INVALID_NAME_CHARACTERS.sub("-", text.lower()).strip("-")
 
 
 def duplicate_group_name(layout: Layout) -> str | None:
-    """A name that two groups would share, such as those of the zones `a.b` and `a-b`."""
+    """Return a name that two groups would share, as with the zones `a.b` and `a-b`."""
     name, times = Counter(g.name for g in layout.groups).most_common(1)[0] if layout.groups else ("", 0)
     return name if times > 1 else None

@@ -1,4 +1,4 @@
-"""The Jobs that restore, and those that prove that a snapshot does. Pure."""
+"""Builds restore Jobs and the CronJobs of restore drills."""
 
 from __future__ import annotations
 
@@ -26,15 +26,13 @@ from es_operator.observation.restore import SnapshotLocation
 from es_operator.observation.upgrade import Release
 
 RESTORE_LABEL = "triad.dev/restore"
-"""Label: the resource that it belongs to."""
 DRILL_STARTUP_SECONDS = 600
-"""For the node to answer."""
 DRILL_EXCLUDED_INDICES = tuple(
     f"-{start}{name}*" for name in (".logs-deprecation", "ilm-history") for start in ("", ".ds-")
 )
-"""Left out: what every node writes of itself, this one too, under the same names."""
+"""Every node creates these indices itself, so they would collide with those of the drill's node."""
 DRILL_TTL_SECONDS = 900
-"""For the operator to read what came of it. As long as the pod is there, so is its volume."""
+"""Long enough for the operator to read the result, but short because the volume lives as long as the pod."""
 
 
 def restore_task(
@@ -46,7 +44,7 @@ def restore_task(
     uid: str,
     safety_repository: str = "",
 ) -> JobTemplate:
-    """The one run. Its repository is named for the resource, so that a second pod finds what the first one began."""
+    """Return the restore Job's template. The repository name contains the UID, so a replacement pod can resume."""
     rename, to = spec.rename, place.destination
     options = {
         **bucket_options(to),
@@ -68,10 +66,10 @@ def restore_task(
 
 
 def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, release: Release) -> Manifest:
-    """Restores the newest snapshot at the drill's times, operator or no operator. The cluster itself is not touched."""
+    """Build the CronJob that restores the newest snapshot into a temporary node. It runs without the operator."""
     place = repository_for(observed.key, observed.meta.uid, schedule.destination)
     local = msgspec.structs.replace(observed_job_target(observed), host="127.0.0.1", access=None)
-    to = msgspec.structs.replace(schedule.destination, secret_name=None)  # the node alone has the keys
+    to = msgspec.structs.replace(schedule.destination, secret_name=None)  # only the node needs credentials
     options = {
         **bucket_options(to),
         "base-path": place.base_path,
@@ -90,7 +88,7 @@ def drill_cron_job(observed: Observation, schedule: IndexSchedule, client: str, 
 
 
 def _drill_node(observed: Observation, release: Release) -> dict[str, Any]:
-    """A node as large as the cluster's first with data, with room for what all of them hold."""
+    """Render a node with the resources of the first data group and a volume large enough for all of the data."""
     data_groups = [group for group in observed.layout.groups if group.node_set.data]
     first = data_groups[0]
     user = container_security(read_only_root=False) | {"runAsUser": RUN_AS_USER, "runAsGroup": RUN_AS_GROUP}
@@ -114,10 +112,7 @@ def _drill_node(observed: Observation, release: Release) -> dict[str, Any]:
 
 
 def _drill_settings(version: Version, data_path: str) -> dict[str, Any]:
-    """elasticsearch.yml of a node that nobody else reaches.
-
-    A full volume is no reason to hold shards back here: nothing is written after the restore.
-    """
+    """Return the settings of an isolated node. Disk thresholds are off, as nothing is written after the restore."""
     return {
         "cluster.name": "drill",
         "node.name": "drill",

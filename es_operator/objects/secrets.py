@@ -17,7 +17,7 @@ from es_operator.objects.names import cluster_labels
 from es_operator.observation.layout import Layout
 
 LEGACY_CERTIFICATE_KEYS = {"ca.pem": "ca.crt", "node.pem": "tls.crt", "node-key.pem": "tls.key"}
-"""Under which keys its users mounted the certificates that the operator of that year made."""
+"""Maps the Secret keys that the legacy operator used to the standard ones."""
 TLS_SECRET_TYPE, OPAQUE_SECRET_TYPE = "kubernetes.io/tls", "Opaque"
 
 
@@ -25,7 +25,7 @@ def secret_manifest(
     key: Key, resource: CustomResource, layout: Layout, kind: str, name: str, annotations: Mapping[str, str],
     data: Mapping[str, str],
 ) -> dict[str, Any]:  # fmt: skip
-    """A whole Secret; `data` is in base64. Where Secrets shall outlive the cluster, nobody owns them."""
+    """Build a Secret from base64-encoded `data`. Secrets that have to outlive the cluster get no owner."""
     owner = owner_reference(resource.kind.resource, resource.metadata)
     if name == layout.secrets.legacy_certificates:
         data = {**data, **{old: data[new] for old, new in LEGACY_CERTIFICATE_KEYS.items()}}

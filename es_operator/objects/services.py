@@ -11,7 +11,7 @@ from es_operator.observation.cluster import Observation
 
 
 def services(observed: Observation) -> list[dict[str, Any]]:
-    """For clients, for finding masters, and, with the names of 2017, for data nodes."""
+    """Build the HTTP and discovery Services, and the data Service of the legacy API."""
     layout, service = observed.layout, observed.hub.service
     return TEMPLATES.render_all(
         "services",
@@ -27,12 +27,11 @@ def services(observed: Observation) -> list[dict[str, Any]]:
 
 
 def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
-    """One pod at a time, and only while every shard has all its copies and every kind of node has more than one.
+    """Allow one eviction at a time, and only while the cluster is green and has redundant masters and data nodes.
 
-    One budget for all nodes: two that each allow one data node would together allow both copies of a shard.
-    A cluster of one node may always be stopped: no waiting makes it better, and else no machine that it runs on could
-    ever be drained. A pod is ready before its node has joined, and a missing master leaves the cluster green, so every
-    node must have joined. Source: ECK #3167, #7841.
+    One budget covers all nodes, because two could together evict both copies of a shard. A single-node cluster is
+    always evictable, or its Kubernetes node could never be drained. Every node must have joined: a pod is ready before
+    that, and a missing master leaves the cluster green. Source: ECK #3167, #7841.
     """
     alone = observed.layout.size == 1 and not observed.leaving
     green = (
@@ -48,9 +47,9 @@ def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
 
 
 def _http_selector(observed: Observation) -> dict[str, str]:
-    """Whom clients talk to: coordinating-only nodes where there are any, else all but dedicated masters.
+    """Select all nodes except dedicated masters, or for the legacy API the coordinating-only nodes.
 
-    Data nodes serve as long as no coordinating-only node does: the first of those may be a minute away, or for ever.
+    Legacy data nodes keep serving until a coordinating-only node is ready, which may never happen.
     """
     layout = observed.layout
     if layout.role_label:

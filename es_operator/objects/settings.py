@@ -1,4 +1,4 @@
-"""elasticsearch.yml and the JVM's options, by version. What one version needs stops the boot of another."""
+"""Builds elasticsearch.yml and the JVM options. A setting that one version needs can stop another from starting."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
 from es_operator.observation.settings import AWARENESS_SETTING, flatten_settings
 
-MAX_HEAP_BYTES = 31 * 1024**3  # bytes; above about 32 GiB the JVM gives up compressed pointers
+MAX_HEAP_BYTES = 31 * 1024**3  # above about 32 GiB, the JVM cannot use compressed pointers
 NODE_ATTRIBUTE = "k8s_node"
 """The node attribute that holds the name of the pod's Kubernetes node."""
 RESERVED_SETTINGS = (
@@ -25,17 +25,14 @@ RESERVED_SETTINGS = (
     "node.ingest", "node.attr.zone", "node.store.allow_mmap", "path.data", "http.port", "network.publish_host",
     "discovery.", "xpack.security.enabled",
 )  # fmt: skip
-"""Settings that follow from other fields; those that end in a dot stand for all below."""
+"""Settings that the operator derives from other fields. An entry that ends in a dot is a prefix."""
 
 
 def node_settings(
     observed: Observation, group: NodeGroup, version: Version, *, old_defaults: bool = False
 ) -> dict[str, Any]:
-    """All lines of elasticsearch.yml for one group that stay the same while the cluster lives.
-
-    What changes with its size or its age is in `bootstrap_settings`: it must not make nodes restart.
-    """
-    zoned = all(g.zone for g in observed.layout.groups if g.node_set.data)  # a node without a zone would get no shard
+    """Return a group's settings, except for `bootstrap_settings`, whose changes must not restart nodes."""
+    zoned = all(g.zone for g in observed.layout.groups if g.node_set.data)  # awareness skips nodes without a zone
     settings: dict[str, Any] = {
         "cluster.name": observed.key.name,
         "node.name": "${POD_NAME}",
@@ -60,7 +57,7 @@ def node_settings(
 def bootstrap_settings(
     observed: Observation, group: NodeGroup, version: Version, initial_masters: Sequence[str]
 ) -> dict[str, Any]:
-    """Lines that matter to a node that starts now, and never to one that runs."""
+    """Return the settings that depend on the cluster's size or age, and matter only when a node starts."""
     if not group.node_set.master:
         return {}
     if not version.has_voting_configuration:
@@ -70,12 +67,12 @@ def bootstrap_settings(
 
 
 def quorum(masters: int) -> int:
-    """The least number of masters that is a majority."""
+    """Return the smallest majority of the master-eligible nodes."""
     return masters // 2 + 1
 
 
 def role_settings(version: Version, node_set: NodeSet) -> dict[str, Any]:
-    """`node.roles` from 7.9 on, where node.master and the like are deprecated; from 8.0 on those stop the boot."""
+    """Return the role settings. `node.roles` replaces node.master and the like in 7.9, and 8.0 rejects those."""
     if version.uses_cluster_manager:
         return {"node.roles": ["cluster_manager" if role == "master" else role for role in node_set.roles]}
     if version.has_node_roles:
@@ -84,18 +81,15 @@ def role_settings(version: Version, node_set: NodeSet) -> dict[str, Any]:
 
 
 def discovery_settings(version: Version, host: str) -> dict[str, Any]:
-    """Where a node finds others: all addresses of the discovery Service, read anew at each attempt.
-
-    So nodes come and go without a setting being changed. From 8.0 on any discovery.zen.* setting stops the boot.
-    """
+    """Point discovery at the headless Service, so that scaling changes no setting. 8.0 rejects discovery.zen.*."""
     name = "discovery.seed_hosts" if version.has_voting_configuration else "discovery.zen.ping.unicast.hosts"
     return {name: [host]}
 
 
 def mmap_settings(version: Version, allowed: bool) -> dict[str, Any]:
-    """Without mmap no machine needs its vm.max_map_count raised, which takes a privileged container.
+    """Disable mmap unless it is allowed, because raising vm.max_map_count requires a privileged container.
 
-    The bootstrap check asks for 262144, from 8.16 on for 1048576, and is left out when mmap is.
+    With mmap, the bootstrap check requires 262144, or 1048576 from 8.16 on.
     """
     if allowed:
         return {}
@@ -103,14 +97,14 @@ def mmap_settings(version: Version, allowed: bool) -> dict[str, Any]:
 
 
 def security_settings(version: Version, *, secured: bool) -> dict[str, Any]:
-    """TLS and passwords: on by default from 8.0 on; images before, and all OSS ones, may not know the setting."""
+    """Return the security settings. Security defaults to on from 8.0; older and OSS images may reject the setting."""
     if secured:
         return tls_settings(version)
     return {"xpack.security.enabled": False} if version.has_security_by_default else {}
 
 
 def java_options(version: Version, node_set: NodeSet) -> str:
-    """ES_JAVA_OPTS. Before 7.11 the JVM took 1 GiB whatever the limit was: half of the limit is the usual advice."""
+    """Return ES_JAVA_OPTS. Before 7.11, the heap is not sized automatically, so use half of the memory limit."""
     heap = node_set.heap
     if heap is None and not version.has_automatic_heap_sizing and "-Xmx" not in node_set.java_options:
         limit = node_set.resources.limits.get("memory")
@@ -120,12 +114,12 @@ def java_options(version: Version, node_set: NodeSet) -> str:
 
 
 def is_reserved_setting(setting: str) -> bool:
-    """Whether a setting is the operator's to make."""
+    """Whether the operator manages this setting."""
     return any(setting == name or (name.endswith(".") and setting.startswith(name)) for name in RESERVED_SETTINGS)
 
 
 def render_settings(settings: Mapping[str, Any]) -> str:
-    """elasticsearch.yml; JSON values are YAML, so nothing that a user writes can break out of its line."""
+    """Render elasticsearch.yml. Values are encoded as JSON, which is valid YAML and escapes user input."""
     return "".join(f"{name}: {msgspec.json.encode(value).decode()}\n" for name, value in settings.items())
 
 

@@ -19,14 +19,14 @@ CSI_DRIVER_BY_PROVISIONER = {
     "kubernetes.io/cinder": "cinder.csi.openstack.org",
     "kubernetes.io/vsphere-volume": "csi.vsphere.vmware.com",
 }
-"""Kubernetes took these provisioners out and hands their claims to CSI drivers, where those are installed.
+"""In-tree provisioners that Kubernetes has removed, and the CSI drivers that now serve their PVCs.
 
 Source: Kubernetes, "Kubernetes 1.31: completion of in-tree cloud provider removal", and the CSI migration page.
 """
 
 
 def missing_csi_driver(observed: Observation) -> str | None:
-    """The CSI driver without which the provisioner that the resource names makes no volume here."""
+    """Return the CSI driver that the resource's provisioner needs, if it is not installed."""
     driver = CSI_DRIVER_BY_PROVISIONER.get(observed.notes.provisioner)
     if (
         driver is None
@@ -39,10 +39,10 @@ def missing_csi_driver(observed: Observation) -> str | None:
 
 
 def storage_class_for(observed: Observation, group: NodeGroup) -> str | None:
-    """The class of a group's volumes; None is the default class.
+    """Return the StorageClass of a group's volumes, or None for the default class.
 
-    A class whose volumes can never be made here would keep the cluster from ever starting. The default class gives the
-    data a place, and a condition says that it is not the one that was asked for.
+    A class without its CSI driver would keep the cluster from starting. The default class is used instead, and a
+    condition reports that.
     """
     if observed.layout.zone_classes and group.zone and missing_csi_driver(observed):
         return None
@@ -59,7 +59,7 @@ def storage_classes_unreadable(observed: Observation) -> bool:
 
 
 def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
-    """Zones and the names of the classes to make for them. An existing class is left as it is: it may be shared."""
+    """Return the zone and name of each class to create. An existing class may be shared, so it is never changed."""
     if not observed.layout.zone_classes or storage_classes_unreadable(observed) or missing_csi_driver(observed):
         return []
     named = {g.zone: g.storage_class for g in observed.layout.groups if g.zone and g.storage_class}
@@ -67,17 +67,17 @@ def missing_zone_classes(observed: Observation) -> list[tuple[str, str]]:
 
 
 def volume_bytes(group: NodeGroup) -> int:
-    """Bytes that each volume of a group is to have."""
+    """Return the desired size of each volume in a group."""
     return to_bytes(group.node_set.storage.size)
 
 
 def group_pvcs(observed: Observation, group: NodeGroup) -> list[Pvc]:
-    """The claims of the nodes that a group has; those that were kept of nodes long gone are left alone."""
+    """Return the PVCs of a group's desired nodes, without those retained from removed nodes."""
     return [c for c in observed.claims if c.group == group.name and c.node in group.nodes]
 
 
 def storage_classes(observed: Observation) -> Iterator[dict[str, Any]]:
-    """A class named as each zone, where an older resource names a provisioner; none that exists is touched."""
+    """Yield the missing per-zone StorageClasses of a legacy resource that names a provisioner."""
     for zone, name in missing_zone_classes(observed):
         yield TEMPLATES.render(
             "storage_class",

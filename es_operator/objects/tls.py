@@ -20,24 +20,23 @@ from es_operator.observation.tls import HTTP, LEGACY, TRANSPORT
 CLUSTER_DOMAIN = "cluster.local"
 CONFIG_DIRECTORY = "/usr/share/elasticsearch/config"
 REALM_VOLUME = "file-realm"
-"""Volume below the folder of settings: the files of users, linked to where they are sought. A single file of a Secret
-that is mounted there would never change."""
+"""The volume with the realm files. They are symlinked into place, because a subPath mount is never updated."""
 ACCEPTED_SECRET_KEYS = (
     STANDARD_KEYS,
     SecretKeys("node.pem", "node-key.pkcs8.pem", "ca.pem"),
     SecretKeys("node.pem", "node-key.pem", "ca.pem"),
 )
-"""Kubernetes' own names, and those that the operator of 2017 gave."""
+"""The standard Kubernetes keys, and those of the legacy operator."""
 
 
 def desired_certificates(key: Key, layout: Layout, tls: TLS, terms: TlsConfig) -> DesiredCertificates:
-    """What the operator certifies: all that no Secret of the user's is named for."""
+    """Return the certificates that the operator issues, which are all that the user does not provide."""
     secrets = {
         HTTP: layout.secrets.http,
         TRANSPORT: layout.secrets.transport,
         LEGACY: layout.secrets.legacy_certificates,
     }
-    # Only a server's: who shows this one is never admitted as a node.
+    # Server authentication only, so that the HTTP certificate cannot be used to join the cluster.
     shown = Subject(common_name="elasticsearch", names=http_names(key, layout, tls), server=True)
     between = Subject(common_name="elasticsearch-node", names=transport_names(key, layout), server=True, client=True)
     own = [part for part, given in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if not given]
@@ -53,12 +52,12 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, terms: TlsConfig) -
 
 
 def service_name(key: Key, layout: Layout) -> str:
-    """The name by which the operator knows a node, whichever it asks: that of the clients' Service."""
+    """Return the HTTP Service's DNS name, against which the operator verifies every node."""
     return f"{layout.http_service}.{key.namespace}.svc"
 
 
 def http_names(key: Key, layout: Layout, tls: TLS) -> tuple[str, ...]:
-    """What clients call the cluster or a node: all that Kubernetes' DNS answers to, and what the resource adds."""
+    """Return the names in the HTTP certificate: the DNS names of the Services and pods, and those in the spec."""
     names = ["localhost", "127.0.0.1", "::1"]
     services = (layout.http_service, layout.discovery_service, f"*.{layout.discovery_service}")
     for service in (*services, *layout.auxiliary_services):
@@ -67,7 +66,7 @@ def http_names(key: Key, layout: Layout, tls: TLS) -> tuple[str, ...]:
 
 
 def transport_names(key: Key, layout: Layout) -> tuple[str, ...]:
-    """What nodes could call each other. They go by the authority alone, since addresses change with every restart."""
+    """Return the names in the transport certificate. Nodes verify only the CA, because pod addresses change."""
     service = layout.discovery_service
     return tuple(_dns_names(service, key.namespace) + _dns_names(f"*.{service}", key.namespace))
 
@@ -82,11 +81,11 @@ def _dns_names(service: str, namespace: str) -> list[str]:
 
 
 def tls_settings(version: Version) -> dict[str, Any]:
-    """What turns on TLS and passwords.
+    """Return the settings that enable TLS and authentication.
 
-    Between nodes the authority alone decides, and it certifies nobody else: by name or address a node that has just
-    come back would be refused until DNS knows it. The built-in users stand in an index, `elastic` among them: turned
-    off, a file can have that name, and no node asks an index that may be missing before it lets somebody in.
+    Transport connections verify only the CA, which signs client certificates for nodes alone. Hostname verification
+    would reject a restarted node until DNS has its record. The reserved realm is disabled so that `elastic` can be a
+    file realm user, and so that authentication does not depend on an index that may be unavailable.
     """
     lines: dict[str, Any] = {
         "xpack.security.enabled": True,
@@ -107,7 +106,7 @@ def tls_settings(version: Version) -> dict[str, Any]:
 
 
 def _realm_settings(version: Version) -> dict[str, Any]:
-    """Named, since another realm in a user's settings would otherwise take their place; the file is asked first."""
+    """Declare the file and native realms, file first. Otherwise a user-defined realm would disable them."""
     if version.names_realms_by_type:
         return {
             "xpack.security.authc.realms.file.file1.order": -100,
@@ -121,7 +120,7 @@ def _realm_settings(version: Version) -> dict[str, Any]:
 
 
 def tls_volumes(layout: Layout) -> list[dict[str, Any]]:
-    """Volumes of a node's pod."""
+    """Return the certificate and realm volumes of a node's pod."""
     secrets = layout.secrets
     return [
         certificate_volume("transport-tls", secrets.transport),
@@ -131,7 +130,7 @@ def tls_volumes(layout: Layout) -> list[dict[str, Any]]:
 
 
 def tls_mounts() -> list[dict[str, Any]]:
-    """Where its container finds them."""
+    """Return the mounts for `tls_volumes`."""
     folders = {"transport-tls": "tls/transport", "http-tls": "tls/http", REALM_VOLUME: REALM_VOLUME}
     return [
         *(

@@ -22,12 +22,12 @@ from es_operator.observation.state import TLS_ANNOTATION, encode_tls_config
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Workload
 
-RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # of the official images: elasticsearch, in the group root
+RUN_AS_USER, RUN_AS_GROUP = 1000, 0  # as in the official images: user elasticsearch, group root
 VERSION_ANNOTATION = "triad.dev/version"
 IMAGE_ANNOTATION = "triad.dev/original-image"
 """The image before the mirror was applied, so that a cluster whose upgrade is blocked follows a change of mirror."""
 WHEN_SCALED_DOWN_ANNOTATION = "triad.dev/when-scaled-down"
-"""Annotation of StatefulSets: what is to become of the volume of a node that was drained, also once nobody wants it."""
+"""Records the PVC policy for drained nodes on the StatefulSet, so that it outlives the node set's removal."""
 DEFAULTS_ANNOTATION = "triad.dev/pod-defaults"
 """Annotation of pods that have the preStop hook and the node attribute, which 0.1.0 did not set."""
 TEMPLATE_HASH_ANNOTATION = "triad.dev/template-hash"
@@ -82,10 +82,10 @@ def old_template_hash(observed: Observation, group: NodeGroup, release: Release)
 def pod_template(
     observed: Observation, group: NodeGroup, release: Release, labels: dict[str, str], *, old_defaults: bool = False
 ) -> dict[str, Any]:
-    """The pods of a group, with the user's podTemplate merged over."""
+    """Build a group's pod template, with the user's podTemplate merged over it."""
     hub, node_set, layout, version = observed.hub, group.node_set, observed.layout, release.version
     config = settings_hash(node_settings(observed, group, version, old_defaults=old_defaults))
-    security = container_security(read_only_root=False)  # the keystore is made beside elasticsearch.yml
+    security = container_security(read_only_root=False)  # nodes write to their config directory
     generated = TEMPLATES.render(
         "pod",
         labels=labels,
@@ -127,7 +127,7 @@ def pod_template(
 def plugin_installer(
     observed: Observation, group: NodeGroup, release: Release, security: Mapping[str, Any]
 ) -> dict[str, Any] | None:
-    """The init container for `spec.plugins`; None where there are none."""
+    """Return the init container that installs `spec.plugins`, or None if there are none."""
     if not observed.hub.plugins:
         return None
     return TEMPLATES.render(
@@ -142,7 +142,7 @@ def plugin_installer(
 
 
 def _volume_values(observed: Observation, group: NodeGroup) -> dict[str, Any]:
-    """What cannot be changed once the StatefulSet exists stays as it is there."""
+    """Return the volume values of the template. Immutable fields keep the values of an existing StatefulSet."""
     existing, storage = observed.workload_for(group), group.node_set.storage
     serves_data = observed.layout.data_service and group.node_set.data
     return {
@@ -169,9 +169,9 @@ def _pod_labels(observed: Observation, group: NodeGroup) -> dict[str, str]:
 
 
 def _deployment_release(observed: Observation, existing: Workload | None, release: Release) -> Release:
-    """Nodes without data or a vote, which a Deployment restarts by itself, wait until all data nodes are done.
+    """Keep a Deployment, which rolls its pods by itself, on its version until all data nodes are upgraded.
 
-    Also while nobody says how far those are. A cluster that never formed has nothing to wait for.
+    It also waits while their versions are unknown, unless the cluster has never formed.
     """
     if existing is None or existing.version is None or not observed.cluster_uuid:
         return release
@@ -185,7 +185,7 @@ def _deployment_release(observed: Observation, existing: Workload | None, releas
 
 
 def image_for_version(observed: Observation, version: Version) -> str:
-    """The image by which nodes run a version, from their templates or from what was written down."""
+    """Return the image of a version, from the workloads, the cluster record or the default repository."""
     existing = next((w.image for w in observed.workloads if w.version == version and w.image), "")
     record = observed.surviving_record
     noted = record.image if record is not None and record.version == version else ""

@@ -5,26 +5,24 @@ from __future__ import annotations
 from msgspec import Struct
 
 ELASTIC_USER = "elastic"
-"""Who may do everything, under the name that all know."""
 OPERATOR_USER = "triad-operator"
-"""The operator's own user, and his role."""
+"""The name of both the operator's user and its role."""
 KIBANA_USER = "triad-kibana"
-"""The user of a Kibana that the operator runs beside the cluster."""
 
 
 class AuthObservation(Struct, frozen=True, kw_only=True):
-    """The Secrets with passwords, and how far the nodes' files follow them."""
+    """The state of the password Secrets, and whether the realm files match them."""
 
     missing_passwords: tuple[str, ...] = ()
-    """Users whose passwords the operator makes, and who have none."""
+    """Users whose passwords the operator has yet to generate."""
     problems: tuple[str, ...] = ()
-    """What a person must mend about the passwords of others."""
+    """Problems with user-provided passwords that require manual action."""
     desired_digest: str = ""
-    """Stands for all users, roles and states of passwords as they are wanted."""
+    """A digest of the desired users, roles and password Secret versions."""
     current_digest: str = ""
-    """The same as the Secret with the files says; empty where there is none."""
+    """The digest that the realm Secret was written with; empty if that does not exist."""
     kibana: str = ""
-    """State of the Secret with Kibana's password."""
+    """The version of Kibana's password Secret."""
 
 
 NO_AUTH = AuthObservation()

@@ -16,11 +16,11 @@ from es_operator.api.snapshots import SnapshotSummary
 SnapshotRun = observation.ObservedRun[SnapshotSummary]
 BackupObservation = observation.ObservedSnapshots[SnapshotSummary]
 USER_MOUNT, TRUST_MOUNT = "user", "trust"
-"""Folders of the Secrets."""
+"""The directories in which a Job mounts the Secrets."""
 
 
 class Repository(Struct, frozen=True, kw_only=True):
-    """One bucket and path, under the name that Elasticsearch knows it by."""
+    """A bucket and path, and the name under which Elasticsearch registers them."""
 
     name: str
     base_path: str
@@ -28,48 +28,46 @@ class Repository(Struct, frozen=True, kw_only=True):
 
 
 class JobCredentials(Struct, frozen=True):
-    """Names of the Secrets that it takes."""
+    """The names of the Secrets that a Job needs to connect to a cluster with TLS."""
 
     user: str
     http_certificate: str
-    """With the certificate that nodes show to clients."""
 
 
 class JobTarget(Struct, frozen=True, kw_only=True):
-    """Whose snapshot it is, how the cluster is reached, and what its pods need to run."""
+    """The cluster that a Job connects to, and what its pods need to run."""
 
     key: Key
     owner: Mapping[str, Any]
-    """Owner reference: what the Job goes with."""
+    """The Job's owner reference."""
     uid: str
-    """Stands for the cluster in the bucket."""
+    """The resource UID, which identifies the cluster in the bucket."""
     host: str
-    """The Service for clients."""
     image: str
     access: JobCredentials | None = None
-    """None where it speaks plain text."""
+    """None for a cluster without TLS."""
     pod_template: Mapping[str, Any] = {}
-    """The nodes': the Job's pods tolerate and pull what they do."""
+    """The nodes' pod template, from which the Job takes its tolerations and image pull settings."""
 
 
 class SnapshotJobSpec(Struct, frozen=True, kw_only=True):
-    """What one run, or each run of a schedule, is to do."""
+    """The parameters of one snapshot run, or of every run of a schedule."""
 
     repository: Repository
     client: str = ""
-    """Name of the S3 client in the nodes' keystore."""
+    """The S3 client in the nodes' keystore."""
     indices: Sequence[str] = ()
     schedule: str = ""
-    """Name of the schedule; empty for a single one."""
+    """Empty for an on-demand snapshot."""
     on_demand: str = ""
-    """Name of the resource by hand."""
+    """The name of the on-demand snapshot."""
     retention: Retention = Retention()
     verification: str = ""
-    """What is tried, where no snapshot is to be taken."""
+    """If set, the Job only verifies the repository; the value is a digest of its settings."""
 
 
 class SnapshotEntry(Struct, frozen=True, array_like=True):
-    """A snapshot in as few bytes as can be."""
+    """A snapshot summary, compact enough for a termination message."""
 
     name: str
     time: str
@@ -79,15 +77,15 @@ class SnapshotEntry(Struct, frozen=True, array_like=True):
 
 
 class SnapshotResult(BaseResult, frozen=True, kw_only=True):
-    """One run."""
+    """The result of one snapshot run."""
 
     bucket: str = ""
     repository: str = ""
     taken: SnapshotEntry | None = None
-    """None where only the repository was to be looked after."""
+    """None if the Job only verified the repository."""
     deleted: int = 0
-    """Snapshots that retention took away."""
+    """The number of snapshots that retention deleted."""
     warning: str = ""
-    """What went wrong after the snapshot was safe."""
+    """An error that occurred after the snapshot had succeeded."""
     newest: tuple[SnapshotEntry, ...] = ()
-    """Good ones of the same schedule, newest first, as many as have room."""
+    """The schedule's successful snapshots, newest first, as many as fit."""

@@ -9,23 +9,23 @@ from common.workload.volume_refresh import VolumeRefresh
 
 
 class ExcludeFromAllocation(Call, frozen=True):
-    """Move shards away from exactly these nodes and no others, but for those that a person excluded."""
+    """Set the nodes that the operator excludes from shard allocation. Manual exclusions are kept."""
 
     nodes: tuple[str, ...]
 
 
 class ExcludeFromVoting(Call, frozen=True):
-    """Take a master-eligible node out of the voting configuration; it hands its office over first."""
+    """Remove a master-eligible node from the voting configuration. An elected master steps down first."""
 
     node: str
 
 
 class ClearVotingExclusions(Call, frozen=True):
-    """Let nodes vote again; exclusions of nodes that are gone would count against the limit of ten."""
+    """Clear the voting exclusions. Those of removed nodes would count against the limit of ten."""
 
 
 class EnableAllocation(Call, frozen=True):
-    """Say which shards may be allocated; None: all, as by default."""
+    """Restrict shard allocation to primaries, or allow all shards with None."""
 
     shards: Literal["primaries"] | None
 
@@ -37,56 +37,55 @@ class SetAwareness(Call, frozen=True):
 
 
 class SetMinimumMasters(Call, frozen=True):
-    """Before 7.0: how many masters must agree. From then on nobody asks (None), and 8 refuses the setting."""
+    """Set minimum_master_nodes before 7.0. None removes the setting, which 7 ignores and 8 rejects."""
 
     count: int | None
 
 
 class MigrateFeatures(Call, frozen=True):
-    """Bring Elasticsearch's own indices into the form that the next major version reads."""
+    """Migrate the system indices to the format of the next major version."""
 
 
 class LetWriteAgain(Call, frozen=True):
-    """Let indices take writes that a full disk made read-only."""
+    """Remove the read-only blocks that the flood-stage watermark has set."""
 
 
 class RetryAllocation(Call, frozen=True):
-    """Have Elasticsearch try copies again that it has given up."""
+    """Retry the shard allocations that have exceeded their retry limit."""
 
 
 class Flush(Call, frozen=True):
-    """Write to disk what a restarted node would have to replay."""
+    """Flush all indices, so that a restarted node has less translog to replay."""
 
 
 class RestartNode(Call, frozen=True):
-    """Delete a pod so that it comes back from the newest template, if no shard needs it now."""
+    """Delete a pod so that it is recreated from the latest template, if the restart is still safe."""
 
     pod: str
     uid: str
     along: tuple[str, ...] = ()
-    """Further pods that restart at the same time, as far as they still may."""
+    """Other pods to restart in the same batch, if that is still safe."""
 
 
 class AskForRestore(Call, frozen=True):
-    """Make the ElasticsearchRestore that a new cluster begins with; one that is there stays as it is."""
+    """Create the ElasticsearchRestore of a new cluster, unless it exists. The manifest is JSON."""
 
     name: str
     manifest: str
-    """As JSON."""
 
 
 class RenewStatefulSet(Call, frozen=True):
-    """Delete a StatefulSet and leave its pods running, for the next one to take them over."""
+    """Delete a StatefulSet and orphan its pods, so that its replacement adopts them."""
 
     name: str
     uid: str
     resource_version: str
     successor: str = ""
-    """The next one, as JSON: where the API server would refuse it, nothing is deleted."""
+    """The replacement as JSON. If the API server would reject it, nothing is deleted."""
 
 
 class GiveUpMasters(Call, frozen=True):
-    """Delete a StatefulSet of masters that never ran, unless one of them starts after all."""
+    """Delete a StatefulSet of initial masters that never started, unless one of them is starting now."""
 
     name: str
     uid: str
@@ -94,21 +93,21 @@ class GiveUpMasters(Call, frozen=True):
 
 
 class ReplaceBrokenPod(Call, frozen=True):
-    """Delete a pod that never came up, unless it has come up since."""
+    """Delete a pod that failed to start, unless it has started in the meantime."""
 
     pod: str
     uid: str
 
 
 class ReplaceShutOutNode(Call, frozen=True):
-    """Delete the pod of a node that the others do not let in, unless they have since."""
+    """Delete the pod of a node that the cluster rejects, unless it has joined in the meantime."""
 
     pod: str
     uid: str
 
 
 class LowerReplicas(Call, frozen=True):
-    """Take the highest nodes of a StatefulSet away, if they hold no shard now."""
+    """Scale a StatefulSet down, if the nodes to remove still hold no shards."""
 
     workload: str
     uid: str
@@ -116,7 +115,7 @@ class LowerReplicas(Call, frozen=True):
     replicas: int
     nodes: tuple[str, ...]
     volumes_go: bool = True
-    """Whether their volumes go with them."""
+    """Whether their PVCs are deleted."""
 
 
 class DeleteDrainedClaim(Call, frozen=True):
@@ -135,10 +134,9 @@ class KeepClaim(Call, frozen=True):
 
 
 class RecordOnClaims(Call, frozen=True):
-    """Copy the cluster's record to PVCs, which outlive the ConfigMap."""
+    """Copy the cluster record to PVCs, given by name and UID, because they outlive the ConfigMap."""
 
     claims: tuple[tuple[str, str], ...]
-    """Name and UID."""
     record: str
 
 
@@ -158,26 +156,22 @@ class KeepVolumes(Call, frozen=True):
 
 
 class TellPods(Call, frozen=True):
-    """Have the kubelets of these pods fetch changed certificates and users at once, by a change of the pods."""
+    """Annotate pods, given by name and UID, so that their kubelets sync changed certificates and users now."""
 
     pods: tuple[tuple[str, str], ...]
-    """Name and UID."""
     told: VolumeRefresh
 
 
 class WriteUsers(Call, frozen=True):
-    """Write users, roles and hashes of passwords into the Secret that nodes read them from."""
+    """Write the users, roles and password hashes to the file realm Secret."""
 
     secret: str
     new_passwords: tuple[str, ...] = ()
-    """Users for whom the operator makes up a password before."""
+    """Users whose passwords are generated first."""
 
 
 class KeepKeys(Call, frozen=True):
-    """Have the cluster's keystore hold the S3 keys of these Secrets, as they are now, in these formats.
-
-    The secure settings that the resource names are read anew too.
-    """
+    """Write the keystore in these formats, with the current S3 credentials of these Secrets and the secure settings."""
 
     secrets: tuple[str, ...]
     formats: tuple[int, ...]
@@ -186,16 +180,16 @@ class KeepKeys(Call, frozen=True):
 
 
 class MoveKeys(Call, frozen=True):
-    """Put the S3 keys that stand in a resource of 2017 in plain text into a Secret of this name."""
+    """Copy the plaintext S3 credentials of a legacy resource into this Secret."""
 
     secret: str
 
 
 class CopyCertificate(Call, frozen=True):
-    """Bring a user's certificate to the Secret that pods mount, so that another Secret, or none, restarts no node."""
+    """Copy a user's certificate to the Secret that pods mount, so that changing the source restarts no node."""
 
     part: str
     source: str
     secret: str
     state: str
-    """Of the user's Secret as it was seen."""
+    """The observed version of the source Secret."""

@@ -29,7 +29,7 @@ from es_operator.observation.workloads import Pod, Pvc, Workload
 
 
 class Observation(Struct, frozen=True, kw_only=True, dict=True):
-    """One cluster at one moment."""
+    """The observed state of one cluster."""
 
     key: Key
     resource: Resource
@@ -38,35 +38,33 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     layout: Layout
     version: Version | None
     reported_uuid: str = ""
-    """The UUID that the resource's status holds."""
+    """The `reported_` fields are what the last reconcile wrote to the status."""
     reported_nodes: int = 0
     reported_degraded: bool = False
-    """This and the previous field are what the last reconcile wrote into the status."""
     record: ClusterRecord | None = None
     workloads: tuple[Workload, ...] = ()
     pods: tuple[Pod, ...] = ()
     claims: tuple[Pvc, ...] = ()
     beside: tuple[AuxiliaryObject, ...] = ()
     cluster: ClusterState | None = None
-    """None when no node answered."""
+    """None if no node responded."""
     rejected: bool = False
-    """Nodes do not know the operator's password yet."""
+    """Whether the nodes rejected the operator's password, which they have not loaded yet."""
     tls: TlsObservation = NO_TLS
     auth: AuthObservation = NO_AUTH
     around: Environment = Environment()
     notes: LegacyOptions = LegacyOptions()
     keystore: KeystoreState | None = None
-    """None where its Secret is not there."""
+    """None if the keystore Secret does not exist."""
     s3_secrets: dict[str, str] = field(default_factory=dict)
-    """Secrets with the keys of schedules' destinations, each with its resourceVersion; those that are there."""
+    """The resourceVersion of each existing Secret with S3 credentials for a schedule."""
     keys_to_move: str | None = None
-    """The Secret that lacks the S3 keys which a resource of 2017 holds; None where none does."""
+    """The Secret that the S3 credentials of a legacy resource have yet to be copied to."""
     wrongly_owned: tuple[str, ...] = ()
     """Secrets whose owner reference has to be added or removed."""
     snapshots: BackupObservation = BackupObservation()
     drills: ObservedDrills = ObservedDrills()
     now: float = 0.0
-    """Seconds since the epoch."""
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""
@@ -77,12 +75,12 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         return next((p for p in self.pods if p.name == name), None)
 
     def workload_for(self, group: NodeGroup) -> Workload | None:
-        """The workload that runs a group now."""
+        """The existing workload of a node group."""
         return self.workload(group.name)
 
     @cached_property
     def surviving_record(self) -> ClusterRecord | None:
-        """The ConfigMap's record. If that was deleted, as with the CRD, the newest copy on a PVC."""
+        """The record in the ConfigMap or, if that was deleted (for example with the CRD), the newest copy on a PVC."""
         if self.record is not None:
             return self.record
         fields = (claim.record.split(" ") for claim in self.claims)
@@ -93,14 +91,14 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def cluster_uuid(self) -> str:
-        """The cluster's identity, from whoever knows it; empty while it has never formed, as far as anybody knows."""
+        """The cluster UUID from the record, the status or Elasticsearch; empty if it is not known to have formed."""
         existing = self.cluster.uuid if self.cluster and self.cluster.uuid != NO_CLUSTER_UUID else ""
         record = self.surviving_record
         return (record.cluster_uuid if record else "") or self.reported_uuid or existing
 
     @cached_property
     def leaving(self) -> tuple[str, ...]:
-        """Nodes that run and are no longer wanted, in the order in which they can go: highest ordinal first."""
+        """The nodes that a scale-down removes, in removal order: highest ordinal first."""
         names: list[str] = []
         for workload in self.workloads:
             if workload.kind == "StatefulSet":
@@ -111,7 +109,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def losing_data_role(self) -> tuple[str, ...]:
-        """Nodes with a role for data that are to restart without one; with a shard on its volume none would start."""
+        """The nodes that will restart without a data role. Such a node does not start with shards on its volume."""
         desired = {group.name: group.node_set.data for group in self.layout.groups}
         nodes = {n.name: n for n in self.cluster.nodes} if self.cluster else {}
         held = (p for p in self.outdated if p.name in nodes and nodes[p.name].data)
@@ -119,22 +117,19 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def draining(self) -> tuple[str, ...]:
-        """The nodes whose shards have to go elsewhere."""
+        """The nodes whose shards have to be relocated."""
         return (*self.leaving, *self.losing_data_role)
 
     @cached_property
     def joined(self) -> frozenset[str]:
-        """The names of the nodes that have joined, each as the pod that it is now.
-
-        For some seconds the elected master still lists the one that was there before: by another address.
-        """
+        """The nodes that have joined from their current pod. The master briefly lists a deleted pod's node too."""
         addresses = {p.name: p.ip for p in self.pods}
         nodes = self.cluster.nodes if self.cluster else ()
         return frozenset(n.name for n in nodes if not n.ip or addresses.get(n.name) == n.ip)
 
     @cached_property
     def missing(self) -> tuple[str, ...]:
-        """Nodes that shall run, by their StatefulSets as they are, and have not joined."""
+        """The nodes that the existing StatefulSets should run, but that have not joined."""
         expected = [w.node(i) for w in self.workloads if w.kind == "StatefulSet" for i in range(w.replicas)]
         return tuple(name for name in expected if name not in self.joined)
 
@@ -153,13 +148,13 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def stale_pods(self) -> tuple[Pod, ...]:
-        """Pods made from an older template than their StatefulSet's newest."""
+        """The pods whose revision is older than their StatefulSet's update revision."""
         newest = {w.name: w.update_revision for w in self.workloads if w.kind == "StatefulSet"}
         return tuple(p for p in self.pods if newest.get(p.group) and p.revision and p.revision != newest[p.group])
 
     @cached_property
     def outdated(self) -> tuple[Pod, ...]:
-        """Those of them that stay."""
+        """The stale pods that are not being removed."""
         leaving = set(self.leaving)
         return tuple(p for p in self.stale_pods if p.name not in leaving)
 
@@ -170,17 +165,17 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def has_voting_configuration(self) -> bool:
-        """From 7.0 on masters keep one; before, and until the last of 6 is gone, a number says how many must agree."""
+        """Whether all masters run 7.0 or later, where the voting configuration replaces minimum_master_nodes."""
         masters = parse_versions(n.version for n in self.cluster.nodes if n.master) if self.cluster else []
         oldest = min(masters, default=self.newest_started_version or self.version)
         return oldest is not None and oldest.has_voting_configuration
 
     @cached_property
     def newest_started_version(self) -> Version | None:
-        """The newest version that a node with a volume ever started on; None where none ever did.
+        """The newest version that any node with a volume has started on, or None.
 
-        A node writes its version onto its volume as it starts, before it joins or fails, and no older one starts there:
-        that one's last words tell where nobody looked in between.
+        A node writes its version to its volume at startup, before it joins, and older versions then refuse that volume.
+        Their downgrade error reveals a start that no reconcile observed.
         """
         templates = [self.template_version(p) for p in self.pods if p.started]
         marked = [version_from_downgrade_error(p.said) for p in self.pods if p.said]
@@ -191,11 +186,11 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
             self.surviving_record.version if self.surviving_record else None,
         ]
         if self.cluster_uuid and not any(known) and not self.hub.image:
-            known = [p.version for p in self.pods if p.started]  # the record was lost; upstream's tags are true
+            known = [p.version for p in self.pods if p.started]  # the record is lost, but official tags are reliable
         return max((v for v in known if v is not None), default=None)
 
     def template_version(self, pod: Pod) -> Version | None:
-        """The version in a pod's template, where that is still the newest of its StatefulSet."""
+        """The version of a pod's template, if the pod is on its StatefulSet's update revision."""
         workload = self.workload(pod.group)
         newest = (
             workload is not None and workload.kind == "StatefulSet" and "" != pod.revision == workload.update_revision

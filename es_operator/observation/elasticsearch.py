@@ -14,14 +14,14 @@ from es_operator.observation.upgrade import UpgradeObservation
 
 DATA_ROLE_LETTERS = frozenset("dcfhsw")
 TIER_LETTERS = {"data_content": "s", "data_hot": "h", "data_warm": "w", "data_cold": "c", "data_frozen": "f"}
-"""Roles and their letters. A node with the role `data` is of every tier."""
+"""The `_cat/nodes` letter of each tier role. The `data` role covers every tier."""
 K = TypeVar("K", bound=Hashable)
-NO_CLUSTER_UUID = "_na_"  # the UUID that a node gives before it has ever been in a cluster
-CLOSED = "CLOSED"  # state of copies of a closed index that Elasticsearch does not look after
+NO_CLUSTER_UUID = "_na_"  # reported by a node that has never joined a cluster
+CLOSED = "CLOSED"  # a pseudo state for the shards of a closed index that Elasticsearch does not track
 
 
 class Health(Struct, frozen=True):
-    """The cluster's health, as `_cluster/health` answers."""
+    """The response of `_cluster/health`."""
 
     status: Literal["green", "yellow", "red"]
     number_of_nodes: int = 0
@@ -35,7 +35,7 @@ class Health(Struct, frozen=True):
 
     @property
     def busy(self) -> bool:
-        """Whether waiting can still make it better by itself."""
+        """Whether shards are still moving or recovering, so that the health may improve by itself."""
         return bool(
             self.relocating_shards
             or self.initializing_shards
@@ -45,9 +45,9 @@ class Health(Struct, frozen=True):
 
     @property
     def settled(self) -> bool:
-        """Green, or a yellow that waiting does not make better.
+        """Whether the health is green, or yellow with nothing left to recover.
 
-        A one-node cluster, or one with more replicas than nodes, never turns green; who waits for green waits for ever.
+        A cluster with too few nodes for its replicas never turns green, so waiting for green could block forever.
         Source: opensearch-k8s-operator #643, #1424, #1569.
         """
         return self.status == "green" or (self.status == "yellow" and not self.busy)
@@ -59,29 +59,29 @@ class Node(Struct, frozen=True):
     name: str
     node_id: str
     roles: str
-    """Letters, as _cat/nodes writes them."""
+    """The role letters from `_cat/nodes`."""
     elected: bool = False
     version: str = ""
     ip: str = ""
 
     @property
     def master(self) -> bool:
-        """Whether it votes on who is elected; all but voting-only ones may be elected themselves."""
+        """Whether the node is master-eligible, which includes voting-only nodes."""
         return "m" in self.roles
 
     @property
     def electable(self) -> bool:
-        """Whether it may be elected."""
+        """Whether the node can be elected master."""
         return self.master and "v" not in self.roles
 
     @property
     def data(self) -> bool:
-        """Whether it holds shards."""
+        """Whether the node has a data role."""
         return bool(DATA_ROLE_LETTERS & set(self.roles))
 
 
 def nodes_for_tiers(preferred: Sequence[str], nodes: Sequence[Node]) -> Sequence[Node]:
-    """The nodes of the first of the preferred tiers that has any; all with data where an index prefers none.
+    """Return the nodes of the first preferred tier that has any, or else all data nodes.
 
     Source: Elasticsearch, "Data tier allocation": index.routing.allocation.include._tier_preference.
     """
@@ -93,22 +93,22 @@ def nodes_for_tiers(preferred: Sequence[str], nodes: Sequence[Node]) -> Sequence
 
 
 class VotingConfiguration(Struct, frozen=True):
-    """The voting configuration, and who is to be left out of it."""
+    """The voting configuration and its exclusions."""
 
     excluded: tuple[tuple[str, str], ...] = ()
-    """Nodes that shall not vote, by name and ID."""
+    """The name and ID of each excluded node."""
     voters: frozenset[str] = frozenset()
-    """IDs of the nodes that do. One that shall not still does while the others could not decide without it."""
+    """The IDs of the voters. An excluded node remains one while the quorum depends on it."""
 
     @property
     def names(self) -> list[str]:
-        """The nodes that shall not vote."""
+        """The names of the excluded nodes."""
         return list(dict.fromkeys(name for name, _ in self.excluded))
 
     def may_vote(self, name: str, node_id: str | None) -> bool:
-        """Whether a node votes, or may; without an ID where it is not there.
+        """Whether a node votes or may vote. Pass None as the ID of a node that has not joined.
 
-        After the loss of its volume a node has another ID: it is not excluded, whatever is written beside its name.
+        A node that lost its volume has a new ID, so an exclusion under its name no longer applies.
         """
         excluded = {i for n, i in self.excluded if n == name}
         mine = excluded if node_id is None else {node_id}
@@ -124,42 +124,42 @@ class ShardCopy(Struct, frozen=True):
     node: str = ""
     primary: bool = False
     target: str = ""
-    """The node that it moves to."""
+    """The node that it is relocating to."""
     why: str = ""
-    """For what reason it has no place, in Elasticsearch's word; told only where the cluster is not green."""
+    """Elasticsearch's `unassigned.reason`; requested only if the cluster is not green."""
     since: float = 0.0
-    """When it lost that, in seconds since the epoch."""
+    """When it became unassigned, in seconds since the epoch."""
 
 
 class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
-    """What Elasticsearch itself answers."""
+    """The state that Elasticsearch reports."""
 
     uuid: str
     health: Health | None = None
     """None while no master is elected."""
     nodes: tuple[Node, ...] = ()
     settings: dict[str, str] = field(default_factory=dict)
-    """Dynamic settings, flat; transient ones win."""
+    """The flattened dynamic settings; transient values override persistent ones."""
     votes: VotingConfiguration = VotingConfiguration()
     copies: tuple[ShardCopy, ...] | None = None
-    """Asked for only when a node is to go."""
+    """Requested only for a restart or removal, or if shards are unassigned."""
     disks: tuple[setting.Disk, ...] = ()
     watermark: setting.Watermark = setting.Watermark()
-    """Asked for with the disks."""
+    """Requested together with the disks."""
     least_copies: dict[str, int] = field(default_factory=dict)
-    """Of indices that have as many as there are nodes for them. Asked for with the disks."""
+    """The minimum copies of each index with auto-expanding replicas; requested only for a drain."""
     tiers: dict[str, tuple[str, ...]] = field(default_factory=dict)
-    """Which data tiers indices prefer. Asked for only when a node is to restart and a copy has no place."""
+    """The tier preference of each index; requested only for a restart with unassigned shards."""
     explanation: str = ""
     """Why a shard cannot leave a draining node, as Elasticsearch explains it."""
     snapshots: tuple[str, ...] = ()
-    """Snapshots that are being taken. Asked for only when a node is to restart."""
+    """The snapshots in progress; requested only for a restart or upgrade."""
     survey: UpgradeObservation | None = None
-    """Asked for only when another major version is wanted."""
+    """The upgrade checks; requested only for a major upgrade."""
     full: tuple[str, ...] = ()
-    """Indices that take no writes, because a disk with a copy of them was nearly full."""
+    """Indices that the flood-stage watermark has made read-only."""
     has_room_again: bool = False
-    """Whether no disk is any more. Asked for only where nobody but the operator lets such indices take writes again."""
+    """Whether all disks are below the high watermark; requested only if the version does not lift the block itself."""
     s3_plugin: dict[str, bool] = field(default_factory=dict)
     """Whether each node has repository-s3. Requested only where S3 keys are needed and the version lacks it."""
 
@@ -173,14 +173,13 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
         return next((n for n in self.nodes if n.name == name), None)
 
     def eligible_nodes(self, index: str) -> Sequence[Node]:
-        """The nodes on which an index may get copies: those of its tier that are not to go.
-
-        One that a person excluded is among them: he can let it have some again.
+        """Return the nodes in the index's tier that are not draining. Manual exclusions count, as
+        they can be lifted.
         """
         return [n for n in nodes_for_tiers(self.tiers.get(index, ()), self.nodes) if n.name not in self.excluded]
 
     def may_hold_missing_shard(self, name: str) -> bool:
-        """On red a node that just came back may have the only copy of a shard, which the master has yet to find."""
+        """Whether the cluster is red and this node may hold a shard copy that the master has not found yet."""
         node, healthy = self.node(name), self.health is not None and self.health.status != "red"
         return not healthy and (node is None or node.data)
 
@@ -190,7 +189,7 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def exclusions(self) -> setting.Exclusions:
-        """Which nodes get no shard."""
+        """The nodes that are excluded from shard allocation."""
         return setting.parse_exclusions(self.settings.get(setting.EXCLUDE_SETTING, ""))
 
     @property
@@ -215,11 +214,11 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
         return _group_by(self.copies or (), lambda copy: (copy.index, copy.shard))
 
     def copies_on(self, node: str) -> Sequence[ShardCopy]:
-        """The copies that a node holds, and those that move to it: it may have all of them a moment later."""
+        """Return the copies on a node, including those that are relocating to it."""
         return self._by_node.get(node, ())
 
     def copies_of(self, one: ShardCopy) -> Sequence[ShardCopy]:
-        """All copies of a shard, this one and unassigned ones too."""
+        """Return all copies of the same shard, including unassigned ones."""
         return self._by_shard.get((one.index, one.shard), ())
 
 

@@ -13,35 +13,35 @@ ZONE_LABELS = ("topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io
 
 
 def zone_of(node: Object) -> str | None:
-    """The zone that a machine is labelled with."""
+    """Return the zone label of a Kubernetes node."""
     return next((node.metadata.labels[name] for name in ZONE_LABELS if name in node.metadata.labels), None)
 
 
 class Environment(Struct, frozen=True, kw_only=True):
-    """What is seen of the Kubernetes around the cluster."""
+    """The observed Kubernetes environment of a cluster."""
 
     offline: bool = False
-    """True under `plan`: nothing is known of it."""
+    """True under `plan`, where the environment is unknown."""
     registry: Registry = Registry()
     zones: frozenset[str] | None = frozenset()
-    """Zones that a machine is labelled with. This and the next two are None if the operator may not list the kind."""
+    """The zones of the Kubernetes nodes. This and the next two are None if the operator may not list the kind."""
     csi_drivers: frozenset[str] | None = frozenset()
     storage_classes: frozenset[str] | None = frozenset()
     unexpandable_classes: frozenset[str] = frozenset()
-    """Classes of volumes that are too small which do not let them grow."""
+    """The StorageClasses of undersized PVCs that do not allow expansion."""
     missing_secrets: tuple[str, ...] = ()
     secure_settings: tuple[tuple[str, str], ...] = ()
-    """Secrets of `spec.secureSettings` that are there, each with its resourceVersion."""
+    """The name and resourceVersion of each existing Secret in `spec.secureSettings`."""
     previous_objects: tuple[str, ...] = ()
-    """What is left of a deleted cluster of this name, and about to go with it."""
+    """Objects of a deleted cluster with the same name that await garbage collection."""
     legacy_workload: str = ""
-    """A StatefulSet by which the operator of 2017 still runs this cluster."""
+    """A StatefulSet through which the legacy operator still runs this cluster."""
     has_retained_volumes: bool = False
-    """Volumes of such a cluster are there and stay."""
+    """Whether PVCs were retained from an earlier cluster with the same name."""
 
 
 class AuxiliaryObject(Struct, frozen=True):
-    """An object that stands beside the cluster."""
+    """An optional object of the cluster, such as Kibana's Deployment or the NetworkPolicy."""
 
     api_version: str
     kind: str
@@ -50,7 +50,7 @@ class AuxiliaryObject(Struct, frozen=True):
 
 
 class LegacyOptions(Struct, frozen=True, kw_only=True):
-    """What an older resource says that concerns nobody but the conditions, and how its StorageClasses shall be."""
+    """Fields of a legacy resource that affect only conditions and the per-zone StorageClasses."""
 
     ignored: tuple[str, ...] = ()
     plaintext_credentials: tuple[str, ...] = ()

@@ -9,24 +9,23 @@ from common.snapshot.result import BaseResult
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
-    """One restore."""
+    """The result of one restore. `key` is the name of the selected snapshot."""
 
     key: str = ""
-    """The snapshot that was chosen."""
     indices: int = 0
     safety_snapshot: str = ""
     """The snapshot of what the restore overwrote."""
     unprotected: bool = False
-    """It may have overwritten data, and took no safety snapshot."""
+    """Whether it may have overwritten data without taking a safety snapshot."""
 
 
 class SnapshotLocation(Struct, frozen=True, kw_only=True):
-    """Where the snapshots are."""
+    """The location of the snapshots to restore from."""
 
     destination: Destination
     base_path: str = ""
     below: str = ""
-    """The newest repository below this path, where it is not known exactly."""
+    """If the exact path is unknown, the prefix under which to find the newest repository."""
     key: str = ""
     earlier_paths: bool = False
     """`base_path` ends in the resource's UID, so the same cluster may have snapshots under earlier ones."""

@@ -14,8 +14,7 @@ EXCLUDE_SETTING = "cluster.routing.allocation.exclude._name"
 AWARENESS_SETTING = "cluster.routing.allocation.awareness.attributes"
 MINIMUM_MASTERS_SETTING = "discovery.zen.minimum_master_nodes"
 EXCLUSION_MARKER = "triad.dev"
-"""Stands in the list as if it were a node: what follows is the operator's. So nothing has to be remembered elsewhere,
-and who reads the setting sees whose it is."""
+"""A fake node name in the exclusion list. The names after it belong to the operator, so no other state is needed."""
 DISK_SETTINGS_PREFIX = "cluster.routing.allocation.disk"
 DISK_THRESHOLD_SETTING = f"{DISK_SETTINGS_PREFIX}.threshold_enabled"
 WatermarkLevel = Literal["low", "high"]
@@ -32,11 +31,11 @@ class Exclusions(Struct, frozen=True):
     managed: frozenset[str] = frozenset()
 
     def is_manual(self, node: str) -> bool:
-        """Whether a person keeps shards away from a node."""
+        """Whether a manual exclusion matches the node."""
         return any(fnmatchcase(node, name) for name in self.manual)
 
     def with_drained(self, nodes: Iterable[str]) -> str | None:
-        """The setting with these nodes as ours; None where nobody is excluded."""
+        """Return the setting's value with these nodes as the operator's part, or None if no node is excluded."""
         managed = sorted(nodes)
         names = [
             *(name for name in self.manual if name not in managed),
@@ -46,7 +45,7 @@ class Exclusions(Struct, frozen=True):
 
 
 def parse_exclusions(setting: str) -> Exclusions:
-    """From the setting's value."""
+    """Split the setting's value at the marker."""
     names = [name.strip() for name in setting.split(",") if name.strip()]
     at = names.index(EXCLUSION_MARKER) if EXCLUSION_MARKER in names else len(names)
     return Exclusions(tuple(names[:at]), frozenset(names[at + 1 :]))
@@ -63,16 +62,16 @@ class Disk(Struct, frozen=True):
 
 
 class Watermark(Struct, frozen=True):
-    """One of the watermarks, in the words of Elasticsearch's settings."""
+    """A disk watermark, in the notation of Elasticsearch's settings."""
 
     limit: str = "85%"
-    """A share of the disk that may be in use (`85%`, `0.85`), or the space that has to stay free (`10gb`)."""
+    """The maximum share in use (`85%`, `0.85`), or the minimum free space (`10gb`)."""
     headroom: str = ""
-    """From 8.5 on: the most that a share keeps free, so that a large disk is not left a tenth empty."""
+    """From 8.5 on, the cap on the free space that a percentage requires."""
     enabled: bool = True
 
     def free_bytes(self, used: int, total: int) -> int:
-        """How many bytes a disk of `total` bytes, `used` of them taken, still has until it is that full."""
+        """Return how many more bytes fit on a disk before it reaches the watermark."""
         free = total - used
         if not self.enabled:
             return max(0, free)
@@ -85,12 +84,12 @@ class Watermark(Struct, frozen=True):
 
 
 def watermark_setting(level: WatermarkLevel) -> str:
-    """The name of a watermark; its headroom's begins with it."""
+    """Return the name of a watermark setting, which is also the prefix of its headroom setting."""
     return f"{DISK_SETTINGS_PREFIX}.watermark.{level}"
 
 
 def parse_watermark(settings: dict[str, str], level: WatermarkLevel = "low") -> Watermark:
-    """From flat settings, defaults included."""
+    """Read a watermark from flattened settings that include the defaults."""
     name = watermark_setting(level)
     return Watermark(
         limit=settings.get(name, DEFAULT_WATERMARKS[level]),
@@ -100,19 +99,18 @@ def parse_watermark(settings: dict[str, str], level: WatermarkLevel = "low") -> 
 
 
 def _parse_bytes(text: str) -> int | None:
-    """A size such as `10gb`, in bytes; None for a share, and for `-1`, which means none."""
+    """Parse a size such as `10gb`. Return None for a ratio and for `-1`, which means unset."""
     found = _SIZE.fullmatch(text.strip())
     return int(float(found[1]) * 1024 ** _POWERS.index(found[2][0].lower())) if found else None
 
 
 def _parse_ratio(text: str) -> float:
-    """`85%` and `0.85` are the same."""
     number = float(text.strip().removesuffix("%"))
     return number / 100 if text.strip().endswith("%") else number
 
 
 def flatten_settings(config: Mapping[str, Any], prefix: str = "") -> dict[str, Any]:
-    """Settings by their full names: {"a": {"b": 1}} and {"a.b": 1} mean the same."""
+    """Flatten nested settings: {"a": {"b": 1}} becomes {"a.b": 1}."""
     lines: dict[str, Any] = {}
     for name, value in config.items():
         if isinstance(value, Mapping):

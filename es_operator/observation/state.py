@@ -11,84 +11,82 @@ from common.workload.manifests import decode_or
 from es_operator.api.versions import Version
 
 TLS_KEY, TLS_ANNOTATION = "tls", "triad.dev/es-tls"
-"""In the ConfigMap; and of StatefulSets and Deployments, in case the ConfigMap is lost."""
+"""The ConfigMap key, and the workload annotation that is used if the ConfigMap is lost."""
 KEYSTORE_ANNOTATION = "triad.dev/keystore"
 INITIAL_MASTERS_KEY, UUID_KEY, VERSION_KEY, IMAGE_KEY = "initial-master-nodes", "cluster-uuid", "version", "image"
 ABANDONED_MASTERS_KEY = "given-up-masters"
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """How a cluster's nodes speak."""
+    """The TLS configuration that a cluster's nodes run with."""
 
     secured: bool = False
-    """TLS between nodes and with clients, and passwords."""
+    """Whether transport TLS, HTTP TLS and authentication are enabled."""
     http: str = ""
-    """A user's Secret with the certificate for clients; empty where the operator makes it."""
+    """The user's Secret with the HTTP certificate; empty if the operator issues it. Likewise for `transport`."""
     transport: str = ""
-    """A user's Secret with the certificate between nodes; empty where the operator makes it."""
 
 
 TLS_OFF = TlsConfig()
 
 
 def encode_tls_config(terms: TlsConfig, name: str) -> dict[str, str]:
-    """The terms as an entry or an annotation; none for plain text, as before there was TLS."""
+    """Encode the configuration as a ConfigMap entry or annotation. A cluster without TLS has none."""
     return {name: msgspec.json.encode(terms).decode()} if terms.secured else {}
 
 
 def decode_tls_config(annotations: Mapping[str, str], name: str) -> TlsConfig:
-    """What such notes say. One that cannot be read was made by a cluster with TLS all the same."""
+    """Decode the configuration. An unreadable entry still means that TLS is enabled."""
     return decode_or(annotations[name], TlsConfig(secured=True)) if name in annotations else TLS_OFF
 
 
 class ClusterRecord(Struct, frozen=True):
-    """What the ConfigMap remembers: the one thing that must outlive the operator and may not be computed anew."""
+    """The state in the ConfigMap, which has to survive operator restarts and cannot be recomputed."""
 
     initial_masters: tuple[str, ...] = ()
     cluster_uuid: str = ""
     version: Version | None = None
-    """The newest version that a node has ever started on: none older can read its data."""
+    """The newest version that a node has started on. Older versions cannot read its data."""
     image: str = ""
-    """What the nodes' image was when that was written down."""
+    """The image of that version."""
     files: dict[str, str] = field(default_factory=dict)
-    """elasticsearch.yml of each group, by its key; nodes that have yet to restart read an older one."""
+    """The elasticsearch.yml files by key, including older ones for nodes that have yet to restart."""
     terms: TlsConfig = TLS_OFF
     given_up: tuple[str, ...] = ()
-    """The first masters, when it could still be told by their pods that none ever ran."""
+    """The initial masters that were abandoned, recorded while their pods still showed that none had started."""
 
 
 class S3KeySource(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only=True):
-    """A Secret whose keys are in the keystore."""
+    """A Secret whose S3 credentials are in the keystore."""
 
     version: str
     """Its resourceVersion when it was read."""
     client: str = ""
-    """The S3 client that has its keys; empty where it holds none."""
+    """The S3 client with its credentials; empty if it has none."""
     former: str = ""
-    """The client with the keys from before. A snapshot that is under way may still use it."""
+    """The S3 client with its previous credentials, which a running snapshot may still use."""
     complaint: str = ""
-    """Why it holds none."""
+    """Why the Secret has no usable credentials."""
 
 
 class SecureSettingsState(Struct, frozen=True):
     """The user's secure settings in the keystore."""
 
     secrets: tuple[tuple[str, str], ...] = ()
-    """Name of each Secret, and its resourceVersion when it was read."""
+    """The name of each Secret, and its resourceVersion when it was read."""
     digest: str = ""
-    """Of their entries; empty where there is none."""
+    """A digest of their entries; empty if there are none."""
 
 
 class KeystoreState(Struct, frozen=True, kw_only=True):
-    """The keystore of one cluster."""
+    """The contents of a cluster's keystore. `origins` is keyed by Secret name."""
 
     formats: frozenset[int] = frozenset()
     origins: Mapping[str, S3KeySource] = {}
-    """By the names of the Secrets."""
     settings: SecureSettingsState = SecureSettingsState()
 
     def client(self, secret: str | None) -> str | None:
-        """The S3 client for a destination; empty for the nodes' own identity, None where its keys are not there."""
+        """Return a Secret's S3 client: empty for the nodes' own identity, None if the credentials are missing."""
         if secret is None:
             return ""
         origin = self.origins.get(secret)
@@ -96,10 +94,10 @@ class KeystoreState(Struct, frozen=True, kw_only=True):
 
 
 def encode_keystore_state(keystore: KeystoreState) -> dict[str, str]:
-    """The annotation."""
+    """Encode the state as an annotation."""
     return {KEYSTORE_ANNOTATION: msgspec.json.encode(keystore, order="sorted").decode()}
 
 
 def decode_keystore_state(annotations: Mapping[str, str]) -> KeystoreState:
-    """One that says nothing that can be read is made anew."""
+    """Decode the annotation. An unreadable one yields the empty state, so that the keystore is rewritten."""
     return decode_or(annotations.get(KEYSTORE_ANNOTATION, "{}"), KeystoreState())

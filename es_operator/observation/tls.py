@@ -10,21 +10,21 @@ from common.certificates.observation import ObservedCertificates
 from es_operator.observation.state import TLS_OFF, TlsConfig
 
 HTTP, TRANSPORT, LEGACY = "http", "transport", "known"
-"""What certificates are for: clients, other nodes, and whatever stands beside a cluster of 2017."""
+"""The purposes of certificates: clients, other nodes, and the companions of a legacy cluster."""
 
 
 class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
-    """The certificates of one cluster at one moment. Those from a user's Secrets are copies, which pods mount."""
+    """The certificates that pods mount, including the copies of user-provided ones."""
 
     config: TlsConfig = TLS_OFF
     user_secrets: Mapping[str, str] = field(default_factory=dict)
-    """State of each Secret of the user's that holds a certificate, by what that is for."""
+    """The version of each user-provided Secret, by purpose."""
     problems: tuple[str, ...] = ()
-    """What a person must mend about them."""
+    """Problems with those Secrets that require manual action."""
     taken: tuple[str, ...] = ()
-    """Secrets of the names that the operator needs, which are somebody else's."""
+    """Secrets that have a name the operator needs, but another owner."""
     untrusting_pods: tuple[str, ...] = ()
-    """Pods that do not trust the newest authority yet, or could not be asked; looked at only while one takes over."""
+    """During a CA rotation, the pods that do not trust the new CA yet or could not be probed."""
 
 
 NO_TLS = TlsObservation()

@@ -13,27 +13,27 @@ FeatureMigrationStatus = Literal["", "NO_MIGRATION_NEEDED", "MIGRATION_NEEDED", 
 
 
 class UpgradeObservation(Struct, frozen=True, kw_only=True):
-    """What Elasticsearch says of a cluster that is to get another major version."""
+    """The results of the checks before a major upgrade."""
 
     incompatible_indices: tuple[str, ...] = ()
-    """Indices that the wanted version cannot open."""
+    """Indices that the desired version cannot open."""
     deprecated: tuple[str, ...] = ()
-    """What is in use and gone in the next major version: what has to be mended first, in Elasticsearch's words."""
+    """Elasticsearch's messages about critical deprecations, which have to be resolved first."""
     error: str = ""
-    """The question that it could not answer now: then nobody knows what is in the way."""
+    """The error of a failed check, in which case the results are unknown."""
     features: FeatureMigrationStatus = ""
-    """Whether its own (system) indices must be brought into another form first; empty where it has no word for it."""
+    """The migration status of the system indices; empty if the version has no such API."""
 
 
 UpgradePrerequisite = Call | Apply
 
 
 class Release(Struct, frozen=True, kw_only=True):
-    """What the templates of the nodes' pods are to say now."""
+    """The version and image that the pod templates should use now."""
 
     version: Version
     image: str
     blocker: Reason | None = None
-    """Why it is not what is asked for, or not yet."""
+    """Why this is not the requested version yet."""
     prerequisite: UpgradePrerequisite | None = None
-    """What comes before, when nothing else is to be done."""
+    """A step that has to run before the upgrade, once nothing else is pending."""

@@ -13,43 +13,42 @@ from es_operator.observation.state import TLS_OFF, TlsConfig
 
 
 class Workload(Struct, frozen=True):
-    """A StatefulSet or Deployment that exists."""
+    """An existing StatefulSet or Deployment. `version`, `image` and `config` describe its pod template."""
 
     name: str
     uid: str
     resource_version: str
     replicas: int
     update_revision: str = ""
-    """Empty until the StatefulSet controller has seen the newest template."""
+    """Empty until the StatefulSet controller has observed the latest template."""
     storage_size: str = ""
     storage_class: str | None = None
     kind: Literal["StatefulSet", "Deployment"] = "StatefulSet"
     version: Version | None = None
-    """What its template says."""
     image: str = ""
     config: str = ""
-    """The hash of the settings that its template says."""
+    """The hash of the settings."""
     terms: TlsConfig = TLS_OFF
     leaving: bool = False
-    """It is being deleted."""
+    """Whether it is being deleted."""
     volumes_go: bool = True
-    """Whether the volume of a node that was drained is to go with it."""
+    """Whether the PVC of a drained node is deleted."""
     parting: bool = False
-    """Volumes of pods that are beyond its replicas go now."""
+    """Whether its retention policy is `whenScaled: Delete`."""
     old_defaults: bool = False
-    """Its template has the pod defaults of 0.1.0."""
+    """Whether its template has the pod defaults of 0.1.0."""
     claim_annotations: dict[str, str] = field(default_factory=dict)
-    """Of its claim template, which cannot be changed."""
+    """The annotations of its volume claim template, which is immutable."""
     template_hash: str = ""
-    """Of such a template, once it has been recorded."""
+    """The recorded hash of a template with the old defaults."""
 
     def node(self, ordinal: int) -> str:
-        """The name of a node, which is its pod's."""
+        """Return the name of the node and its pod."""
         return f"{self.name}-{ordinal}"
 
 
 class Pod(Struct, frozen=True):
-    """A pod of the cluster."""
+    """A pod of the cluster. Times are in seconds since the epoch."""
 
     name: str
     uid: str
@@ -58,44 +57,41 @@ class Pod(Struct, frozen=True):
     ready: bool
     ip: str = ""
     started: bool = True
-    """Whether Elasticsearch has ever run in it, be it for a moment."""
+    """Whether Elasticsearch has ever started in it, however briefly."""
     leaving: bool = False
     ends: float = 0.0
-    """When it will be killed if it has not ended by then, in seconds since the epoch; 0 unless it is leaving."""
+    """When its termination grace period expires; 0 unless it is terminating."""
     machine: str = ""
     trouble: str = ""
-    """Why it does not run: Unschedulable, ImagePullBackOff, CrashLoopBackOff, …; empty when it runs or just starts."""
+    """Why it is not running, such as Unschedulable or CrashLoopBackOff; empty if it is running or starting."""
     config: str = ""
-    """The hash of the settings that it was made with."""
+    """The hash of the settings that it was created with."""
     said: str = ""
-    """What Elasticsearch said when it last ended by itself, while it is not ready again."""
+    """The error with which Elasticsearch last exited; empty once the pod is ready."""
     created: float = 0.0
-    """Seconds since the epoch."""
     ready_since: float = 0.0
-    """When it last became ready, or ceased to be, in seconds since the epoch."""
-    version: Version | None = None  # by its image's tag; None where that says none
+    """The last transition of its Ready condition, in either direction."""
+    version: Version | None = None  # from the image tag, if that is a version
     told: VolumeRefresh = VolumeRefresh()
-    """Which certificates and users its kubelet was last told to fetch."""
+    """The certificates and users that its kubelet was last prompted to sync."""
     old_defaults: bool = False
-    """It has the pod defaults of 0.1.0."""
+    """Whether it has the pod defaults of 0.1.0."""
 
     @property
     def ordinal(self) -> int:
-        """Its number in its StatefulSet."""
+        """The pod's StatefulSet ordinal."""
         return int(self.name.rpartition("-")[2])
 
 
 class Pvc(ObservedPVC, frozen=True, kw_only=True):
-    """A volume claim of the cluster."""
+    """A PVC of the cluster."""
 
     group: str = ""
     node: str = ""
-    """The node that it is for."""
     created: float = 0.0
-    """Seconds since the epoch."""
     of_pod: bool = False
-    """It goes with its pod, which is taken away."""
+    """Whether its pod owns it, so that it is deleted with the pod."""
     drained: bool = False
-    """The operator emptied its node in order to remove it."""
+    """Whether the operator drained its node in order to remove it."""
     record: str = ""
     """Its copy of the cluster's record."""

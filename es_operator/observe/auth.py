@@ -18,11 +18,11 @@ from es_operator.observation.auth import KIBANA_USER, AuthObservation
 from es_operator.observation.layout import Layout
 
 USERS_ANNOTATION = "triad.dev/users"
-"""Annotation of the Secret with the files: a digest of what they were made of."""
+"""On the realm Secret, a digest of the users, roles and password versions that it was built from."""
 
 
 async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World) -> AuthObservation:
-    """The users of a cluster that asks for passwords."""
+    """Observe the users of a cluster with authentication enabled."""
     realm, store = desired_realm(layout, auth), world.store(SECRET)
     files = store.get(key.namespace, layout.secrets.users)
     current_digest = "" if files is None else files.metadata.annotations.get(USERS_ANNOTATION, "")
@@ -35,7 +35,7 @@ async def observe_auth(key: Key, layout: Layout, auth: Auth | None, world: World
         elif user.made:
             missing_passwords.append(name)
         elif not world.offline:
-            problems.append(f"{name}: the Secret {user.password.name} is not there")
+            problems.append(f"{name}: Secret {user.password.name} does not exist")
     current = realm_digest(realm, states)
     for name in states:
         if current != current_digest or not realm.users[name].made:
@@ -57,7 +57,7 @@ async def _password_problems(key: Key, name: str, user: RealmUser, world: World)
 
 
 def read_password(secret: Secret, user: RealmUser) -> bytes:
-    """A user's password as it is, quotes and line ends included; empty where there is none that could be typed."""
+    """Return a password verbatim, including quotes and newlines. The result is empty if it is missing or not UTF-8."""
     value = secret.data.get(user.password.key, b"")
     try:
         value.decode()
@@ -67,19 +67,19 @@ def read_password(secret: Secret, user: RealmUser) -> bytes:
 
 
 def _describe_password_problem(secret: Secret, user: RealmUser) -> str:
-    which = f"the Secret {secret.metadata.name}"
+    which = f"Secret {secret.metadata.name}"
     if not secret.data.get(user.password.key):
-        return f"{which} has no {user.password.key}"
-    return f"{user.password.key} in {which} is no text in UTF-8"
+        return f"{which} has no key {user.password.key}"
+    return f"{user.password.key} in {which} is not valid UTF-8"
 
 
 def realm_digest(realm: FileRealm, states: Mapping[str, str]) -> str:
-    """Stands for all that is wanted, without saying any of it."""
+    """Return a digest of the desired realm and the versions of its password Secrets."""
     return json_digest((realm, dict(states)))
 
 
 async def read_credentials(key: Key, layout: Layout, world: World) -> Credentials | None:
-    """None where they are not made yet, or where there is no cluster."""
+    """Return the operator's credentials, or None if their Secrets cannot be read yet."""
     http_secret = await world.secret(key.namespace, layout.secrets.http)
     user_secret = await world.secret(key.namespace, layout.secrets.operator_user)
     if http_secret is None or user_secret is None:

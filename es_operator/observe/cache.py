@@ -36,7 +36,7 @@ CLUSTER_KINDS = (v1.KIND, enterprises_v1.KIND)
 
 
 def observe_cached(key: Key, resource: CustomResource, world: World) -> Observation:
-    """One cluster, but for what its nodes and its Secrets say."""
+    """Observe a cluster without querying its nodes or reading Secret data."""
     hub: ElasticsearchClusterSpec = resource.hub
     workloads = [parse_stateful_set(s) for s in world.owned(key, kinds.STATEFUL_SET)]
     deployments = world.owned(key, kinds.DEPLOYMENT)
@@ -99,7 +99,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
 
 
 def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
-    """What matters of a claim; `template`: the name of the StatefulSet's claim template."""
+    """Convert a PVC. `template` is the name of the StatefulSet's volume claim template."""
     node = found.metadata.name.removeprefix(f"{template}-")
     group = found.metadata.labels.get(names.GROUP_LABEL, "")
     created = epoch(found.metadata.creation_timestamp)
@@ -141,7 +141,7 @@ def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:
 
 
 def _previous_cluster_objects(key: Key, resource: CustomResource, config_map: str, world: World) -> tuple[str, ...]:
-    """By their owners. Volumes that are to go with their StatefulSet belong to it; those that stay to nobody."""
+    """Return the objects of a deleted cluster with this name. Retained PVCs have no owner and are not included."""
     record = world.store(kinds.CONFIG_MAP).get(key.namespace, config_map)
     existing = [found.metadata for found in (*world.owned(key, kinds.STATEFUL_SET), record) if found is not None]
     going = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
@@ -186,12 +186,12 @@ def _legacy_options(resource: CustomResource) -> LegacyOptions:
 
 
 def cluster_keys(world: World) -> Iterator[Key]:
-    """All clusters."""
+    """Return the keys of all clusters."""
     return resource_keys(world, CLUSTER_KINDS)
 
 
 def find_cluster(world: World, namespace: str, name: str) -> tuple[Key, CustomResource] | None:
-    """The cluster of a name."""
+    """Return the oldest cluster with this name in either API group."""
     return oldest_resource(world, CLUSTER_KINDS, namespace, name)
 
 

@@ -37,7 +37,7 @@ from es_operator.rules.tls_mode import effective_tls_config
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
-    """One cluster at this moment."""
+    """Observe one cluster."""
     return await _with_volume_expansion(
         await _with_cluster_state(await observe_security(key, resource, world), world), world
     )
@@ -54,7 +54,7 @@ async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: Wor
 
 
 async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: bool = False) -> Observation:
-    """With what its nodes answer."""
+    """Add the state that Elasticsearch reports."""
     key = observed.key
     if legacy_workload := await _legacy_operator_workload(observed, world):
         around = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
@@ -66,7 +66,7 @@ async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: 
     known = await read_credentials(key, observed.layout, world) if observed.tls.config.secured else None
     try:
         if observed.tls.config.secured and known is None:
-            raise Unauthorized("the operator's own password is being made")
+            raise Unauthorized("The operator's password has not been generated yet")
         async with connect(addresses, known) as client:
             cluster = await observe_elasticsearch(client, observed)
             if cluster is not None and cluster.formed and (needs_s3 or _uses_s3_keys(observed)):
@@ -74,9 +74,7 @@ async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: 
         if cluster is not None and not cluster.uuid:
             cluster = ClusterState(uuid=await _last_known_uuid(observed, known))
     except Unauthorized:
-        return msgspec.structs.replace(
-            observed, rejected=True
-        )  # for a moment: what is known of its health still stands
+        return msgspec.structs.replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
     return msgspec.structs.replace(observed, cluster=cluster)
 
@@ -102,9 +100,9 @@ async def _last_known_uuid(observed: Observation, known: Credentials | None) -> 
 
 
 async def _legacy_operator_workload(observed: Observation, world: World) -> str:
-    """What upmc-enterprises/elasticsearch-operator made has other selectors, which can never be changed.
+    """Return a StatefulSet of upmc-enterprises/elasticsearch-operator, whose immutable selector differs from ours.
 
-    Asked only while nothing of ours is there.
+    The lookup runs only while the cluster has no workloads of this operator.
     """
     if not observed.layout.role_label or observed.workloads:
         return ""
@@ -114,12 +112,12 @@ async def _legacy_operator_workload(observed: Observation, world: World) -> str:
 
 
 async def observe_security(key: Key, resource: CustomResource, world: World) -> Observation:
-    """One cluster with its certificates and users; Elasticsearch itself is not asked."""
+    """Observe a cluster with its certificates and users, without querying the Elasticsearch API."""
     return await with_security(observe_cached(key, resource, world), resource, world)
 
 
 async def with_security(observed: Observation, resource: CustomResource, world: World) -> Observation:
-    """With certificates and users, where the cluster has them."""
+    """Add the certificates and users if the cluster uses TLS."""
     key, layout, hub = observed.key, observed.layout, observed.hub
     current = current_tls_config(observed, world)
     if not current.secured:
@@ -131,12 +129,12 @@ async def with_security(observed: Observation, resource: CustomResource, world: 
 
 
 async def _with_volume_expansion(observed: Observation, world: World) -> Observation:
-    """Whether volumes that are too small can grow, by their classes."""
+    """Add the StorageClasses that prevent undersized PVCs from expanding."""
     try:
         sizes = {node: volume_bytes(group) for group in observed.layout.groups for node in group.nodes}
         sizes |= {claim.node: size for claim, size in nearly_full_pvcs(observed)}
     except QuantityError:
-        return observed  # refused by a rule
+        return observed  # a validation rule reports this
     small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
     rigid = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
     around = msgspec.structs.replace(observed.around, unexpandable_classes=rigid)
@@ -144,37 +142,37 @@ async def _with_volume_expansion(observed: Observation, world: World) -> Observa
 
 
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
-    """On what terms the nodes speak, by what was written down before the first of them started."""
+    """Return the effective TLS configuration, given the one that was recorded before the first node started."""
     existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
     tls, known = (
         observed.hub.tls,
         world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates),
     )
     if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
-        tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # a user of 2017 brings his own by this name
+        tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # the legacy name of user certificates
     return effective_tls_config(tls, observed.version, observed.hub.image, existing)
 
 
 def is_tls_enabled(key: Key, resource: CustomResource, world: World) -> bool:
-    """Whether a cluster encrypts, and asks for passwords."""
+    """Whether the cluster uses TLS and authentication."""
     return current_tls_config(observe_cached(key, resource, world), world).secured
 
 
 async def current_credentials(key: Key, resource: CustomResource, world: World) -> Credentials | None:
-    """With what a cluster is asked at this moment; None for one that speaks plain text. Raises NotAnswering."""
+    """Return the operator's credentials, or None without TLS. Raises Unreachable if they do not exist yet."""
     observed = observe_cached(key, resource, world)
     if not current_tls_config(observed, world).secured:
         return None
     found = await read_credentials(key, observed.layout, world)
     if found is None:
-        raise Unreachable("the operator has no password yet")
+        raise Unreachable("The operator's password has not been generated yet")
     return found
 
 
 def observe_keystore(world: World, namespace: str, name: str) -> KeystoreState | None:
-    """What the keystore's Secret says of itself; None where it is not there.
+    """Return the keystore's state, or None if its Secret does not exist.
 
-    But for keys of Secrets that changed since: a cluster looks after those of its own schedules alone.
+    Credentials whose source Secret has changed are omitted, because a cluster refreshes only those of its schedules.
     """
     store = world.store(SECRET)
     found = store.get(namespace, name)

@@ -16,10 +16,7 @@ from es_operator.rules.upgrade_checks import pending_major_upgrade, upgrade_pend
 
 
 async def observe_elasticsearch(client: Client, observed: Observation) -> ClusterState | None:
-    """What Elasticsearch answers; None when no node does.
-
-    Shards are asked for only when a node is to go, or copies are missing.
-    """
+    """Query the cluster state; None if no node responds. Shards are listed only when a rule needs them."""
     try:
         health = await client.health()
         state = await client.state()
@@ -40,9 +37,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
         if observed.leaving or observed.outdated or health.status == "red":
             cluster = await _with_shards(client, cluster, msgspec.structs.replace(observed, cluster=cluster).draining)
         elif health.status == "yellow" and health.settled:
-            with suppress(
-                Unreachable, RequestFailed
-            ):  # all nodes are asked, and one that hangs does not make it unavailable
+            with suppress(Unreachable, RequestFailed):  # one hung node must not fail the observation
                 cluster = msgspec.structs.replace(cluster, copies=await client.copies(with_reasons=True))
         return await _with_rollout_state(client, await _with_disks(client, cluster, observed), observed)
     except (Unreachable, RequestFailed):
@@ -50,7 +45,7 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
 
 
 async def _with_disks(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
-    """How full they are, where volumes may grow by themselves. A node that hangs does not make all unavailable."""
+    """Add the disk usage if storage autoscaling is enabled. One hung node must not fail the observation."""
     if not cluster.disks and any(s.storage.max_size is not None for s in observed.hub.node_sets):
         with suppress(Unreachable, RequestFailed):
             return msgspec.structs.replace(cluster, disks=await client.disks(), watermark=await client.watermark())
@@ -58,7 +53,7 @@ async def _with_disks(client: Client, cluster: ClusterState, observed: Observati
 
 
 async def _with_rollout_state(client: Client, cluster: ClusterState, observed: Observation) -> ClusterState:
-    """What matters only where nodes are to restart, or to get another version."""
+    """Add the state that only a rolling restart or an upgrade needs."""
     current = msgspec.structs.replace(observed, cluster=cluster)
     snapshots = await client.running_snapshots() if observed.outdated or upgrade_pending(current) else ()
     unassigned = any(copy.state == "UNASSIGNED" for copy in cluster.copies or ())
@@ -89,7 +84,7 @@ async def _below_high_watermark(client: Client) -> bool:
 
 
 def _stuck_copy(cluster: ClusterState, copies: Iterable[ShardCopy], leaving: tuple[str, ...]) -> ShardCopy | None:
-    """A copy on a node that is excluded already, while nothing moves anywhere: worth asking why."""
+    """Return a copy that is still on an excluded node although no shard is moving."""
     if cluster.health is None or cluster.health.busy:
         return None
     return next((c for c in copies if c.node in leaving and c.node in cluster.excluded and c.state == "STARTED"), None)

@@ -36,7 +36,7 @@ SNAPSHOT_JOBS = SnapshotJobFormat(SNAPSHOT_APPLICATION, SnapshotSummary, _parse_
 
 
 def observe_drills(key: Key, resource: CustomResource, world: World) -> ObservedDrills:
-    """All that is known of the drills of one cluster. Restores by hand are no drills: they belong to no schedule."""
+    """Observe the cluster's restore drills, which are the restore Jobs that belong to a schedule."""
     return ObservedDrills(
         cron_jobs=observe_cron_jobs(key, world, RESTORE_APPLICATION),
         ended=tuple(
@@ -50,7 +50,7 @@ def observe_drills(key: Key, resource: CustomResource, world: World) -> Observed
 
 def _finished_drill(job: Job, pods: Sequence[Pod]) -> ObservedDrill:
     end, result = job.end, read_result(pods, RestoreResult)
-    assert end is not None  # noqa: S101 - observe_drills picked those that have one
+    assert end is not None  # noqa: S101 - observe_drills passes only finished Jobs
     return ObservedDrill(
         name=job.metadata.name,
         ended=epoch(job.status.completion_time or end.last_transition_time),

@@ -1,7 +1,4 @@
-"""Health of the clusters as Prometheus metrics, under the names that Elasticsearch's exporter made known.
-
-Elasticsearch has no endpoint for Prometheus of its own, so the operator's carries what it sees anyway.
-"""
+"""Exports cluster health under the metric names of elasticsearch_exporter. Elasticsearch has no such endpoint."""
 
 from __future__ import annotations
 
@@ -25,26 +22,30 @@ HEALTH_GAUGES = (
 
 
 class ClusterHealthCollector(Collector):
-    """The last health seen of each cluster that still exists."""
+    """Collects the last observed health of each existing cluster."""
 
     def __init__(self) -> None:
         self._health: dict[Key, tuple[World, Health | None]] = {}
 
     def record(self, key: Key, world: World, health: Health | None) -> None:
-        """Remember a cluster's health; None: it does not answer."""
+        """Record a cluster's health, or None if it did not respond."""
         self._health[key] = (world, health)
 
     def collect(self) -> Iterator[Metric]:
-        """Clusters that were deleted meanwhile are forgotten here: nobody looks at them any more."""
+        """Yield the metrics, and forget deleted clusters, which are no longer reconciled."""
         self._health = {
             key: observed for key, observed in self._health.items() if observed[0].resource(key) is not None
         }
-        up = GaugeMetricFamily("elasticsearch_cluster_up", "1 where an elected master answers.", labels=LABELS)
+        up = GaugeMetricFamily("elasticsearch_cluster_up", "Whether an elected master responds.", labels=LABELS)
         status = GaugeMetricFamily(
-            "elasticsearch_cluster_health_status", "1 for the colour that the cluster has.", labels=(*LABELS, "color")
+            "elasticsearch_cluster_health_status",
+            "Whether the cluster health has this color.",
+            labels=(*LABELS, "color"),
         )
         numbers = {
-            name: GaugeMetricFamily(f"elasticsearch_cluster_health_{name}", f"{name} of the cluster.", labels=LABELS)
+            name: GaugeMetricFamily(
+                f"elasticsearch_cluster_health_{name}", f"The {name} field of the cluster health.", labels=LABELS
+            )
             for name in HEALTH_GAUGES
         }
         for key, (_, health) in self._health.items():

@@ -25,10 +25,10 @@ _RECOVERY_FIELDS = ("source.repository", "index.size.total_in_bytes", "index.siz
 
 
 def locate_snapshot(spec: ElasticsearchRestoreSpec, namespace: str, world: World) -> SnapshotLocation | str:
-    """Where to look, or what has to be said for that to be known.
+    """Return the location of the snapshots, or a message that says what is missing from the spec.
 
-    Without a prefix they are those of a cluster by its name, under its UID. Where that cluster is gone, its UID
-    is too: then the newest repository under its name is taken.
+    Without a prefix, the path consists of the cluster's name and UID. If that cluster no longer exists, the newest
+    repository under its name is used.
     """
     source = spec.source
     if source.snapshot_name is not None:
@@ -41,7 +41,7 @@ def locate_snapshot(spec: ElasticsearchRestoreSpec, namespace: str, world: World
         if destination is not None:
             return _cluster_location(*found, destination, source.key or "")
     if destination is None:
-        return f"say where the snapshots are: in spec.source.destination, or in the schedules of {name}"
+        return f"The snapshot location is unknown. Set spec.source.destination or add a schedule to {name}."
     return _destination_location(destination, f"{namespace}/{name}", source.key or "")
 
 
@@ -49,21 +49,19 @@ def _locate_on_demand_snapshot(name: str, namespace: str, world: World) -> Snaps
     snapshot = world.custom[v1_snapshot.KIND.key].get(namespace, name)
     status = snapshot.status if snapshot is not None else {}
     if snapshot is None or snapshot.spec is None or status.get("phase") != "Succeeded" or not status.get("key"):
-        return f"there is no ElasticsearchSnapshot {name} that has succeeded"
+        return f"ElasticsearchSnapshot {name} does not exist or has not succeeded"
     found = find_cluster(world, namespace, snapshot.spec.cluster_name)
     schedules = found[1].hub.snapshots if found is not None and found[1].spec is not None else ()
     destination = snapshot.spec.destination or default_destination(schedules)
     if destination is None:
-        return (
-            f"ElasticsearchSnapshot {name} does not say where it went, and its cluster is gone: say it in spec.source"
-        )
+        return f"The destination of ElasticsearchSnapshot {name} is unknown. Use spec.source.destination instead."
     if found is None:
         return _destination_location(destination, f"{namespace}/{snapshot.spec.cluster_name}", str(status["key"]))
     return _cluster_location(*found, destination, str(status["key"]))
 
 
 def _cluster_location(key: Key, cluster: CustomResource, destination: Destination, snapshot: str) -> SnapshotLocation:
-    """Only a Job that has the keys can read which cluster a path belongs to."""
+    """Locate a cluster's repository. Searching earlier paths needs S3 credentials, to read their owner markers."""
     uid = cluster.metadata.uid
     path = repository_for(key, uid, destination).base_path
     earlier = path.endswith(f"/{uid}") and destination.secret_name is not None
@@ -99,7 +97,7 @@ class _Recoveries(Struct, frozen=True):
 
 
 async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: str, world: World) -> str:
-    """Of the shards that have begun; empty before the first has, and while nobody answers."""
+    """Return the progress of the started shards; empty before the first starts, or if no node responds."""
     pods = [p for p in world.owned(cluster, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
     addresses = [p.status.pod_ip for p in pods if p.ready]
     if world.offline or not addresses:
@@ -114,7 +112,7 @@ async def restore_progress(cluster: Key, resource: CustomResource, restore_uid: 
 
 
 def recovered_percent(response: object, repository: str) -> str:
-    """From the answer of `_recovery`."""
+    """Compute the percentage of recovered bytes from a `_recovery` response."""
     found = msgspec.convert(response, dict[str, _Recoveries])
     sizes = [s.index.size for i in found.values() for s in i.shards if s.source.repository == repository]
     total = sum(s.total_in_bytes for s in sizes)

@@ -1,4 +1,4 @@
-"""Seeing a cluster's certificates: by the annotations of their Secrets, and by what nodes really show and trust."""
+"""Observes certificates through the annotations of their Secrets and, during a CA rotation, by probing nodes."""
 
 from __future__ import annotations
 
@@ -28,19 +28,18 @@ from es_operator.observation.tls import HTTP, TRANSPORT, TlsObservation
 
 PORTS: Mapping[str, int] = {HTTP: 9200, TRANSPORT: 9300}
 PROPAGATION_SECONDS = 15.0
-"""Seconds in which files reach nodes that were told of them. Asked before, a node would complain in its log of a
-stranger whom it does not trust yet."""
-PROBE_VALIDITY_SECONDS = 3600.0  # seconds
+"""The time for new files to reach the nodes. An earlier probe would make them log an untrusted client."""
+PROBE_VALIDITY_SECONDS = 3600.0
 
 
 async def observe_tls(
     key: Key, resource: CustomResource, layout: Layout, tls: TLS, terms: TlsConfig, world: World
 ) -> TlsObservation:
-    """See the certificates of a cluster that is on these terms."""
+    """Observe the certificates of a cluster with this TLS configuration."""
     if not terms.secured:
         return TlsObservation()
     sources = {part: source for part, source in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if source}
-    if world.secrets is None:  # from files alone: as if all of the user's were there
+    if world.secrets is None:  # under `plan`, assume that the user's Secrets exist
         return TlsObservation(config=terms, user_secrets=dict.fromkeys(sources, ""))
     needed = desired_certificates(key, layout, tls, terms)
     mounted = {HTTP: layout.secrets.http, TRANSPORT: layout.secrets.transport}
@@ -52,7 +51,7 @@ async def observe_tls(
         try:
             states[part] = await _user_secret_state(key, source, copied, world)
         except InvalidCertificate as error:
-            problems.append(f"the Secret {source}, which shall hold the certificate for {part}, {error}")
+            problems.append(f"Secret {source} for the {part} certificate {error}")
     return TlsObservation(
         config=terms,
         authority=found.authority,
@@ -64,19 +63,19 @@ async def observe_tls(
 
 
 async def _user_secret_state(key: Key, name: str, copied: str, world: World) -> str:
-    """The state of a user's Secret. Its values are read only where it is another one than was copied."""
+    """Return the version of a user's Secret. Its data is validated only if it has changed since it was copied."""
     observed = world.store(SECRET).get(key.namespace, name)
     if observed is not None and secret_version(observed.metadata) == copied:
         return copied
     secret = await world.secret(key.namespace, name)
     if secret is None:
-        raise InvalidCertificate("is not there: create it")
+        raise InvalidCertificate("does not exist: create it")
     validate_certificate(secret, world.now)
     return secret_version(secret.metadata)
 
 
 def validate_certificate(secret: Secret, now: float) -> None:
-    """Raises Unreadable for what nodes could not use, or no client would accept."""
+    """Raise InvalidCertificate if nodes could not load the certificate or clients would reject it."""
     keys = find_keys(ACCEPTED_SECRET_KEYS, secret.data)
     if keys is None:
         raise InvalidCertificate(f"lacks {missing_keys(ACCEPTED_SECRET_KEYS, secret.data)}: add it")
@@ -85,13 +84,13 @@ def validate_certificate(secret: Secret, now: float) -> None:
     except InvalidCertificate as error:
         raise InvalidCertificate(f"cannot be used: {error}") from None
     if leaf.not_after <= now:
-        raise InvalidCertificate("holds one that has expired: renew it")
+        raise InvalidCertificate("contains an expired certificate: renew it")
 
 
 async def observe_ca_rotation(
     observed: TlsObservation, layout: Layout, namespace: str, addresses: Mapping[str, str], world: World
 ) -> TlsObservation:
-    """While one authority takes over: which pods have yet to trust it, and which to show their new certificates."""
+    """During a CA rotation, find the pods that do not trust the new CA or still serve old certificates."""
     authority = observed.authority
     if authority is None or not observed.rotating:
         return observed
@@ -124,7 +123,7 @@ async def observe_ca_rotation(
 
 
 async def _served_fingerprints(address: str, parts: Sequence[str], probe: KeyPair) -> dict[str, str | None]:
-    """What a node shows at each port; None between nodes where it does not admit who shows the probe."""
+    """Return the fingerprint served on each port. It is None for transport if the node rejects the probe."""
     if not address:
         return dict.fromkeys(parts)
     requested = (served_fingerprint(address, PORTS[part], probe if part == TRANSPORT else None) for part in parts)

@@ -1,4 +1,4 @@
-"""Asking Elasticsearch what stands in the way of another major version. Nothing is written."""
+"""Runs the read-only checks that precede a major upgrade."""
 
 from __future__ import annotations
 
@@ -10,13 +10,13 @@ from es_operator.client.cluster import Client, RequestFailed, Unreachable
 from es_operator.objects.settings import RESERVED_SETTINGS
 from es_operator.observation.upgrade import FeatureMigrationStatus, UpgradeObservation
 
-CHECK_TIMEOUT_SECONDS = 30.0  # every node is asked for its settings
+CHECK_TIMEOUT_SECONDS = 30.0  # the deprecation check queries every node
 OPENSEARCH_VERSION_BIT = 1 << 27
 VERSION_CREATED_SETTING, VERIFIED_READ_ONLY_SETTING = "index.version.created", "index.verified_read_only"
 
 
 async def observe_upgrade(client: Client, present: Version, desired: Version) -> UpgradeObservation:
-    """All that is known to be in the way from one version to the other."""
+    """Find out what blocks an upgrade from `present` to `desired`."""
     try:
         return UpgradeObservation(
             incompatible_indices=await _incompatible_indices(client, desired),
@@ -28,7 +28,7 @@ async def observe_upgrade(client: Client, present: Version, desired: Version) ->
 
 
 async def _get_if_supported(client: Client, path: str) -> Mapping[str, Any]:
-    """The answer; empty from a version or an image that has no such call. Raises Failed where it is too busy."""
+    """Return the response, which is empty if the node lacks this API. Raises RequestFailed if it is overloaded."""
     status, body = await client.send("GET", path, timeout=CHECK_TIMEOUT_SECONDS)
     if status in (429, 503):
         raise RequestFailed(path, status, body)
@@ -36,7 +36,7 @@ async def _get_if_supported(client: Client, path: str) -> Mapping[str, Any]:
 
 
 async def _incompatible_indices(client: Client, desired: Version) -> tuple[str, ...]:
-    """A node that finds an index of two majors before does not start. From 9 on it takes those made read-only."""
+    """Return the indices from two majors earlier, which stop a node from starting. 9 accepts read-only ones."""
     names = f"{VERSION_CREATED_SETTING},{VERIFIED_READ_ONLY_SETTING}"
     path = f"/_all/_settings/{names}?expand_wildcards=all&flat_settings=true&filter_path=*.settings"
     found = await _get_if_supported(client, path)
@@ -44,14 +44,14 @@ async def _incompatible_indices(client: Client, desired: Version) -> tuple[str, 
 
 
 def _is_compatible(settings: Mapping[str, Any], desired: Version) -> bool:
-    """Whether the wanted version opens an index. It was created by 6.8.23 where the settings say 6082399."""
+    """Whether the desired version can open an index. A creation version of 6082399 means 6.8.23."""
     behind = desired.major - _created_major(int(settings.get(VERSION_CREATED_SETTING, 0)), desired)
     read_only = desired >= FIRST_WITH_READ_ONLY_INDICES and settings.get(VERIFIED_READ_ONLY_SETTING) == "true"
     return behind <= 1 or (behind == 2 and read_only)
 
 
 def _created_major(created: int, desired: Version) -> int:
-    """OpenSearch sets a bit in its own versions. To it, what Elasticsearch 7 created is as old as its own 1."""
+    """Decode the major version. OpenSearch sets a marker bit, and treats Elasticsearch 7 like its own version 1."""
     if created & OPENSEARCH_VERSION_BIT:
         return (created ^ OPENSEARCH_VERSION_BIT) // 1_000_000
     major = created // 1_000_000
@@ -59,13 +59,13 @@ def _created_major(created: int, desired: Version) -> int:
 
 
 async def _deprecations(client: Client, present: Version) -> tuple[str, ...]:
-    """Critical items of the deprecation API. Images without x-pack have none."""
+    """Return the critical deprecations. Images without X-Pack report none."""
     path = "/_migration/deprecations" if present.api.major >= 7 else "/_xpack/migration/deprecations"
     return tuple(dict.fromkeys(critical_deprecations(await _get_if_supported(client, path))))
 
 
 def critical_deprecations(response: Mapping[str, Any]) -> Iterator[str]:
-    """What a person has to mend: not the settings that the operator writes anew for each version anyway."""
+    """Yield the deprecations that need manual action, skipping settings that the operator rewrites per version."""
     for items in response.values():
         named = items.items() if isinstance(items, Mapping) else [("", items)]
         for name, issues in named:
@@ -81,7 +81,7 @@ def _resolved_by_upgrade(issue: Mapping[str, Any]) -> bool:
 
 
 async def _feature_migration_status(client: Client) -> FeatureMigrationStatus:
-    """Known from 7.16 on."""
+    """Return the migration status of the system indices, which is available from 7.16 on."""
     response = await _get_if_supported(client, "/_migration/system_features?filter_path=migration_status")
     found: FeatureMigrationStatus = response.get("migration_status", "")
     return found

@@ -21,15 +21,15 @@ FAILURE_REASONS = frozenset({
     "CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull", "ErrImageNeverPull", "InvalidImageName",
     "CreateContainerConfigError", "CreateContainerError", "RunContainerError",
 })  # fmt: skip
-"""Reasons of a waiting container that do not pass by themselves."""
+"""Container waiting reasons that do not resolve by themselves."""
 START_FAILURE_REASONS = ("StartError", "ContainerCannotRun")
 CONTAINER, CONFIG_ANNOTATION = "elasticsearch", "triad.dev/config-hash"
-# The kubelet keeps the last 2048 bytes. They hold a stack trace with the reason in its midst, as lines, or from 8 on in
-# a line of JSON whose beginning is cut off.
+# The kubelet keeps the last 2048 bytes of the log. The cause is inside a stack trace, which from 8.0 on is part of a
+# truncated JSON line.
 _BOOTSTRAP_CHECK = re.compile(r"bootstrap check failure \[\d+\] of \[\d+\]: (.+?)(?=\\n|\n|\"|$)")
 _EXCEPTION = re.compile(r'[\w.$]+(?:Exception|Error): (?!java\.|org\.)(.+?)(?=\\n|\\"|"[,}]|\n|$)')
 _JSON_MESSAGE = re.compile(r'"error\.message":"((?:[^"\\]|\\.)+)"')
-MAX_ERROR_LENGTH = 300  # characters; a sentence for a condition, no log
+MAX_ERROR_LENGTH = 300  # short enough for a condition message
 
 
 class _Requests(msgspec.Struct):
@@ -69,7 +69,7 @@ _SPEC_DECODER = msgspec.json.Decoder(_StatefulSetSpec)
 
 
 def parse_stateful_set(found: kube.StatefulSet) -> Workload:
-    """What matters of a StatefulSet."""
+    """Convert a StatefulSet."""
     spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
     current = found.status.observed_generation >= found.metadata.generation
     claim = spec.volume_claim_templates[0].spec if spec.volume_claim_templates else _ClaimSpec()
@@ -91,7 +91,7 @@ def parse_stateful_set(found: kube.StatefulSet) -> Workload:
 
 
 def parse_deployment(found: kube.Deployment) -> Workload:
-    """What matters of a Deployment."""
+    """Convert a Deployment."""
     spec = _SPEC_DECODER.decode(found.spec) if isinstance(found.spec, msgspec.Raw) else _StatefulSetSpec()
     meta = found.metadata
     made_of = _template_fields(meta, spec.template)
@@ -99,7 +99,7 @@ def parse_deployment(found: kube.Deployment) -> Workload:
 
 
 def _template_fields(meta: kube.ObjectMeta, template: _PodTemplate) -> dict[str, Any]:
-    """What a template says: version, image, settings and terms. Older operators left the version to the image's tag."""
+    """Return the Workload fields that describe the template. Without the annotation, the version is the image tag."""
     image = meta.annotations.get(workloads.IMAGE_ANNOTATION) or _image(template.spec)
     return {
         "version": parse_version(meta.annotations.get(workloads.VERSION_ANNOTATION, ""))
@@ -117,7 +117,7 @@ def _image(spec: kube.PodSpec) -> str:
 
 
 def parse_pod(found: kube.Pod) -> Pod:
-    """What matters of a pod."""
+    """Convert a pod."""
     meta = found.metadata
     return Pod(
         name=meta.name,
@@ -158,9 +158,10 @@ def _termination_message(status: kube.ContainerStatus | None) -> str:
 
 
 def _has_run(found: kube.Pod) -> bool:
-    """Whether Elasticsearch ever started in it; a container that could not be made has an end, too.
+    """Whether Elasticsearch ever started in the pod.
 
-    After a machine's restart nothing but the count may tell of it.
+    A container that could not be created also has a terminated state. After a reboot, only the restart count may
+    remain.
     """
     status = _container_status(found)
     if status is None:
@@ -172,7 +173,7 @@ def _has_run(found: kube.Pod) -> bool:
 
 
 def _failure_reason(found: kube.Pod) -> str:
-    """Why a pod does not run, in one line."""
+    """Return a one-line reason why the pod is not running."""
     for condition in found.status.conditions:
         if condition.type == "PodScheduled" and condition.status == "False":
             return f"{condition.reason}: {condition.message}"[:300]
@@ -182,10 +183,10 @@ def _failure_reason(found: kube.Pod) -> str:
             ended = status.last_state.terminated
             exit_code = f" (exit code {ended.exit_code})" if ended is not None and ended.exit_code else ""
             return f"{waiting.reason}{exit_code}: {waiting.message}"[:300]
-    return f"the pod failed: {found.status.phase}" if found.status.phase == "Failed" else ""
+    return f"the pod is in phase {found.status.phase}" if found.status.phase == "Failed" else ""
 
 
 def parse_exit_error(log: str) -> str:
-    """The reason in one line; empty where there is none to be found. The innermost exception has it."""
+    """Extract the innermost exception's message from a log as one line; empty if there is none."""
     found = _BOOTSTRAP_CHECK.findall(log) or _JSON_MESSAGE.findall(log) or _EXCEPTION.findall(log)
     return " ".join(found[-1].replace('\\"', '"').split())[:MAX_ERROR_LENGTH] if found else ""

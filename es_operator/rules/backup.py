@@ -1,4 +1,4 @@
-"""Snapshots: which schedules run, and whether they could."""
+"""Plans snapshot CronJobs, repository verification and pre-upgrade snapshots, and reports their condition."""
 
 from __future__ import annotations
 
@@ -24,14 +24,14 @@ from es_operator.rules.keystore import PLUGIN_MISSING, s3_keys_blocker
 
 
 def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
-    """A CronJob for each schedule whose keys are in the keystore, and none for those that are gone from the resource.
+    """Apply a CronJob for each usable schedule, and delete the CronJobs of removed schedules.
 
-    One with a mistake in it does not hold the cluster up, and the CronJob from before the mistake goes on.
+    An invalid schedule does not block the cluster, and its existing CronJob keeps running.
     """
     kept = {snapshot_cron_job_name(observed.key, s.name) for s in observed.hub.snapshots}
     return (
         *(
-            Step(Apply(snapshot_cron_job(observed, schedule, client)), f"snapshots on the schedule {schedule.name}")
+            Step(Apply(snapshot_cron_job(observed, schedule, client)), f"Applying snapshot schedule {schedule.name}")
             for schedule, client in usable_schedules(observed)
         ),
         *_verification_steps(observed),
@@ -40,7 +40,7 @@ def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str]]:
-    """With the name of the S3 client that has the keys; under `plan` nobody knows more of it than the Secret's."""
+    """Yield each valid schedule with the S3 client that has its credentials. `plan` uses the Secret's name."""
     for schedule in observed.hub.snapshots:
         secret = schedule.destination.secret_name
         known = observed.keystore.client(secret) if observed.keystore is not None else None
@@ -50,9 +50,9 @@ def usable_schedules(observed: Observation) -> Iterator[tuple[IndexSchedule, str
 
 
 def _verification_steps(observed: Observation) -> Iterator[Step]:
-    """Find out now what would fail tonight: each place is tried from every node as soon as the cluster answers.
+    """Verify each repository from every node as soon as the cluster has formed, before the first snapshot is due.
 
-    One that failed is tried again after a while, since a bucket or a policy may be mended where no watch tells of it.
+    Failures are retried after a delay, because no watch reports that a bucket or its policy was fixed.
     """
     if observed.cluster is None or not observed.cluster.formed:
         return
@@ -63,7 +63,7 @@ def _verification_steps(observed: Observation) -> Iterator[Step]:
         name = manifest["metadata"]["name"]
         run = observed.snapshots.run(name)
         if run is None:
-            yield Step(Apply(manifest), f"{schedule.name}: the repository is tried from every node")
+            yield Step(Apply(manifest), f"Verifying the repository of schedule {schedule.name} on every node")
         elif (
             run.ended
             and not run.succeeded
@@ -71,7 +71,7 @@ def _verification_steps(observed: Observation) -> Iterator[Step]:
             and not _succeeded_since(observed, run.ended)
         ):
             yield Step(
-                Delete("batch/v1", "Job", observed.key.namespace, name, run.uid), "the repository is tried again"
+                Delete("batch/v1", "Job", observed.key.namespace, name, run.uid), "Retrying repository verification"
             )
 
 
@@ -80,7 +80,7 @@ def _succeeded_since(observed: Observation, moment: float) -> bool:
 
 
 def schedules_condition(observed: Observation) -> Condition | None:
-    """How the schedules fare; first whether there are keys at all."""
+    """Return the condition of the snapshot schedules. Problems with S3 credentials take precedence."""
     if observed.s3_secrets and (withheld := s3_keys_blocker(observed)) is not None:
         return Condition(
             SNAPSHOTS_CONDITION,
@@ -97,16 +97,16 @@ def schedules_condition(observed: Observation) -> Condition | None:
 
 
 def describe_snapshot(taken: SnapshotSummary) -> str:
-    """For an event."""
+    """Describe a snapshot for an event."""
     return f"{taken.indices} indices, {taken.size} bytes, Elasticsearch {taken.version}"
 
 
 def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnapshot | None:
-    """Hold another version back until a snapshot was taken since it was asked for; None where one was, or none can.
+    """Return the snapshot that an upgrade has to wait for; None if it was taken or there is no destination.
 
-    A node that has started on a newer version never goes back. The Job is named for the version and for the edit that
-    asked for it (metadata.generation); `job` of what is missing is to be applied.
-    Source: Elasticsearch, "Upgrade Elasticsearch": take a snapshot first.
+    A node that has started on a newer version cannot be downgraded. The Job is named after the version and
+    metadata.generation, so each upgrade request gets a new snapshot. The caller applies the result's `job`. Source:
+    Elasticsearch, "Upgrade Elasticsearch".
     """
     if default_destination(observed.hub.snapshots) is None:
         return None

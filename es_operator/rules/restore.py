@@ -22,11 +22,10 @@ from es_operator.rules.backup import usable_schedules
 
 
 def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
-    """Ask for the restore before anything else is there: an ElasticsearchRestore, which waits for the first master.
+    """Create the ElasticsearchRestore for spec.restoreFrom, which then waits for the first master.
 
-    Once there is any trace of the cluster it is never asked for again: what people wrote since would be overwritten.
-    So it must be the very first step; an operator that ends right after it finds the request there, and goes on.
-    Raises Refused where nobody could know which snapshot is meant: the cluster would start, and stay, empty.
+    It is never created once any trace of the cluster exists, because it would overwrite newer data. It must therefore
+    be the first step. Raises Refused if the source is unknown, since the cluster would otherwise stay empty.
     """
     requested = observed.hub.restore_from
     if (
@@ -37,7 +36,7 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         or observed.cluster_uuid
     ):
         return ()
-    name = f"{observed.key.name}-{observed.meta.uid[:8]}"  # another cluster of this name has another restore
+    name = f"{observed.key.name}-{observed.meta.uid[:8]}"  # a recreated cluster gets a new restore
     manifest = {
         "apiVersion": KIND.resource.api_version,
         "kind": KIND.resource.kind,
@@ -52,11 +51,11 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
         },
     }
     call = AskForRestore(name, json.dumps(manifest, sort_keys=True))
-    return (Step(call, f"it begins with a snapshot: ElasticsearchRestore {name}"),)
+    return (Step(call, f"Creating ElasticsearchRestore {name} for spec.restoreFrom"),)
 
 
 def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFrom:
-    """What is left unsaid, said: the new cluster has a repository too, and must not be restored from that one."""
+    """Fill in the destination and cutoff time, so that the new cluster's own repository is never selected."""
     before = requested.before or (None if requested.key else observed.meta.creation_timestamp or None)
     if requested.snapshot_name is not None:
         return requested
@@ -64,16 +63,19 @@ def _resolve_source(observed: Observation, requested: RestoreFrom) -> RestoreFro
         return msgspec.structs.replace(requested, before=before)
     destination = default_destination(observed.hub.snapshots)
     if destination is None:
-        raise Refused("InvalidSpec", "spec.restoreFrom: say where the snapshots are, in destination")
+        raise Refused("InvalidSpec", "spec.restoreFrom.destination is required when the cluster has no schedule")
     return msgspec.structs.replace(requested, destination=destination, before=before)
 
 
 def drill_steps(observed: Observation, release: Release) -> tuple[Step, ...]:
-    """A CronJob for each schedule that asks for drills and whose keys are in the keystore, and none for others."""
+    """Apply a drill CronJob for each usable schedule that requests one, and delete the other drill CronJobs."""
     requested = schedules_with_drills(observed.hub.snapshots)
     return (
         *(
-            Step(Apply(drill_cron_job(observed, schedule, client, release)), f"drills of the schedule {schedule.name}")
+            Step(
+                Apply(drill_cron_job(observed, schedule, client, release)),
+                f"Scheduling restore drills for {schedule.name}",
+            )
             for schedule, client in usable_schedules(observed)
             if schedule in requested
         ),

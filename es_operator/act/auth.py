@@ -49,9 +49,8 @@ class FileRealmWriter:
 
     async def write(self, call: WriteUsers) -> None:
         """Generate the missing passwords, then write the realm files."""
-        await asyncio.gather(
-            *(self._generate_password(user) for user in call.new_passwords if user in self._realm.users)
-        )
+        new_users = [user for user in call.new_passwords if user in self._realm.users]
+        await asyncio.gather(*map(self._generate_password, new_users))
         found = await asyncio.gather(*(self._read(user.password.name) for user in self._realm.users.values()))
         by_user = {user: secret for user, secret in zip(self._realm.users, found, strict=True) if secret is not None}
         passwords = {user: read_password(secret, self._realm.users[user]) for user, secret in by_user.items()}

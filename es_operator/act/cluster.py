@@ -67,9 +67,8 @@ async def act(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> Non
 
 
 async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kubernetes) -> None:
-    async with connect(
-        ready_addresses(key, world), await current_credentials(key, require_resource(key, world), world)
-    ) as client:
+    addresses = ready_addresses(key, world)
+    async with connect(addresses, await current_credentials(key, require_resource(key, world), world)) as client:
         match call:
             case calls.RestartNode():
                 await restart_node(client, kubernetes, key, world, call)

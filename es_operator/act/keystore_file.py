@@ -54,10 +54,8 @@ def _encrypt(entries: Mapping[str, str | bytes], key: bytes, salt: bytes, iv: by
     # Imported lazily to save 10 MiB in an operator without clusters.
     from cryptography.hazmat.primitives.ciphers.aead import AESGCM
 
-    plain = struct.pack(">i", len(entries)) + b"".join(
-        _encode_entry(n, v, typed=typed) for n, v in sorted(entries.items())
-    )
-    return AESGCM(key).encrypt(iv, plain, salt)
+    encoded = b"".join(_encode_entry(name, value, typed=typed) for name, value in sorted(entries.items()))
+    return AESGCM(key).encrypt(iv, struct.pack(">i", len(entries)) + encoded, salt)
 
 
 def _encode_entry(name: str, value: str | bytes, *, typed: bool) -> bytes:

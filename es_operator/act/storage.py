@@ -43,13 +43,11 @@ async def delete_drained_pvc(
     claim = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
     if claim is not None:
         owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, claim.group, StatefulSet)
-        if observed.pod(call.node) is not None or (
-            owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
-        ):
+        scaled_up = owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
+        if observed.pod(call.node) is not None or scaled_up:
             raise PreconditionFailed(f"Cannot delete PVC {call.claim}: {call.node} is running again")
-        if terminating_pvc_blocker(observed) is not None or not (await read_cluster_state(client)).is_complete_without(
-            call.node
-        ):
+        blocked = terminating_pvc_blocker(observed) is not None
+        if blocked or not (await read_cluster_state(client)).is_complete_without(call.node):
             raise PreconditionFailed(f"Cannot delete PVC {call.claim}: the cluster may still need its data")
         await kubernetes.delete(PVC, key.namespace, call.claim, uid=call.uid, resource_version=claim.resource_version)
     await refresh_cache(PVC, PersistentVolumeClaim, kubernetes, key, world, call.claim)

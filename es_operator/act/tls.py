@@ -37,16 +37,13 @@ async def copy_certificate(
     except InvalidCertificate as error:
         raise Conflict(409, "Changed", f"Secret {call.source} {error}") from None
     keys = find_keys(ACCEPTED_SECRET_KEYS, source.data) or STANDARD_KEYS
-    annotations = secret_annotations.leaf_annotations(
-        parse_certificate(source.data[keys.certificate]), secret_version(source.metadata), 0
-    )
+    certificate = parse_certificate(source.data[keys.certificate])
+    annotations = secret_annotations.leaf_annotations(certificate, secret_version(source.metadata), 0)
     annotations[secret_annotations.TRUST_REVISION] = bundle_digest(source.data[keys.authorities])
     pairs = zip(STANDARD_KEYS.all, keys.all, strict=True)
     data = {name: base64.b64encode(source.data[of_user]).decode() for name, of_user in pairs}
-    response = await client.apply(
-        secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data), OPERATOR
-    )
-    world.remember(SECRET, response)
+    manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data)
+    world.remember(SECRET, await client.apply(manifest, OPERATOR))
 
 
 def certificate_issuer(observed: Observation, resource: CustomResource, world: World, client: Client) -> Issuer:

@@ -104,9 +104,8 @@ class Client:
         votes = "metadata.cluster_coordination"
         fields = f"cluster_uuid,metadata.cluster_uuid,{votes}.voting_config_exclusions,{votes}.last_committed_config"
         path = f"/_cluster/state/metadata,blocks/{_NO_INDEX}?ignore_unavailable=true&allow_no_indices=true"
-        body = await self._get_from_master(
-            f"{path}&filter_path={fields},blocks.indices.*.{_READ_ONLY_BLOCK_ID}.retryable"
-        )
+        fields += f",blocks.indices.*.{_READ_ONLY_BLOCK_ID}.retryable"
+        body = await self._get_from_master(f"{path}&filter_path={fields}")
         if body is None:
             return ClusterMetadata()
         metadata = body.get("metadata", {})
@@ -114,9 +113,8 @@ class Client:
         excluded = tuple((e["node_name"], e["node_id"]) for e in coordination.get("voting_config_exclusions", ()))
         uuid = body.get("cluster_uuid") or metadata.get("cluster_uuid", "")
         full = tuple(sorted(body.get("blocks", {}).get("indices", {})))
-        return ClusterMetadata(
-            str(uuid), VotingConfiguration(excluded, frozenset(coordination.get("last_committed_config", ()))), full
-        )
+        voters = frozenset(coordination.get("last_committed_config", ()))
+        return ClusterMetadata(str(uuid), VotingConfiguration(excluded, voters), full)
 
     async def last_known_uuid(self) -> str:
         """Return the UUID of the cluster that the node last joined, if any. This works without a master."""
@@ -159,10 +157,8 @@ class Client:
 
     async def disks(self) -> tuple[Disk, ...]:
         """Return the disk usage of the data nodes."""
-        columns = "node,shards,disk.indices,disk.used,disk.total"
-        body = await self.request(
-            "GET", f"/_cat/allocation?format=json&bytes=b&h={columns}", timeout=ALL_SHARDS_TIMEOUT_SECONDS
-        )
+        path = "/_cat/allocation?format=json&bytes=b&h=node,shards,disk.indices,disk.used,disk.total"
+        body = await self.request("GET", path, timeout=ALL_SHARDS_TIMEOUT_SECONDS)
         return tuple(
             Disk(d["node"], *(int(d[c] or 0) for c in ("shards", "disk.indices", "disk.used", "disk.total")))
             for d in body
@@ -180,27 +176,23 @@ class Client:
         """Return the tier preference of each index. Data tiers exist from 7.10 on."""
         name = "index.routing.allocation.include._tier_preference"
         path = f"/_all/_settings/{name}?expand_wildcards=all&flat_settings=true&filter_path=*.settings"
-        found = await self.request("GET", path)
-        return {
-            index: tuple(filter(None, entry["settings"].get(name, "").split(","))) for index, entry in found.items()
-        }
+        found = (await self.request("GET", path)).items()
+        return {index: tuple(filter(None, entry["settings"].get(name, "").split(","))) for index, entry in found}
 
     async def watermark(self, level: WatermarkLevel = "low") -> Watermark:
         """Return the effective disk watermark."""
         kinds = ("defaults", "persistent", "transient")
         # `low.max_headroom` is a single key in the response, so the filter needs a wildcard to match it.
-        fields = ",".join(
-            f"{kind}.{name}" for kind in kinds for name in (DISK_THRESHOLD_SETTING, f"{watermark_setting(level)}*")
-        )
+        names = (DISK_THRESHOLD_SETTING, f"{watermark_setting(level)}*")
+        fields = ",".join(f"{kind}.{name}" for kind in kinds for name in names)
         body = await self.request("GET", f"/_cluster/settings?include_defaults=true&filter_path={fields}")
         found = {name: str(value) for kind in kinds for name, value in flatten_settings(body.get(kind, {})).items()}
         return parse_watermark(found, level)
 
     async def clear_read_only_blocks(self) -> None:
         """Remove the flood-stage write block from all indices."""
-        await self.request(
-            "PUT", "/_all/_settings?expand_wildcards=all", {_READ_ONLY_SETTING: None}, ALL_SHARDS_TIMEOUT_SECONDS
-        )
+        path = "/_all/_settings?expand_wildcards=all"
+        await self.request("PUT", path, {_READ_ONLY_SETTING: None}, ALL_SHARDS_TIMEOUT_SECONDS)
 
     async def retry_allocation(self) -> None:
         """Retry the shard allocations that have exceeded their retry limit."""
@@ -208,9 +200,8 @@ class Client:
 
     async def running_snapshots(self) -> tuple[str, ...]:
         """Return the snapshots in progress in any repository."""
-        body = await self.request(
-            "GET", "/_snapshot/_status?filter_path=snapshots.snapshot,snapshots.state", timeout=LONG_TIMEOUT_SECONDS
-        )
+        path = "/_snapshot/_status?filter_path=snapshots.snapshot,snapshots.state"
+        body = await self.request("GET", path, timeout=LONG_TIMEOUT_SECONDS)
         return tuple(s["snapshot"] for s in body.get("snapshots", []))
 
     async def migrate_features(self) -> None:

@@ -131,9 +131,8 @@ class SnapshotClient:
     async def list_(self, repository: str, names: str = "*") -> list[SnapshotInfo]:
         """Return the snapshots that match a name or pattern, oldest first."""
         details = "&index_details=true" if self.version.api >= Version(7, 13, 0) else ""
-        response = await self._request(
-            "GET", f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
-        )
+        path = f"/_snapshot/{_quote(repository)}/{_quote(names)}?ignore_unavailable=true{details}"
+        response = await self._request("GET", path)
         found = msgspec.convert(response.get("snapshots") or [], list[SnapshotInfo])
         return sorted(found, key=lambda s: (s.start_time_in_millis, s.snapshot))
 
@@ -169,10 +168,8 @@ def failure_from_response(response: Any) -> Failure:
     text = "; ".join(errors)
     reason = next((meaning for parts, meaning in _REASON_BY_ERROR_TEXT if parts in text), REQUEST_REJECTED)
     # The first error gives the context, and the last one is the root cause.
-    return Failure(
-        reason,
-        " ".join(" … ".join(dict.fromkeys((errors[0], errors[-1]))).split())[:1000] if errors else ("Unknown error"),
-    )
+    message = " … ".join(dict.fromkeys((errors[0], errors[-1]))) if errors else "Unknown error"
+    return Failure(reason, " ".join(message.split())[:1000])
 
 
 def _causes(error: Any) -> Iterator[str]:

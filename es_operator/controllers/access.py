@@ -53,7 +53,7 @@ async def observe_access(
 async def add_s3_keys(call: Call, key: Key, world: World, client: Client) -> None:
     """Add S3 credentials to the keystore of the cluster that a snapshot or restore resource names."""
     if not isinstance(call, KeepKeys):
-        raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+        raise TypeError(f"Unknown call for {key.kind}: {type(call).__name__}")
     resource = world.resource(key)
     found = find_cluster(world, key.namespace, resource.spec.cluster_name) if resource is not None else None
     if found is not None:

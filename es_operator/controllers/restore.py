@@ -112,14 +112,12 @@ def analyze(observed: RestoreObservation) -> Plan:
 def _without_cluster(observed: RestoreObservation) -> Plan:
     name = observed.spec.cluster_name
     if observed.spec.template is None:
-        return _in_progress(
-            observed, "Pending", f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
-        )
+        message = f"Elasticsearch cluster {name} does not exist. Create it or set spec.template."
+        return _in_progress(observed, "Pending", message)
     template = msgspec.structs.replace(observed.spec.template, restore_from=None)  # prevents a second restore
     call = create_cluster_call(v1.KIND.resource, observed.key.namespace, name, observed.meta.uid, template)
-    return _in_progress(
-        observed, "Pending", f"Creating cluster {name}", (Step(call, "Creating the cluster from spec.template"),)
-    )
+    message = f"Creating cluster {name} from spec.template"
+    return _in_progress(observed, "Pending", message, (Step(call, message),))
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
@@ -150,16 +148,11 @@ def _finished(observed: RestoreObservation, result: RestoreResult, *, succeeded:
     if succeeded:
         status["progress"] = "100%"
     if result.safety_snapshot:
-        status |= {
-            "safetySnapshot": result.safety_snapshot,
-            "undo": _undo_instructions(observed.spec, result.safety_snapshot),
-        }
+        status["safetySnapshot"] = result.safety_snapshot
+        status["undo"] = _undo_instructions(observed.spec, result.safety_snapshot)
     elif result.unprotected:
-        why = (
-            "spec.skipSafetySnapshot is set"
-            if observed.spec.skip_safety_snapshot
-            else "the cluster has no working schedule"
-        )
+        skipped = observed.spec.skip_safety_snapshot
+        why = "spec.skipSafetySnapshot is set" if skipped else "the cluster has no working schedule"
         status["undo"] = f"This restore cannot be undone. No safety snapshot was taken because {why}."
     return Plan(status=status, conditions=(_final_condition(status),))
 
@@ -178,6 +171,5 @@ def _undo_instructions(spec: ElasticsearchRestoreSpec, snapshot: str) -> str:
 
 def _final_condition(status: dict[str, Any]) -> Condition:
     """Derive the condition of a finished restore from its status."""
-    return final_condition(
-        status, "Restored", f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
-    )
+    message = f"Restored {status.get('indices', 0)} indices from {status.get('key', '')}"
+    return final_condition(status, "Restored", message)

@@ -166,9 +166,8 @@ def belongs_to_schedule(one: SnapshotInfo, request: SnapshotRequest, owner: Owne
         return owner.is_same(theirs) and one.metadata.get("schedule") == request.schedule != ""
     if request.style == "2017":
         return re.fullmatch(r"snapshot_\d{4}(-\d\d){5}", one.snapshot) is not None
-    return re.fullmatch(r"\d{8}t\d{6}z-" + re.escape(request.label), one.snapshot) is not None and bool(
-        request.schedule
-    )
+    pattern = r"\d{8}t\d{6}z-" + re.escape(request.label)
+    return re.fullmatch(pattern, one.snapshot) is not None and bool(request.schedule)
 
 
 def snapshots_to_delete(
@@ -206,20 +205,19 @@ def main(arguments: Sequence[str]) -> int:
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that objects/backup.py passes."""
-    known = snapshot_parser("es-operator", CONNECT_TIMEOUT_SECONDS)
-    known.add_argument("--host", required=True, help="Service name or address of the cluster")
-    known.add_argument("--repository", required=True, metavar="NAME")
-    known.add_argument("--base-path", default="", metavar="PATH")
-    known.add_argument("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
-    known.add_argument("--style", default="plain", choices=("plain", "2017"))
-    known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
-    known.add_argument("--only-repository", action="store_true", help="verify the repository and take no snapshot")
-    known.add_argument("--label", default="", help="suffix of the snapshot name (default: the schedule name)")
+    command = snapshot_parser("es-operator", CONNECT_TIMEOUT_SECONDS)
+    add = command.add_argument
+    add("--host", required=True, help="Service name or address of the cluster")
+    add("--repository", required=True, metavar="NAME", help="name under which to register the repository")
+    add("--base-path", default="", metavar="PATH", help="path of the repository in the bucket")
+    add("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
+    add("--style", default="plain", choices=("plain", "2017"), help="snapshot name format; 2017 is the legacy API's")
+    add("--index", dest="indices", action="append", default=[], metavar="PATTERN", help="indices to save (repeatable)")
+    add("--only-repository", action="store_true", help="verify the repository and take no snapshot")
+    add("--label", default="", help="suffix of the snapshot name (default: the schedule name)")
     # A pod's name is its Job's name plus a random suffix.
-    known.add_argument(
-        "--run", default=socket.gethostname().rpartition("-")[0], help=("name of the Job, used to resume a snapshot")
-    )
-    return known
+    add("--run", default=socket.gethostname().rpartition("-")[0], help="name of the Job, used to resume a snapshot")
+    return command
 
 
 def request_from_options(options: argparse.Namespace) -> SnapshotRequest:

@@ -85,10 +85,8 @@ async def await_restore(snapshots: SnapshotClient, repository: str, safety_snaps
     lost = sorted({*await _failed_indices(snapshots, repository), *await _red_indices(snapshots, names)})
     if lost:
         undo = f". The previous data is in the snapshot {safety_snapshot}" if safety_snapshot else ""
-        raise Failure(
-            RESTORE_INCOMPLETE,
-            f"Restore is incomplete for {', '.join(lost[:10])}. See _cluster/allocation/explain{undo}",
-        )
+        message = f"Restore is incomplete for {', '.join(lost[:10])}. See _cluster/allocation/explain{undo}"
+        raise Failure(RESTORE_INCOMPLETE, message)
     return names
 
 

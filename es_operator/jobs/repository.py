@@ -75,10 +75,8 @@ async def _verify_with_retries(
                 await asyncio.sleep(RETRY_SECONDS)
                 continue
             if failed.reason == KEYS_NOT_LOADED:
-                raise Failure(
-                    KEYS_NOT_LOADED,
-                    f"Nodes cannot find the S3 credentials. Check if the image has its own keystore. {failed.message}",
-                ) from None
+                message = "Nodes cannot find the S3 credentials. Check whether the image contains its own keystore."
+                raise Failure(KEYS_NOT_LOADED, f"{message} {failed.message}") from None
             raise
         return
 

@@ -78,11 +78,9 @@ class RestoreRequest(Struct, frozen=True, kw_only=True):
 async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_SECONDS) -> RestoreResult:
     """Run the restore and wait until every shard has recovered. Raises Failure."""
     async with connect_when_ready(request.host, timeout) as (snapshots, cluster_uuid):
-        base = (
-            await asyncio.to_thread(lambda: newest_repository_path(Bucket(request.place), request))
-            if request.below
-            else request.base_path
-        )
+        base = request.base_path
+        if request.below:
+            base = await asyncio.to_thread(lambda: newest_repository_path(Bucket(request.place), request))
         try:
             return await restore_from_path(snapshots, request, base)
         except Failure as failed:
@@ -100,27 +98,23 @@ async def run_restore(request: RestoreRequest, timeout: float = CONNECT_TIMEOUT_
 async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, base: str) -> RestoreResult:
     """Restore from the repository at the base path `base`."""
     if request.feature_states and not snapshots.version.has_feature_states:
-        raise Failure(
-            FEATURE_STATES_UNSUPPORTED,
-            "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead.",
-        )
+        message = "spec.featureStates needs Elasticsearch 7.12 or later. Use spec.indices instead."
+        raise Failure(FEATURE_STATES_UNSUPPORTED, message)
     settings = repository_settings(request.place, base, request.client) | {"readonly": "true"}  # one writer only
     await ensure_repository(snapshots, request.repository, settings)
     try:
         chosen = select_snapshot(await snapshots.list_(request.repository, request.key or "*"), request, base)
         log.info("Selected the snapshot to restore", extra={"snapshot": chosen.snapshot, "state": chosen.state})
         overwrites = bool(request.global_state or request.feature_states)
+        saved = safety.snapshot_name(request.repository)
         if not await restore_has_started(snapshots, request.repository):
             closed = await safety.closed_indices(snapshots)
             # The new names follow from a Java regular expression, so any closed index may be a target.
             targets = closed if request.rename_pattern else closed.intersection(chosen.indices)
             overwrites = overwrites or bool(targets)
             if overwrites and await safety.is_registered(snapshots, request.safety_repository):
-                await safety.take_safety_snapshot(
-                    snapshots, request.safety_repository, safety.snapshot_name(request.repository), targets
-                )
+                await safety.take_safety_snapshot(snapshots, request.safety_repository, saved, targets)
             await _start_restore(snapshots, request, chosen)
-        saved = safety.snapshot_name(request.repository)
         saved = saved if await safety.exists(snapshots, request.safety_repository, saved) else ""
         if request.global_state:  # also when resuming: the earlier pod may have exited before this step
             await _reset_allocation_settings(snapshots)
@@ -128,9 +122,8 @@ async def restore_from_path(snapshots: SnapshotClient, request: RestoreRequest, 
     finally:
         with contextlib.suppress(Failure):
             await snapshots.unregister(request.repository)
-    return RestoreResult(
-        key=chosen.snapshot, indices=len(names), safety_snapshot=saved, unprotected=overwrites and not saved
-    )
+    unprotected = overwrites and not saved
+    return RestoreResult(key=chosen.snapshot, indices=len(names), safety_snapshot=saved, unprotected=unprotected)
 
 
 def newest_repository_path(bucket: Bucket, request: RestoreRequest) -> str:
@@ -157,19 +150,13 @@ def _parse_cutoff(before: str) -> float:
 def select_snapshot(found: Sequence[SnapshotInfo], request: RestoreRequest, base: str) -> SnapshotInfo:
     """Return the named snapshot, or else the newest successful one. A partial snapshot has to be named."""
     before = _parse_cutoff(request.before)
-    usable = (
-        found
-        if request.key
-        else [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
-    )
-    fit = [s for s in usable if s.taken < before]
-    if not fit:
-        what = request.key or "no good snapshot"
-        raise Failure(
-            SNAPSHOT_MISSING,
-            f"{what} is in {request.place.bucket}/{base}" if not request.key else f"{what} is not there",
-        )
-    return fit[-1]
+    if not request.key:
+        found = [s for s in found if s.state == "SUCCESS" and not s.snapshot.startswith(safety.PREFIX)]
+    candidates = [s for s in found if s.taken < before]
+    if not candidates:
+        missing = f"Snapshot {request.key} was not found" if request.key else "No successful snapshot was found"
+        raise Failure(SNAPSHOT_MISSING, f"{missing} in {request.place.bucket}/{base}")
+    return candidates[-1]
 
 
 async def _start_restore(snapshots: SnapshotClient, request: RestoreRequest, chosen: SnapshotInfo) -> None:
@@ -185,11 +172,8 @@ async def _start_restore(snapshots: SnapshotClient, request: RestoreRequest, cho
         body["feature_states"] = list(request.feature_states) or ["none"]
     if request.rename_pattern:
         # An alias on both the old and the renamed index would double what searches find.
-        body |= {
-            "rename_pattern": request.rename_pattern,
-            "rename_replacement": request.rename_replacement,
-            "include_aliases": False,
-        }
+        body |= {"rename_pattern": request.rename_pattern, "rename_replacement": request.rename_replacement}
+        body["include_aliases"] = False
     try:
         await snapshots.restore(request.repository, chosen.snapshot, body)
     except Failure as refused:
@@ -206,14 +190,9 @@ async def _reset_allocation_settings(snapshots: SnapshotClient) -> None:
 def find_earlier_paths(bucket: Bucket, current: str, cluster_uuid: str) -> list[str]:
     """Return the sibling paths that belong to this Elasticsearch cluster UUID, newest owner marker first."""
     folders = (folder for folder in bucket.folders(f"{current.rpartition('/')[0]}/") if folder != f"{current}/")
-    markers = sorted(
-        (found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)), key=lambda o: -o.modified
-    )
-    return [
-        marker.key.removesuffix(f"/{OWNER_MARKER}")
-        for marker in markers
-        if _owner_cluster_uuid(bucket, marker.key) == cluster_uuid
-    ]
+    markers = [found for folder in folders for found in bucket.list_(folder + OWNER_MARKER)]
+    keys = [marker.key for marker in sorted(markers, key=lambda o: -o.modified)]
+    return [key.removesuffix(f"/{OWNER_MARKER}") for key in keys if _owner_cluster_uuid(bucket, key) == cluster_uuid]
 
 
 def _owner_cluster_uuid(bucket: Bucket, key: str) -> str:
@@ -235,23 +214,25 @@ def main(arguments: Sequence[str]) -> int:
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that objects/restore.py passes."""
-    known = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot in S3.")
-    known.add_argument("--host", required=True, help="Service name or address of the cluster")
-    add_bucket_options(known)
-    place = known.add_mutually_exclusive_group()
-    place.add_argument("--base-path", default="", metavar="PATH", help="path of the repository in the bucket")
-    place.add_argument("--below", default="", metavar="PATH", help="use the newest repository under this path")
-    known.add_argument("--repository", required=True, metavar="NAME", help="temporary name of the repository")
-    known.add_argument("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
-    known.add_argument("--key", default="", metavar="SNAPSHOT")
-    known.add_argument("--before", default="", metavar="TIME")
-    known.add_argument("--index", dest="indices", action="append", default=[], metavar="PATTERN")
-    known.add_argument("--rename-pattern", default="")
-    known.add_argument("--rename-replacement", default="")
-    known.add_argument("--global-state", action="store_true")
-    known.add_argument("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME")
-    known.add_argument("--safety-repository", default="", metavar="NAME", help="repository for the safety snapshot")
-    known.add_argument("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
-    known.add_argument("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS")
-    add_termination_log_option(known)
-    return known
+    command = argparse.ArgumentParser(prog="es-operator restore", description="Restore indices from a snapshot in S3.")
+    add = command.add_argument
+    add("--host", required=True, help="Service name or address of the cluster")
+    add_bucket_options(command)
+    path = command.add_mutually_exclusive_group()
+    path.add_argument("--base-path", default="", metavar="PATH", help="path of the repository in the bucket")
+    path.add_argument("--below", default="", metavar="PATH", help="use the newest repository under this path")
+    add("--repository", required=True, metavar="NAME", help="temporary name under which to register the repository")
+    add("--client", default="", metavar="NAME", help="S3 client in the nodes' keystore")
+    add("--key", default="", metavar="SNAPSHOT", help="snapshot to restore (default: the newest successful one)")
+    add("--before", default="", metavar="TIME", help="use only snapshots started before this RFC 3339 time")
+    add("--index", dest="indices", action="append", default=[], metavar="PATTERN", help="index to restore (repeatable)")
+    add("--rename-pattern", default="", help="regular expression that matches the index names to change")
+    add("--rename-replacement", default="", help="replacement for --rename-pattern, such as restored-$1")
+    add("--global-state", action="store_true", help="also restore the global cluster state")
+    features = "feature state to restore (repeatable)"
+    add("--feature-state", dest="feature_states", action="append", default=[], metavar="NAME", help=features)
+    add("--safety-repository", default="", metavar="NAME", help="repository for a snapshot of the data to overwrite")
+    add("--earlier-paths", action="store_true", help="also search the paths of earlier resource UIDs")
+    add("--patience", type=float, default=CONNECT_TIMEOUT_SECONDS, metavar="SECONDS", help="timeout for connecting")
+    add_termination_log_option(command)
+    return command

@@ -21,9 +21,8 @@ def snapshot_name(restore_repository: str) -> str:
 async def closed_indices(snapshots: SnapshotClient) -> set[str]:
     """Return the closed indices. A restore fails on an open index, but silently replaces a closed one."""
     response = await snapshots.request("GET", "/_cluster/state/metadata?filter_path=metadata.indices.*.state")
-    return {
-        name for name, index in response.get("metadata", {}).get("indices", {}).items() if index["state"] == "close"
-    }
+    indices = response.get("metadata", {}).get("indices", {})
+    return {name for name, index in indices.items() if index["state"] == "close"}
 
 
 async def exists(snapshots: SnapshotClient, repository: str, name: str) -> bool:

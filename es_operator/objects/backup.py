@@ -48,12 +48,8 @@ def repository_for(key: Key, uid: str, destination: Destination) -> Repository:
     legacy = _is_legacy(key)
     default = "" if legacy else f"{key.namespace}/{key.name}/{uid}"
     path = (destination.prefix or default).strip("/")  # Elasticsearch rejects a slash at either end
-    name = (
-        destination.bucket
-        if legacy
-        else f"{destination.bucket}-{_digest(destination.endpoint, destination.region, path)}"
-    )
-    return Repository(name=name, base_path=path, destination=destination)
+    suffix = "" if legacy else f"-{_digest(destination.endpoint, destination.region, path)}"
+    return Repository(name=destination.bucket + suffix, base_path=path, destination=destination)
 
 
 def _digest(*parts: str | None) -> str:
@@ -112,9 +108,8 @@ def snapshot_task(target: JobTarget, job_spec: SnapshotJobSpec) -> JobTemplate:
 def snapshot_cron_job(observed: Observation, schedule: IndexSchedule, client: str) -> Manifest:
     """Build the CronJob of a snapshot schedule."""
     desired = snapshot_task(observed_job_target(observed), _scheduled_job_spec(observed, schedule, client))
-    return build_cron_job(
-        snapshot_cron_job_name(observed.key, schedule.name), desired, schedule.schedule, suspend=schedule.suspend
-    )
+    name = snapshot_cron_job_name(observed.key, schedule.name)
+    return build_cron_job(name, desired, schedule.schedule, suspend=schedule.suspend)
 
 
 def snapshot_cron_job_name(key: Key, schedule: str) -> str:
@@ -137,9 +132,8 @@ def verification_job(observed: Observation, schedule: IndexSchedule, client: str
     to = place.destination
     digest = _digest(place.name, place.base_path, client, to.endpoint, to.region, str(to.path_style))
     tried = SnapshotJobSpec(repository=place, client=client, schedule=schedule.name, verification=digest)
-    return build_job(
-        job_name(observed.key.name, f"repository-{digest}"), snapshot_task(observed_job_target(observed), tried)
-    )
+    name = job_name(observed.key.name, f"repository-{digest}")
+    return build_job(name, snapshot_task(observed_job_target(observed), tried))
 
 
 def snapshot_job(observed: Observation, name: str) -> Manifest | None:
@@ -148,18 +142,13 @@ def snapshot_job(observed: Observation, name: str) -> Manifest | None:
     Jobs are immutable, so apply it only while `observed.snapshots.run(name)` is None.
     """
     place = default_destination(observed.hub.snapshots)
-    client = (
-        observed.keystore.client(place.secret_name) if place is not None and observed.keystore is not None else None
-    )
+    keystore = observed.keystore
+    client = keystore.client(place.secret_name) if place is not None and keystore is not None else None
     if place is None or client is None:
         return None
     repository = repository_for(observed.key, observed.meta.uid, place)
-    return build_job(
-        name,
-        snapshot_task(
-            observed_job_target(observed), SnapshotJobSpec(repository=repository, client=client, on_demand=name)
-        ),
-    )
+    job_spec = SnapshotJobSpec(repository=repository, client=client, on_demand=name)
+    return build_job(name, snapshot_task(observed_job_target(observed), job_spec))
 
 
 def _scheduled_job_spec(observed: Observation, schedule: IndexSchedule, client: str) -> SnapshotJobSpec:

@@ -34,14 +34,14 @@ def network_policies(observed: Observation) -> Iterator[dict[str, Any]]:
     spec = observed.hub.network_policy
     if spec is None:
         return
-    anybody_near: list[dict[str, Any]] = [{"podSelector": {}}]
+    same_namespace: list[dict[str, Any]] = [{"podSelector": {}}]
     yield TEMPLATES.render(
         "network_policy",
         metadata=_auxiliary_metadata(observed, observed.layout.budget, "network-policy"),
         selector=selector(APPLICATION, observed.key.kind, observed.key.name),
         ours={INSTANCE: observed.key.name, MANAGED_BY: OPERATOR},
         operator=OPERATOR,
-        http=anybody_near if spec.http is None else spec.http,
+        http=same_namespace if spec.http is None else spec.http,
         transport=spec.transport,
     )
 

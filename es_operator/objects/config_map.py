@@ -21,9 +21,8 @@ def config_map(
     data = _files_in_use(observed)
     for group in observed.layout.groups:
         effective = group_release(observed, group, release)
-        static = node_settings(
-            observed, group, effective.version, old_defaults=bool(old_template_hash(observed, group, effective))
-        )
+        old_defaults = bool(old_template_hash(observed, group, effective))
+        static = node_settings(observed, group, effective.version, old_defaults=old_defaults)
         bootstrap = bootstrap_settings(observed, group, effective.version, initial_masters)
         data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **bootstrap})
     if initial_masters:

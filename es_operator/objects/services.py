@@ -34,11 +34,8 @@ def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
     that, and a missing master leaves the cluster green. Source: ECK #3167, #7841.
     """
     alone = observed.layout.size == 1 and not observed.leaving
-    green = (
-        observed.cluster is not None
-        and observed.cluster.health is not None
-        and observed.cluster.health.status == "green"
-    )
+    health = observed.cluster.health if observed.cluster is not None else None
+    green = health is not None and health.status == "green"
     masters = sum(g.count for g in observed.layout.groups if g.node_set.master)
     data_groups = sum(g.count for g in observed.layout.groups if g.node_set.data)
     redundant = green and not observed.missing and masters > 1 and data_groups > 1

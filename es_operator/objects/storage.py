@@ -28,14 +28,8 @@ Source: Kubernetes, "Kubernetes 1.31: completion of in-tree cloud provider remov
 def missing_csi_driver(observed: Observation) -> str | None:
     """Return the CSI driver that the resource's provisioner needs, if it is not installed."""
     driver = CSI_DRIVER_BY_PROVISIONER.get(observed.notes.provisioner)
-    if (
-        driver is None
-        or observed.around.offline
-        or observed.around.csi_drivers is None
-        or driver in observed.around.csi_drivers
-    ):
-        return None
-    return driver
+    installed = observed.around.csi_drivers
+    return None if observed.around.offline or installed is None or driver in installed else driver
 
 
 def storage_class_for(observed: Observation, group: NodeGroup) -> str | None:

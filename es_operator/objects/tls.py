@@ -72,12 +72,8 @@ def transport_names(key: Key, layout: Layout) -> tuple[str, ...]:
 
 
 def _dns_names(service: str, namespace: str) -> list[str]:
-    return [
-        service,
-        f"{service}.{namespace}",
-        f"{service}.{namespace}.svc",
-        f"{service}.{namespace}.svc.{CLUSTER_DOMAIN}",
-    ]
+    qualified = f"{service}.{namespace}"
+    return [service, qualified, f"{qualified}.svc", f"{qualified}.svc.{CLUSTER_DOMAIN}"]
 
 
 def tls_settings(version: Version) -> dict[str, Any]:
@@ -133,8 +129,6 @@ def tls_mounts() -> list[dict[str, Any]]:
     """Return the mounts for `tls_volumes`."""
     folders = {"transport-tls": "tls/transport", "http-tls": "tls/http", REALM_VOLUME: REALM_VOLUME}
     return [
-        *(
-            {"name": name, "mountPath": f"{CONFIG_DIRECTORY}/{folder}", "readOnly": True}
-            for name, folder in folders.items()
-        ),
+        {"name": name, "mountPath": f"{CONFIG_DIRECTORY}/{folder}", "readOnly": True}
+        for name, folder in folders.items()
     ]

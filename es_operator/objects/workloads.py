@@ -57,11 +57,9 @@ def workload_manifest(observed: Observation, group: NodeGroup, release: Release,
 
 def group_release(observed: Observation, group: NodeGroup, release: Release) -> Release:
     """The release for a node group. Deployments are upgraded after the data nodes."""
-    return (
-        _deployment_release(observed, observed.workload_for(group), release)
-        if group.workload == "Deployment"
-        else release
-    )
+    if group.workload == "Deployment":
+        return _deployment_release(observed, observed.workload_for(group), release)
+    return release
 
 
 def old_template_hash(observed: Observation, group: NodeGroup, release: Release) -> str:
@@ -177,11 +175,9 @@ def _deployment_release(observed: Observation, existing: Workload | None, releas
         return release
     data_groups = [parse_version(n.version) for n in observed.cluster.nodes if n.data] if observed.cluster else []
     behind = not data_groups or any(v is not None and v < release.version for v in data_groups)
-    return (
-        Release(version=existing.version, image=existing.image)
-        if behind and existing.version < release.version
-        else release
-    )
+    if behind and existing.version < release.version:
+        return Release(version=existing.version, image=existing.image)
+    return release
 
 
 def image_for_version(observed: Observation, version: Version) -> str:

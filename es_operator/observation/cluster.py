@@ -179,12 +179,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """
         templates = [self.template_version(p) for p in self.pods if p.started]
         marked = [version_from_downgrade_error(p.said) for p in self.pods if p.said]
-        known = [
-            *self.running_versions,
-            *templates,
-            *marked,
-            self.surviving_record.version if self.surviving_record else None,
-        ]
+        recorded = self.surviving_record.version if self.surviving_record else None
+        known = [*self.running_versions, *templates, *marked, recorded]
         if self.cluster_uuid and not any(known) and not self.hub.image:
             known = [p.version for p in self.pods if p.started]  # the record is lost, but official tags are reliable
         return max((v for v in known if v is not None), default=None)
@@ -192,10 +188,9 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     def template_version(self, pod: Pod) -> Version | None:
         """The version of a pod's template, if the pod is on its StatefulSet's update revision."""
         workload = self.workload(pod.group)
-        newest = (
-            workload is not None and workload.kind == "StatefulSet" and "" != pod.revision == workload.update_revision
-        )
-        return workload.version if workload is not None and newest else None
+        if workload is None or workload.kind != "StatefulSet":
+            return None
+        return workload.version if "" != pod.revision == workload.update_revision else None
 
     @property
     def masters_joined(self) -> tuple[str, ...]:

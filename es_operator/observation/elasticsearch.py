@@ -36,12 +36,8 @@ class Health(Struct, frozen=True):
     @property
     def busy(self) -> bool:
         """Whether shards are still moving or recovering, so that the health may improve by itself."""
-        return bool(
-            self.relocating_shards
-            or self.initializing_shards
-            or self.delayed_unassigned_shards
-            or self.number_of_in_flight_fetch
-        )
+        moving = self.relocating_shards or self.initializing_shards
+        return bool(moving or self.delayed_unassigned_shards or self.number_of_in_flight_fetch)
 
     @property
     def settled(self) -> bool:

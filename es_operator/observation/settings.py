@@ -37,11 +37,8 @@ class Exclusions(Struct, frozen=True):
     def with_drained(self, nodes: Iterable[str]) -> str | None:
         """Return the setting's value with these nodes as the operator's part, or None if no node is excluded."""
         managed = sorted(nodes)
-        names = [
-            *(name for name in self.manual if name not in managed),
-            *([EXCLUSION_MARKER, *managed] if managed else ()),
-        ]
-        return ",".join(names) or None
+        manual = [name for name in self.manual if name not in managed]
+        return ",".join([*manual, EXCLUSION_MARKER, *managed] if managed else manual) or None
 
 
 def parse_exclusions(setting: str) -> Exclusions:

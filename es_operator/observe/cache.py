@@ -105,16 +105,9 @@ def parse_pvc(found: kube.PersistentVolumeClaim, template: str) -> Pvc:
     created = epoch(found.metadata.creation_timestamp)
     of_pod = any(owner.kind == kinds.POD.kind for owner in found.metadata.owner_references)
     drained = found.metadata.annotations.get(names.DRAINED_ANNOTATION) == found.metadata.uid
+    record = found.metadata.annotations.get(names.CLUSTER_RECORD_ANNOTATION, "")
     volume = msgspec.structs.asdict(observe_pvc(found))
-    return Pvc(
-        **volume,
-        group=group,
-        node=node,
-        created=created,
-        of_pod=of_pod,
-        drained=drained,
-        record=found.metadata.annotations.get(names.CLUSTER_RECORD_ANNOTATION, ""),
-    )
+    return Pvc(**volume, group=group, node=node, created=created, of_pod=of_pod, drained=drained, record=record)
 
 
 def _keystore_state(found: kube.Object | None) -> state.KeystoreState | None:
@@ -128,11 +121,8 @@ def _secret_versions(key: Key, secrets: Iterable[str], world: World) -> tuple[tu
 
 def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:
     meta = resource.metadata
-    if (
-        resource.kind.key != enterprises_v1.KIND.key
-        or not enterprises_v1.has_s3_keys(resource.spec)
-        or not enterprises_v1.snapshots_enabled(resource.spec)
-    ):
+    legacy = resource.kind.key == enterprises_v1.KIND.key
+    if not (legacy and enterprises_v1.has_s3_keys(resource.spec) and enterprises_v1.snapshots_enabled(resource.spec)):
         return None
     name = enterprises_v1.s3_secret_name(meta.name)
     found = world.store(kinds.SECRET).get(meta.namespace, name)

@@ -38,9 +38,8 @@ from es_operator.rules.tls_mode import effective_tls_config
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
     """Observe one cluster."""
-    return await _with_volume_expansion(
-        await _with_cluster_state(await observe_security(key, resource, world), world), world
-    )
+    observed = await _with_cluster_state(await observe_security(key, resource, world), world)
+    return await _with_volume_expansion(observed, world)
 
 
 async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: World) -> Reason | None:
@@ -48,9 +47,8 @@ async def observe_s3_keys_blocker(key: Key, resource: CustomResource, world: Wor
     observed = observe_cached(key, resource, world)
     if s3_plugin_is_bundled(observed):
         return None
-    return s3_keys_blocker(
-        await _with_cluster_state(await with_security(observed, resource, world), world, needs_s3=True)
-    )
+    observed = await with_security(observed, resource, world)
+    return s3_keys_blocker(await _with_cluster_state(observed, world, needs_s3=True))
 
 
 async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: bool = False) -> Observation:
@@ -144,10 +142,8 @@ async def _with_volume_expansion(observed: Observation, world: World) -> Observa
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:
     """Return the effective TLS configuration, given the one that was recorded before the first node started."""
     existing = observed.record.terms if observed.record else next((w.terms for w in observed.workloads), None)
-    tls, known = (
-        observed.hub.tls,
-        world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates),
-    )
+    tls = observed.hub.tls
+    known = world.store(SECRET).get(observed.key.namespace, observed.layout.secrets.legacy_certificates)
     if known is not None and tls.mode != "Off" and known.metadata.labels.get(MANAGED_BY) != OPERATOR:
         tls = TLS(mode="Secrets", http_secret=known.metadata.name)  # the legacy name of user certificates
     return effective_tls_config(tls, observed.version, observed.hub.image, existing)
@@ -179,14 +175,9 @@ def observe_keystore(world: World, namespace: str, name: str) -> KeystoreState |
     if found is None:
         return None
     known = decode_keystore_state(found.metadata.annotations)
-    current = {
-        secret: observed.metadata.resource_version
-        for secret in known.origins
-        if (observed := store.get(namespace, secret))
-    }
-    origins = {
-        secret: origin for secret, origin in known.origins.items() if current.get(secret) in (None, origin.version)
-    }
+    sources = ((secret, store.get(namespace, secret)) for secret in known.origins)
+    current = {secret: source.metadata.resource_version for secret, source in sources if source}
+    origins = {name: origin for name, origin in known.origins.items() if current.get(name) in (None, origin.version)}
     return msgspec.structs.replace(known, origins=origins)
 
 

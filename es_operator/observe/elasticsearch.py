@@ -30,9 +30,8 @@ async def observe_elasticsearch(client: Client, observed: Observation) -> Cluste
             votes=state.votes,
             full=state.full,
         )
-        if state.full and not all(
-            v.releases_read_only_blocks for v in parse_versions(n.version for n in cluster.nodes)
-        ):
+        versions = parse_versions(n.version for n in cluster.nodes)
+        if state.full and not all(v.releases_read_only_blocks for v in versions):
             cluster = msgspec.structs.replace(cluster, has_room_again=await _below_high_watermark(client))
         if observed.leaving or observed.outdated or health.status == "red":
             cluster = await _with_shards(client, cluster, msgspec.structs.replace(observed, cluster=cluster).draining)

@@ -15,10 +15,14 @@ from es_operator.observation.elasticsearch import Health
 
 LABELS = ("kind", "namespace", "cluster")
 COLORS = ("green", "yellow", "red")
-HEALTH_GAUGES = (
-    "number_of_nodes", "number_of_data_nodes", "active_shards", "relocating_shards", "initializing_shards",
-    "unassigned_shards",
-)  # fmt: skip
+HEALTH_GAUGES = {
+    "number_of_nodes": "Number of nodes in the cluster.",
+    "number_of_data_nodes": "Number of data nodes in the cluster.",
+    "active_shards": "Number of active primary and replica shards.",
+    "relocating_shards": "Number of shards that are moving between nodes.",
+    "initializing_shards": "Number of shards that are initializing.",
+    "unassigned_shards": "Number of shards that are not allocated to a node.",
+}
 
 
 class ClusterHealthCollector(Collector):
@@ -33,9 +37,7 @@ class ClusterHealthCollector(Collector):
 
     def collect(self) -> Iterator[Metric]:
         """Yield the metrics, and forget deleted clusters, which are no longer reconciled."""
-        self._health = {
-            key: observed for key, observed in self._health.items() if observed[0].resource(key) is not None
-        }
+        self._health = {key: entry for key, entry in self._health.items() if entry[0].resource(key) is not None}
         up = GaugeMetricFamily("elasticsearch_cluster_up", "Whether an elected master responds.", labels=LABELS)
         status = GaugeMetricFamily(
             "elasticsearch_cluster_health_status",
@@ -43,10 +45,8 @@ class ClusterHealthCollector(Collector):
             labels=(*LABELS, "color"),
         )
         numbers = {
-            name: GaugeMetricFamily(
-                f"elasticsearch_cluster_health_{name}", f"The {name} field of the cluster health.", labels=LABELS
-            )
-            for name in HEALTH_GAUGES
+            name: GaugeMetricFamily(f"elasticsearch_cluster_health_{name}", text, labels=LABELS)
+            for name, text in HEALTH_GAUGES.items()
         }
         for key, (_, health) in self._health.items():
             up.add_metric(key, health is not None)

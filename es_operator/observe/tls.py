@@ -96,24 +96,16 @@ async def observe_ca_rotation(
         return observed
     ca_secret = await world.secret(namespace, layout.secrets.ca)
     pod_names = tuple(sorted(addresses))
-    own_parts = [
-        part for part, source in ((HTTP, observed.config.http), (TRANSPORT, observed.config.transport)) if not source
-    ]
+    sources = {HTTP: observed.config.http, TRANSPORT: observed.config.transport}
+    own_parts = [part for part, source in sources.items() if not source]
     if ca_secret is None or world.now < authority.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
-        return msgspec.structs.replace(
-            observed, untrusting_pods=pod_names if TRANSPORT in own_parts else (), stale=pod_names
-        )
+        untrusting = pod_names if TRANSPORT in own_parts else ()
+        return msgspec.structs.replace(observed, untrusting_pods=untrusting, stale=pod_names)
     pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
-    probe = await asyncio.to_thread(
-        issue_certificate, pair, Subject(common_name="probe", client=True), world.now, PROBE_VALIDITY_SECONDS
-    )
-    shown = dict(
-        zip(
-            pod_names,
-            await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names)),
-            strict=True,
-        )
-    )
+    subject = Subject(common_name="probe", client=True)
+    probe = await asyncio.to_thread(issue_certificate, pair, subject, world.now, PROBE_VALIDITY_SECONDS)
+    fingerprints = await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names))
+    shown = dict(zip(pod_names, fingerprints, strict=True))
     desired = {part: observed.leaves[part].fingerprint for part in own_parts if part in observed.leaves}
     return msgspec.structs.replace(
         observed,

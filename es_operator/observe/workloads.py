@@ -147,9 +147,8 @@ def _container_status(found: kube.Pod) -> kube.ContainerStatus | None:
 
 def _exit_error(found: kube.Pod) -> str:
     installer = next((s for s in found.status.init_container_statuses if s.name == "plugins"), None)
-    return " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH] or parse_exit_error(
-        _termination_message(_container_status(found))
-    )
+    plugin_error = " ".join(_termination_message(installer).split())[: 2 * MAX_ERROR_LENGTH]
+    return plugin_error or parse_exit_error(_termination_message(_container_status(found)))
 
 
 def _termination_message(status: kube.ContainerStatus | None) -> str:

@@ -70,9 +70,8 @@ def _verification_steps(observed: Observation) -> Iterator[Step]:
             and observed.now - run.ended > SNAPSHOT_RETRY_SECONDS
             and not _succeeded_since(observed, run.ended)
         ):
-            yield Step(
-                Delete("batch/v1", "Job", observed.key.namespace, name, run.uid), "Retrying repository verification"
-            )
+            delete = Delete("batch/v1", "Job", observed.key.namespace, name, run.uid)
+            yield Step(delete, f"Retrying the repository verification of schedule {schedule.name}")
 
 
 def _succeeded_since(observed: Observation, moment: float) -> bool:
@@ -82,12 +81,8 @@ def _succeeded_since(observed: Observation, moment: float) -> bool:
 def schedules_condition(observed: Observation) -> Condition | None:
     """Return the condition of the snapshot schedules. Problems with S3 credentials take precedence."""
     if observed.s3_secrets and (withheld := s3_keys_blocker(observed)) is not None:
-        return Condition(
-            SNAPSHOTS_CONDITION,
-            "False" if withheld.code == PLUGIN_MISSING else "Unknown",
-            withheld.code,
-            withheld.message,
-        )
+        status = "False" if withheld.code == PLUGIN_MISSING else "Unknown"
+        return Condition(SNAPSHOTS_CONDITION, status, withheld.code, withheld.message)
     origins = observed.keystore.origins if observed.keystore is not None else {}
     for schedule in observed.hub.snapshots:
         origin = origins.get(schedule.destination.secret_name or "")

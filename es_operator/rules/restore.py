@@ -28,13 +28,8 @@ def initial_restore_steps(observed: Observation) -> tuple[Step, ...]:
     be the first step. Raises Refused if the source is unknown, since the cluster would otherwise stay empty.
     """
     requested = observed.hub.restore_from
-    if (
-        requested is None
-        or observed.workloads
-        or observed.claims
-        or observed.record is not None
-        or observed.cluster_uuid
-    ):
+    exists = observed.workloads or observed.claims or observed.record is not None or observed.cluster_uuid
+    if requested is None or exists:
         return ()
     name = f"{observed.key.name}-{observed.meta.uid[:8]}"  # a recreated cluster gets a new restore
     manifest = {

@@ -1,4 +1,4 @@
-"""Elasticsearch clusters as observations, in a line or two; and an Elasticsearch small enough to run in a test."""
+"""Builders for concise observations of Elasticsearch clusters."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from es_operator.observe.cache import _legacy_options
 from es_operator.rules.upgrade import desired_image
 
 KEYSTORE = KeystoreState(formats=frozenset({4, 5, 6, 7}))
-"""There, in every format, and without any keys."""
+"""A keystore in every format, without S3 credentials."""
 UUID = "b0s2nPz-RbqvXyLQmE0TNw"
 OLD, NEW = "rev-1", "rev-2"
 NOW = 1_700_000_000.0
@@ -33,7 +33,7 @@ KINDS = {"v1": v1.KIND, "2017": enterprises_v1.KIND}
 
 
 def resource(spec: dict[str, Any], kind: str = "v1", name: str = "c") -> CustomResource:
-    """A custom resource as the API server would hand it over."""
+    """Build a custom resource as the API server would return it."""
     meta = {"name": name, "namespace": "ns", "uid": "u-1", "resourceVersion": "1", "generation": 1}
     found = decode(KINDS[kind], {"metadata": meta, "spec": spec})
     assert found.problem is None, found.problem
@@ -49,7 +49,7 @@ def spec_of(*node_sets: dict[str, Any], version: str = "8.19.0", **more: Any) ->
 
 
 def new(spec: dict[str, Any] | None = None, kind: str = "v1", name: str = "c", **more: Any) -> Observation:
-    """A cluster of which nothing exists yet."""
+    """Build a cluster that has no objects yet."""
     found = resource(spec if spec is not None else spec_of(), kind, name)
     hub: ElasticsearchClusterSpec = found.hub
     key = Key(found.kind.key, "ns", name)
@@ -74,7 +74,9 @@ def pod(name: str, group: str, **more: Any) -> Pod:
 
 
 def running(spec: dict[str, Any] | None = None, kind: str = "v1", **more: Any) -> Observation:
-    """A healthy cluster that is as its resource says: every node ready and joined, the first master elected."""
+    """Build a healthy cluster that matches its spec: all nodes are ready and joined, and the first
+    master is elected.
+    """
     observed = new(spec, kind)
     assert observed.version is not None
     workloads: list[Workload] = []
@@ -99,13 +101,13 @@ def running(spec: dict[str, Any] | None = None, kind: str = "v1", **more: Any) -
 
 
 def replaced(observed: Observation, **changes: Any) -> Observation:
-    """The same with some fields changed; what was worked out before is worked out anew."""
+    """Return a copy with some fields changed and the cached properties reset."""
     fields = {name: getattr(observed, name) for name in Observation.__struct_fields__}
     return Observation(**{**fields, **changes})
 
 
 def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
-    """The same cluster after its resource was edited."""
+    """Return the same cluster with an edited spec."""
     wanted = new(spec, kind)
     return replaced(observed, hub=wanted.hub, layout=wanted.layout, version=wanted.version, notes=wanted.notes)
 
@@ -120,20 +122,20 @@ def health(status: str, **numbers: int) -> Health:
 
 
 def outdated(observed: Observation, *names: str) -> Observation:
-    """These pods (all, when none is named) are of an older template."""
+    """Give these pods, or all pods if none is named, an older revision."""
     pods = tuple(msgspec.structs.replace(p, revision=OLD) if not names or p.name in names else p for p in observed.pods)
     return replaced(observed, pods=pods)
 
 
 def copies(index: str, *nodes: str, state: str = "STARTED") -> tuple[ShardCopy, ...]:
-    """One shard of an index, with a copy on each of these nodes; "" is an unassigned one."""
+    """Build one shard with a copy on each of these nodes; "" is an unassigned copy."""
     return tuple(
         ShardCopy(index, "0", state if node else "UNASSIGNED", node, primary=i == 0) for i, node in enumerate(nodes)
     )
 
 
 def emptying(*nodes: str) -> dict[str, str]:
-    """The setting by which shards leave nodes that the operator empties."""
+    """Return the exclusion setting with which the operator drains these nodes."""
     return {EXCLUDE_SETTING: Exclusions().with_drained(nodes) or ""}
 
 
@@ -142,7 +144,7 @@ def disk(node: str, used_by_shards: int = 0, used: int = 10, total: int = 100) -
 
 
 def calls(plan: Plan) -> list[Call]:
-    """The calls of Elasticsearch's API in a plan."""
+    """Return the calls in a plan."""
     return [s.action for s in plan.steps if isinstance(s.action, Call)]
 
 
@@ -151,7 +153,7 @@ def next_calls(observed: Observation) -> list[Call]:
 
 
 def waits_for(observed: Observation) -> str:
-    """The reason for which nothing is done."""
+    """Return the reason for which the plan waits."""
     plan = analyze(observed)
     assert calls(plan) == []
     return plan.reasons[0].code if plan.reasons else ""

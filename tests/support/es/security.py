@@ -1,4 +1,4 @@
-"""One cluster's certificates and users, from decisions to Secrets: real rules and effects before an API server."""
+"""Runs the real TLS and user rules and their calls for one cluster against a fake API server."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ DAY = 86400.0
 
 
 class Stage:
-    """A cluster of three nodes, on terms that its resource asks for."""
+    """A three-node cluster with the TLS configuration of its spec."""
 
     def __init__(self, api: ApiServer, client: Client, found: CustomResource, kind: str) -> None:
         self.now = 1_800_000_000.0
@@ -46,7 +46,7 @@ class Stage:
         self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
         self.runs = False
         self.unfollowed: dict[str, tuple[str, ...]] = {}
-        """While one authority takes over: who does not trust it, and who does not show a certificate of it."""
+        """During a CA rotation, the pods that do not trust the new CA or still serve an old certificate."""
 
     async def see(self) -> Observation:
         observed = await observe_security(self.key, self.resource, self.world)
@@ -59,7 +59,7 @@ class Stage:
         )
 
     async def turn(self) -> list[str]:
-        """One look, and all that it decides about certificates and users. Returns the calls."""
+        """Reconcile certificates and users once, and return the calls."""
         observed = await self.see()
         steps = (*certificate_steps(observed), *user_steps(observed))
         for step in steps:
@@ -68,7 +68,7 @@ class Stage:
         return [_words(step) for step in steps]
 
     async def start(self) -> None:
-        """Make it all, write down the terms, and let the nodes run."""
+        """Create all Secrets, record the TLS configuration and start the nodes."""
         observed = await self.see()
         written = msgspec.json.encode(desired_config_map(observed, target_release(observed)))
         self.world.store(CONFIG_MAP).put(msgspec.json.decode(written, type=RawObject))
@@ -80,7 +80,7 @@ class Stage:
         return sync_mounted_secrets(await self.see()) or Plan()
 
     def edit(self, spec: dict[str, Any], **annotations: str) -> None:
-        """The resource as a person changed it."""
+        """Apply a user's edit to the resource."""
         self.resource = resource(spec, self.kind)
         notes = {f"triad.dev/{k.replace('_', '-')}": v for k, v in annotations.items()}
         self.resource.metadata = msgspec.structs.replace(self.resource.metadata, annotations=notes)
@@ -91,7 +91,7 @@ class Stage:
         return found
 
     async def put(self, name: str, data: dict[str, bytes]) -> None:
-        """A Secret that a user makes, or changes."""
+        """Create or update a user-provided Secret."""
         encoded = {k: base64.b64encode(v).decode() for k, v in data.items()}
         manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": "ns"}}
         made = await self.api.put("secrets", {**manifest, "data": encoded})

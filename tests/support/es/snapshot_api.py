@@ -1,4 +1,4 @@
-"""An Elasticsearch of which nothing but repositories, snapshots and restores is there: what their Jobs ask for."""
+"""A fake of the repository, snapshot and restore APIs of Elasticsearch, as the Jobs use them."""
 
 from __future__ import annotations
 
@@ -21,33 +21,33 @@ def error(status: int, type_: str, reason: str, *causes: str) -> Answer:
 
 
 class Elasticsearch:
-    """One cluster. Attributes are what a test sets up, or looks at afterwards."""
+    """One cluster. Tests set its attributes beforehand and inspect them afterwards."""
 
     def __init__(self, *clients: str) -> None:
         self.clients = set(clients)
-        """S3 clients in the keystore that nodes have read."""
+        """The S3 clients in the keystore that the nodes have loaded."""
         self.arriving: list[str] = []
-        """Clients that the next reloads of the keystore bring, one each."""
+        """Clients that the next keystore reloads add, one per reload."""
         self.wrong: set[str] = set()
-        """Clients whose keys S3 refuses."""
+        """Clients whose credentials S3 rejects."""
         self.has_plugin = True
-        """For repositories in S3."""
+        """Whether repository-s3 is installed."""
         self.repositories: dict[str, Any] = {}
         self.snapshots: dict[str, dict[str, Any]] = {}
         self.state = "SUCCESS"
-        """How the next snapshot ends."""
+        """The final state of the next snapshot."""
         self.busy = 0
-        """Requests that are refused since something else is at work."""
+        """The number of requests to reject because of a concurrent operation."""
         self.tidied = False
-        """Another Job takes the repository away right before it is verified."""
+        """Whether another Job unregisters the repository just before it is verified."""
         self.outages = 0
-        """Looks at a snapshot or restore under way that get no answer, or find no master."""
+        """The number of status requests that get no response or find no master."""
         self.clock = 1_795_575_251.0
         self.log: list[str] = []
         self.restored: dict[str, str] = {}
-        """Indices, and the repository that they are from."""
+        """The source repository of each restored index."""
         self.damaged: set[str] = set()
-        """Indices whose files in the repository are: their shards are given up, and no recovery is listed any more."""
+        """Indices with corrupt files in the repository. Their shards stay unassigned, and no recovery is listed."""
         self.bodies: list[Any] = []
         self.closed: set[str] = set()
         self.unsaved: set[str] = set()
@@ -155,7 +155,7 @@ class Elasticsearch:
         return 200, {"accepted": True}
 
     def _shown(self, snapshot: dict[str, Any]) -> dict[str, Any]:
-        """One that runs has ended by the look after this one."""
+        """Return a snapshot's status. A running snapshot has ended by the next request."""
         shown = dict(snapshot)
         if snapshot["state"] == "IN_PROGRESS":
             snapshot["state"] = self.state

@@ -1,4 +1,4 @@
-"""Which clusters look again when something around them changes."""
+"""Which resources are reconciled when a watched object changes."""
 
 from __future__ import annotations
 
@@ -34,7 +34,7 @@ def names(observed: Object, around: World, *, changed: bool = False) -> set[str]
     return {key.name for key in affected_keys(SECRET, observed if changed else None, observed, around)}
 
 
-def test_a_secret_concerns_those_who_name_it_also_when_it_changes() -> None:
+def test_secret_change_affects_the_clusters_that_reference_it() -> None:
     certificate = {"mode": "Secrets", "httpSecret": "cert"}
     around = world(
         plain=spec_of(), users=spec_of(auth={"users": [USER]}), own=spec_of(tls=certificate),
@@ -48,14 +48,14 @@ def test_a_secret_concerns_those_who_name_it_also_when_it_changes() -> None:
     assert names(secret("password", **{MANAGED_BY: "es-operator"}), around) == set()
 
 
-def test_a_machine_concerns_all_when_its_zone_is_news() -> None:
+def test_node_zone_change_affects_all_clusters() -> None:
     around = world(a=spec_of(), b=spec_of())
     zoned = Object(metadata=ObjectMeta(name="n", labels={"topology.kubernetes.io/zone": "z"}))
     assert len(list(affected_keys(NODE, None, zoned, around))) == 2
     assert list(affected_keys(NODE, zoned, zoned, around)) == []
 
 
-def test_who_waits_for_a_secret_looks_at_any_that_comes() -> None:
+def test_new_secret_affects_pending_resources() -> None:
     around = world()
     for phase in ("Pending", "Succeeded"):
         asked = resource(spec_of(), name=phase.lower())

@@ -1,4 +1,4 @@
-"""Users and roles: what nodes read, whatever a password holds, and that a lost Secret locks nobody out."""
+"""The file realm: its format, arbitrary passwords, and recovery from a deleted password Secret."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ SPEC = spec_of(auth={"roles": [ROLE], "users": [USER]})
 
 
 def knows(line: str, password: bytes) -> bool:
-    """As Elasticsearch checks it."""
+    """Verify a password the way Elasticsearch does."""
     rounds, salt, key = line.removeprefix("{PBKDF2}").split("$")
     made = hashlib.pbkdf2_hmac("sha512", password, base64.b64decode(salt), int(rounds), 32)
     return made == base64.b64decode(key)
@@ -34,7 +34,7 @@ async def hashes(play: Stage) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("password", [b"plain", b"a\"b'c\\", b"two\nlines\n", "pässwörd €".encode(), b"a:b,c#d"])
-async def test_any_password_that_is_text_works_as_it_is(password: bytes) -> None:
+async def test_any_text_password_is_used_verbatim(password: bytes) -> None:
     async with stage(SPEC) as play:
         await play.put("mine", {"password": password})
         await play.turn()
@@ -45,7 +45,7 @@ async def test_any_password_that_is_text_works_as_it_is(password: bytes) -> None
         assert (await play.see()).auth.problems == ()
 
 
-async def test_the_files_are_as_elasticsearch_reads_them() -> None:
+async def test_realm_files_have_the_elasticsearch_format() -> None:
     async with stage(SPEC) as play:
         await play.put("mine", {"password": b"x"})
         await play.turn()
@@ -58,10 +58,10 @@ async def test_the_files_are_as_elasticsearch_reads_them() -> None:
             'app: {"cluster":["monitor"],"indices":[{"names":["app-*"],"privileges":["read"],'
             '"allow_restricted_indices":false}]}'
         )
-        assert '"read"' not in lines[1], "the operator looks after indices and reads none"
+        assert '"read"' not in lines[1], "the operator manages indices but cannot read them"
 
 
-async def test_a_deleted_password_is_made_anew() -> None:
+async def test_deleted_password_is_regenerated() -> None:
     async with stage() as play:
         await play.start()
         before = await play.secret("c-es-elastic-user")
@@ -74,7 +74,7 @@ async def test_a_deleted_password_is_made_anew() -> None:
         assert await play.turn() == []
 
 
-async def test_another_password_of_kibana_is_noticed() -> None:
+async def test_changed_kibana_password_is_detected() -> None:
     old = {"master-node-replicas": 1, "data-node-replicas": 1, "kibana": {"image": "kibana:8.19.0"}}
     async with stage({**old, "elastic-search-image": "elasticsearch:8.19.0"}, "2017") as play:
         await play.start()
@@ -87,13 +87,13 @@ async def test_another_password_of_kibana_is_noticed() -> None:
 @pytest.mark.parametrize(
     ("data", "said"),
     [
-        (None, "app: the Secret mine is not there"),
-        ({"word": b"x"}, "app: the Secret mine has no password"),
-        ({"password": b""}, "app: the Secret mine has no password"),
-        ({"password": b"\xff\xfe"}, "app: password in the Secret mine is no text in UTF-8"),
+        (None, "app: Secret mine does not exist"),
+        ({"word": b"x"}, "app: Secret mine has no key password"),
+        ({"password": b""}, "app: Secret mine has no key password"),
+        ({"password": b"\xff\xfe"}, "app: password in Secret mine is not valid UTF-8"),
     ],
 )
-async def test_a_password_that_is_missing_is_named_and_its_user_keeps_the_one_he_had(
+async def test_missing_password_is_reported_and_the_previous_one_is_kept(
     data: dict[str, bytes] | None, said: str
 ) -> None:
     async with stage(SPEC) as play:
@@ -114,7 +114,7 @@ async def test_a_password_that_is_missing_is_named_and_its_user_keeps_the_one_he
         assert knows((await hashes(play))["app"], b"good")
 
 
-async def test_nodes_are_told_twice_of_a_change_and_then_no_more() -> None:
+async def test_pods_are_refreshed_exactly_twice_after_a_change() -> None:
     async with stage() as play:
         await play.start()
         plan = await play.told()
@@ -136,7 +136,7 @@ async def test_no_plan_status_or_condition_shows_a_password() -> None:
             assert secret not in repr(observed)
 
 
-def test_unknown_privileges_are_named() -> None:
+def test_unknown_privileges_are_reported() -> None:
     odd = {**ROLE, "cluster": ["monitr", "cluster:admin/*"]}
     observed = running(spec_of(auth={"roles": [odd]}))
     said = user_problems(observed)
@@ -154,20 +154,20 @@ def test_unknown_privileges_are_named() -> None:
         (spec_of(tls={"mode": "Off"}, auth={}), "AuthNotPossible"),
     ],
 )
-def test_what_cannot_be_had_is_refused(spec: dict[str, object], code: str) -> None:
+def test_unsupported_auth_spec_is_rejected(spec: dict[str, object], code: str) -> None:
     with pytest.raises(Refused) as refused:
         check_tls_supported(new(spec))
     assert refused.value.reason.code == code
 
 
-def test_users_of_the_operator_cannot_be_named() -> None:
+def test_reserved_user_names_are_rejected() -> None:
     for name in ("elastic", "triad-operator"):
         with pytest.raises(Refused, match=name):
             check_reserved_users(new(spec_of(auth={"users": [{**USER, "name": name}]})))
 
 
 @pytest.mark.parametrize(("seconds", "reason"), [(10, "PasswordSpreads"), (600, "PasswordRejected")])
-def test_the_operator_waits_while_its_new_password_spreads_and_not_for_ever(seconds: int, reason: str) -> None:
+def test_wait_for_a_new_operator_password_is_bounded(seconds: int, reason: str) -> None:
     observed = running(rejected=True)
     told = tuple(msgspec.structs.replace(p, told=VolumeRefresh("x", 1, observed.now - seconds)) for p in observed.pods)
     assert waits_for(replaced(observed, cluster=None, pods=told)) == reason

@@ -1,4 +1,4 @@
-"""Carrying out calls: what is known right afterwards."""
+"""Executing calls: preconditions, and cache updates after a deletion."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ KEY = Key("ElasticsearchCluster.data.triad.dev", "ns", "c")
 
 
 class Kubernetes:
-    """An API server that ends pods with their grace period."""
+    """A fake API server that terminates pods gracefully."""
 
     def __init__(self, there: Object, *pods: Pod) -> None:
         self.there = there
@@ -50,12 +50,8 @@ def _meta(version: str, **more: Any) -> ObjectMeta:
     ("kind", "there", "call"),
     [(POD, Pod, ReplaceBrokenPod("c-0", "u")), (STATEFUL_SET, StatefulSet, RenewStatefulSet("c-0", "u", "1"))],
 )
-async def test_what_was_deleted_is_known_to_go_before_any_watch_tells(
-    kind: Resource, there: type[Object], call: Call
-) -> None:
-    """A pod's node answers for some seconds more: allocation was put back as if the restart were over. A StatefulSet
-    that was taken for a living one came back with the size of volumes that it was deleted for.
-    """
+async def test_deletion_is_cached_before_the_watch_event(kind: Resource, there: type[Object], call: Call) -> None:
+    """With a stale cache, allocation would be enabled mid-restart, or a StatefulSet reapplied with its old size."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
     world.store(kind).put(there(metadata=_meta(version="1")))
     kubernetes: Any = Kubernetes(there(metadata=_meta(version="1")))
@@ -65,8 +61,8 @@ async def test_what_was_deleted_is_known_to_go_before_any_watch_tells(
 
 
 @pytest.mark.parametrize("runs", [True, False])
-async def test_a_node_that_runs_again_is_not_broken_any_more(runs: bool) -> None:
-    """It is ready a while after it has joined, and may be the elected master by then."""
+async def test_recovered_pod_is_not_replaced(runs: bool) -> None:
+    """A pod becomes ready some time after its node has joined, and it may be the elected master by then."""
     state = {"running": {}} if runs else {"waiting": {"reason": "CrashLoopBackOff"}}
     status = {"containerStatuses": [{"name": "elasticsearch", "state": state}]}
     there = Pod(metadata=_meta(version="1"), status=msgspec.convert(status, PodStatus))
@@ -78,8 +74,8 @@ async def test_a_node_that_runs_again_is_not_broken_any_more(runs: bool) -> None
 
 
 @pytest.mark.parametrize("placed", [True, False])
-async def test_masters_are_not_given_up_whose_place_came_a_moment_ago(placed: bool) -> None:
-    """By the cache none could run. They formed the cluster, and those that took their place on the list never did."""
+async def test_initial_masters_that_were_just_scheduled_are_not_abandoned(placed: bool) -> None:
+    """The cache shows them as unschedulable, but they may bootstrap the cluster, which their replacements cannot."""
     condition = {"type": "PodScheduled", "status": "True" if placed else "False", "reason": "Unschedulable"}
     meta = msgspec.structs.replace(_meta(version="1"), labels={"triad.dev/group": "c"})
     master = Pod(metadata=meta, status=msgspec.convert({"conditions": [condition]}, PodStatus))

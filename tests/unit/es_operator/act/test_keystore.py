@@ -1,4 +1,4 @@
-"""The keystore: a file that Elasticsearch's own tool reads, and what goes into it when."""
+"""The keystore's file format, and when its entries are written."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ SCHEDULE = {"name": "hourly", "schedule": "@hourly", "destination": {"bucket": "
 
 
 def opened(file: bytes, form: int) -> dict[str, str]:
-    """As Elasticsearch reads it: header, checksum, key from the empty password, entries."""
+    """Decode a keystore the way Elasticsearch does: header, checksum, key from the empty password, entries."""
     order, bits = ("<" if form >= 5 else ">"), (32 if form >= 7 else 16)
     magic, length = struct.unpack_from(">IB", file)
     at = 5 + length
@@ -67,13 +67,13 @@ def opened(file: bytes, form: int) -> dict[str, str]:
 
 
 @pytest.mark.parametrize("form", [3, 4, 5, 6, 7])
-def test_what_goes_in_comes_out(form: int) -> None:
+def test_entries_round_trip(form: int) -> None:
     entries = {SEED_ENTRY: "x" * 20, "s3.client.a.secret_key": 'with "quotes", a\nline and ü'}
     assert opened(encode_keystore(entries, form), form) == entries
 
 
-def test_each_version_writes_a_format_of_its_own() -> None:
-    """Seen in the servers themselves. One that finds an older format writes the file anew, and reads ours no more."""
+def test_keystore_format_depends_on_the_version() -> None:
+    """The formats come from real servers. A node replaces a keystore with an older format and stops reading ours."""
     versions = {
         "6.3.0": 3, "6.7.2": 3, "7.0.1": 3, "6.8.23": 4, "7.1.0": 4, "7.17.29": 4, "8.0.0": 5, "8.13.4": 5, "8.14.0": 6,
         "8.17.10": 6, "8.18.0": 7, "9.2.0": 7,
@@ -81,7 +81,7 @@ def test_each_version_writes_a_format_of_its_own() -> None:
     assert {v: keystore_format(Version(*map(int, v.split(".")))) for v in versions} == versions
 
 
-def test_keys_are_taken_from_either_form_of_the_secret() -> None:
+def test_credentials_are_read_from_either_secret_format() -> None:
     pair = {"access_key": "a", "secret_key": "b"}
     assert parse_s3_credentials({"access-key": b"a\n", "secret-key": b"b"}) == pair
     assert (
@@ -91,7 +91,7 @@ def test_keys_are_taken_from_either_form_of_the_secret() -> None:
     assert parse_s3_credentials({"credentials": b"no such file"}) == {}
 
 
-def test_other_keys_are_another_client_whose_name_tells_nothing() -> None:
+def test_client_name_changes_with_the_credentials_without_revealing_them() -> None:
     one, other = {"access_key": "a", "secret_key": "b"}, {"access_key": "a", "secret_key": "c"}
     assert s3_client_name("my.s3", one, "seed") != s3_client_name("my.s3", other, "seed")
     assert s3_client_name("my.s3", one, "seed").startswith("my-s3-"), "a dot would end the client's name"
@@ -112,7 +112,7 @@ def calls_and_kinds(observed: Any) -> list[str]:
     ]
 
 
-def test_changed_keys_and_new_formats_are_written_and_nothing_else() -> None:
+def test_only_changed_credentials_and_new_formats_are_written() -> None:
     held = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a")})
     observed = running(spec_of(snapshots=[SCHEDULE]), keystore=held, s3_secrets={"s3": "1"})
     assert [c for c in calls(analyzed(observed)) if isinstance(c, KeepKeys)] == []
@@ -129,7 +129,7 @@ def analyzed(observed: Any) -> Any:
 
 
 class Stage:
-    """A cluster and its Secrets before a made-up API server."""
+    """A cluster and its Secrets on a fake API server."""
 
     def __init__(self, api: ApiServer, client: Client) -> None:
         self.api = api
@@ -144,7 +144,7 @@ class Stage:
         await self.api.put("secrets", manifest)
 
     async def keep(self, *formats: int) -> tuple[dict[str, str], S3KeySource | None]:
-        """Write the keystore; returns its entries, and what is noted of the Secret."""
+        """Write the keystore, and return its entries and the recorded state of the source Secret."""
         await write_keystore(KeepKeys(("s3",), formats or (7,)), KEY, self.resource, self.world, self.client)
         found = await self.secret()
         assert {keystore_file_name(f) for f in state.decode_keystore_state(found.metadata.annotations).formats} <= set(
@@ -168,7 +168,7 @@ async def stage(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Stage]:
         yield Stage(api, client)
 
 
-async def test_the_former_keys_stay_for_what_is_under_way(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_previous_credentials_are_kept_for_running_snapshots(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as there:
         await there.give(access_key="a", secret_key="b")
         _, first = await there.keep()
@@ -181,11 +181,11 @@ async def test_the_former_keys_stay_for_what_is_under_way(monkeypatch: pytest.Mo
         await there.give(access_key="a", secret_key="d")
         entries, third = await there.keep()
         assert third is not None
-        assert "b" not in entries.values(), "only those right before"
+        assert "b" not in entries.values(), "only the most recent previous credentials are kept"
 
 
-async def test_what_has_not_changed_is_not_written_anew(monkeypatch: pytest.MonkeyPatch) -> None:
-    """A node that reads its keystore in the middle of a change must find a whole one, and the same seed."""
+async def test_unchanged_keystore_is_not_rewritten(monkeypatch: pytest.MonkeyPatch) -> None:
+    """A node that reloads its keystore during a change must find a complete file with the same seed."""
     async with stage(monkeypatch) as there:
         await there.give(access_key="a", secret_key="b")
         entries, _ = await there.keep()
@@ -196,7 +196,7 @@ async def test_what_has_not_changed_is_not_written_anew(monkeypatch: pytest.Monk
         assert opened(found.data[keystore_file_name(4)], 4) == entries
 
 
-async def test_a_secret_without_keys_is_named(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_secret_without_credentials_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as there:
         await there.give(user="a")
         _, origin = await there.keep()

@@ -1,4 +1,4 @@
-"""Which of its nodes a cluster is asked by, and what is read out of its answers."""
+"""Node selection, timeouts and response parsing of the cluster client."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ from tests.support.es.observations import running
 
 
 class Transport:
-    """Gives one answer to whatever is asked."""
+    """Returns the same response to every request."""
 
     def __init__(self, body: Any, status: int = 200) -> None:
         self.answer = SimpleNamespace(meta=SimpleNamespace(status=status), body=body)
@@ -31,8 +31,8 @@ class Transport:
         return self.answer
 
 
-def test_the_node_that_answers_is_asked_until_it_fails() -> None:
-    """A node may run outside of the cluster. Asked in turn with the others, it let most looks end without an answer."""
+def test_client_stays_with_one_node_until_it_fails() -> None:
+    """A node may run outside the cluster, and round robin would then make most reconciles fail."""
     nodes = [NodeConfig("http", host, 9200) for host in "abc"]
     pool = NodePool(nodes, AiohttpHttpNode, node_selector_class=StickyNodeSelector)
     first = pool.get()
@@ -47,10 +47,10 @@ def test_the_node_that_answers_is_asked_until_it_fails() -> None:
     ("method", "path", "answered"),
     [("GET", "/_cat/nodes", True), ("PUT", "/_cluster/settings", True), ("POST", "/_snapshot/r/s/_restore", False)],
 )
-async def test_a_node_that_hangs_does_not_speak_for_all(
+async def test_hung_node_fails_over_for_idempotent_requests(
     monkeypatch: pytest.MonkeyPatch, method: str, path: str, answered: bool
 ) -> None:
-    """Its port is open, so the kubelet finds it ready. A restore is not begun twice: it may be under way there."""
+    """Its port is open, so it is ready. A restore is not retried, because it may have started on that node."""
     hung: list[str] = []
 
     async def answer(request: web.Request) -> web.Response:
@@ -72,15 +72,15 @@ async def test_a_node_that_hangs_does_not_speak_for_all(
 
 
 @pytest.mark.parametrize("question", ["copies", "disks"])
-async def test_thousands_of_shards_may_take_a_while_to_list(question: str) -> None:
-    """The cluster was taken for one that does not answer as soon as a node was to restart or to go."""
+async def test_shard_listings_get_a_longer_timeout(question: str) -> None:
+    """Otherwise a large cluster would appear unreachable whenever a node has to be restarted or removed."""
     there = Transport([])
     await getattr(Client(there), question)()
     assert there.patience >= 30.0
 
 
-async def test_a_flush_that_takes_long_holds_up_no_restart(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Elasticsearch goes on with it. The restart that came after it was never tried."""
+async def test_slow_flush_does_not_block_a_restart(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Elasticsearch continues the flush, and the restart that follows it must still run."""
     there = Transport({})
 
     async def late(*_: Any, **_more: Any) -> None:
@@ -91,32 +91,32 @@ async def test_a_flush_that_takes_long_holds_up_no_restart(monkeypatch: pytest.M
 
 
 @pytest.mark.parametrize("question", ["health", "nodes", "state"])
-async def test_a_cluster_too_busy_to_say_how_it_is_has_said_nothing(question: str) -> None:
-    """It answers 429 when its memory is short. The look broke off, and the status went on to say that all is well."""
+async def test_overloaded_cluster_counts_as_unreachable(question: str) -> None:
+    """It returns 429 under memory pressure. An aborted reconcile would leave a healthy status in place."""
     busy = {"error": {"type": "circuit_breaking_exception", "reason": "Data too large"}, "status": 429}
     with pytest.raises(RequestFailed, match="too large"):
         await getattr(Client(Transport(busy, 429)), question)()
 
 
-async def test_indices_prefer_tiers() -> None:
+async def test_tier_preferences_are_parsed() -> None:
     name = "index.routing.allocation.include._tier_preference"
     said = {"logs": {"settings": {name: "data_warm,data_hot"}}, "any": {"settings": {}}}
     assert await Client(Transport(said)).tiers() == {"logs": ("data_warm", "data_hot"), "any": ()}
 
 
-async def test_replicas_may_follow_the_number_of_nodes() -> None:
+async def test_auto_expand_replicas_are_parsed() -> None:
     settings = {".kibana_1": "0-1", "wide": "2-all", "plain": "false"}
     said = {name: {"settings": {"index.auto_expand_replicas": value}} for name, value in settings.items()}
     assert await Client(Transport({**said, "more": {"settings": {}}})).least_copies() == {".kibana_1": 1, "wide": 3}
 
 
-async def test_closed_indices_that_have_a_copy_are_looked_after() -> None:
+async def test_closed_indices_with_listed_shards_are_not_unallocated() -> None:
     closed: dict[str, Any] = {"new": {"settings": {}}, "old": {"settings": {}}}
     assert await Client(Transport(closed)).unallocated_closed_indices({"new", "i"}) == (ShardCopy("old", "", CLOSED),)
 
 
-async def test_a_yellow_cluster_of_which_one_node_hangs_answers() -> None:
-    """Which copies are missing is known by asking every node; without that it was taken for one without a master."""
+async def test_yellow_cluster_with_a_hung_node_is_still_observed() -> None:
+    """Listing shards queries every node, and its failure must not be mistaken for a missing master."""
 
     class Hanging(Client):
         async def copies(self, *, with_reasons: bool = False) -> tuple[ShardCopy, ...]:
@@ -136,15 +136,15 @@ async def test_a_yellow_cluster_of_which_one_node_hangs_answers() -> None:
     assert (cluster.formed, cluster.copies) == (True, None)
 
 
-async def test_a_copy_without_a_place_says_why() -> None:
+async def test_unassigned_copy_has_a_reason() -> None:
     why = {"unassigned.reason": "ALLOCATION_FAILED", "unassigned.at": "2023-11-14T22:13:20.000Z"}
     row = {"index": "i", "shard": "0", "prirep": "p", "state": "UNASSIGNED", "node": None, **why}
     (copy,) = await Client(Transport([row])).copies(with_reasons=True)
     assert (copy.why, copy.since) == ("ALLOCATION_FAILED", 1_700_000_000.0)
 
 
-async def test_a_shard_that_moves_is_on_both_nodes() -> None:
-    """Elasticsearch lists it once, on the node that it leaves. The other one may have all of it a moment later."""
+async def test_relocating_shard_counts_on_both_nodes() -> None:
+    """Elasticsearch lists it only on the source node, but the target may own it a moment later."""
     row = {"index": "i", "shard": "0", "prirep": "p", "state": "RELOCATING", "node": "c-0 -> 10.0.0.1 Xy c-3"}
     cluster = ClusterState(uuid="u", copies=await Client(Transport([row])).copies())
     assert [len(cluster.copies_on(node)) for node in ("c-0", "c-3", "c-1")] == [1, 1, 0]

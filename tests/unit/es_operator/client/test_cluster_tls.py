@@ -1,4 +1,4 @@
-"""The operator's connection: it believes nobody without the cluster's certificate, and says who it is."""
+"""The operator verifies the cluster's certificate before it authenticates."""
 
 from __future__ import annotations
 
@@ -29,7 +29,7 @@ def authority() -> KeyPair:
 
 @pytest.fixture
 async def node(authority: KeyPair, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[None]:
-    """A server at an address that its certificate does not name, which lets one user in."""
+    """A server that accepts one user, at an address that its certificate does not contain."""
     pair = issue_certificate(authority, Subject(common_name="c", names=(NAME,), server=True), time.time(), 3600)
     (tmp_path / "pair").write_bytes(pair.certificate + pair.key)
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -54,21 +54,21 @@ def me(authority: KeyPair, name: str = NAME, password: str = 'pä"ss\n') -> Cred
     return Credentials(authorities=authority.certificate, server_name=name, user="me", password=password)
 
 
-async def test_a_node_is_known_by_its_certificate_though_asked_at_an_address(node: None, authority: KeyPair) -> None:
+async def test_node_is_verified_by_service_name_instead_of_address(node: None, authority: KeyPair) -> None:
     async with connect(["127.0.0.1"], me(authority)) as client:
         health = await client.health()
     assert health is not None
     assert health.status == "green"
 
 
-async def test_who_shows_another_certificate_is_told_no_password(node: None, authority: KeyPair) -> None:
+async def test_password_is_not_sent_to_an_untrusted_server(node: None, authority: KeyPair) -> None:
     for wrong in (me(generate_ca("c", time.time())), me(authority, "another.ns.svc")):
         async with connect(["127.0.0.1"], wrong) as client:
             with pytest.raises(Unreachable, match="TlsError"):
                 await client.health()
 
 
-async def test_a_password_that_nodes_do_not_know_is_no_outage(node: None, authority: KeyPair) -> None:
+async def test_rejected_password_is_not_an_outage(node: None, authority: KeyPair) -> None:
     async with connect(["127.0.0.1"], me(authority, password="old")) as client:
         with pytest.raises(Unauthorized):
             await client.health()

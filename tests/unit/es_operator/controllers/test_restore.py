@@ -1,4 +1,4 @@
-"""ElasticsearchRestore: where its snapshots are, what it waits for, and what it says at the end."""
+"""The ElasticsearchRestore controller: locating snapshots, pending states and the final status."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version=
 
 
 class There:
-    """An API server's objects, as far as the operator sees them."""
+    """The objects in the operator's caches."""
 
     def __init__(self) -> None:
         self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 1_795_600_000.0)
@@ -59,13 +59,13 @@ class There:
         return await compute_plan(OPERATOR, key, resource, self.world)
 
     async def words(self, key: Key) -> set[str]:
-        """The arguments of its Job."""
+        """Return the arguments of the restore Job."""
         (step,) = (await self.plan(key)).steps
         assert isinstance(step.action, Apply)
         return set(step.action.object["spec"]["template"]["spec"]["containers"][0]["args"])
 
 
-async def test_the_clusters_own_schedule_says_where() -> None:
+async def test_location_defaults_to_the_clusters_schedule() -> None:
     there = There()
     there.cluster(place=PLACE)
     words = await there.words(there.restore(rename={"pattern": "(.+)", "replacement": "old-$1"}))
@@ -73,14 +73,14 @@ async def test_the_clusters_own_schedule_says_where() -> None:
     assert "--repository=restore-uid-again" in words
 
 
-async def test_snapshots_of_a_cluster_that_is_gone_are_found_by_its_name() -> None:
+async def test_snapshots_of_a_deleted_cluster_are_found_by_name() -> None:
     there = There()
     there.cluster()
     words = await there.words(there.restore(source={"clusterName": "gone", "destination": PLACE}))
     assert "--below=ns/gone" in words
 
 
-async def test_one_by_hand_is_found_where_it_went() -> None:
+async def test_on_demand_snapshot_is_found_at_its_destination() -> None:
     there = There()
     there.cluster()
     there.cluster("other", place=PLACE)
@@ -90,10 +90,10 @@ async def test_one_by_hand_is_found_where_it_went() -> None:
     assert {"--base-path=ns/other/uid-other", "--key=20261125t025411z-one"} <= await there.words(key)
 
 
-async def test_it_says_what_it_waits_for() -> None:
+async def test_pending_restore_reports_what_it_waits_for() -> None:
     there = There()
     key = there.restore(source={"destination": PLACE})
-    assert "no Elasticsearch cluster c" in (await there.plan(key)).reasons[0].message
+    assert "Elasticsearch cluster c does not exist" in (await there.plan(key)).reasons[0].message
     there.cluster(formed=False)
     assert "elected" in (await there.plan(key)).reasons[0].message
     nowhere = there.restore()
@@ -101,17 +101,17 @@ async def test_it_says_what_it_waits_for() -> None:
     assert "spec.source.destination" in (await there.plan(nowhere)).reasons[0].message
 
 
-async def test_a_snapshot_waits_until_its_cluster_can_be_read_again() -> None:
+async def test_snapshot_waits_until_its_cluster_is_valid_again() -> None:
     there = There()
     manifest = {"metadata": {"name": "c", "namespace": "ns", "uid": "u"}, "spec": {"version": 8}}
     there.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
     plan = await there.plan(there.add(v1_snapshot.KIND, "one", {"clusterName": "c"}))
     assert (plan.reasons[0].code, plan.refused) == ("ClusterInvalid", False)
-    assert plan.requeue_after, "nobody tells it of the cluster's next edit"
+    assert plan.requeue_after, "no watch reports the cluster's next edit"
 
 
-async def test_keys_that_changed_are_brought_to_the_nodes_first() -> None:
-    """A Secret that no schedule names was read once: later keys, or those that it had lacked, were never used."""
+async def test_changed_credentials_are_written_to_the_keystore_first() -> None:
+    """The cluster does not refresh a Secret that no schedule references, so the restore has to."""
     there = There()
     there.cluster()
     key = there.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": PLACE})
@@ -121,14 +121,14 @@ async def test_keys_that_changed_are_brought_to_the_nodes_first() -> None:
         assert [s.action for s in (await there.plan(by_hand)).steps] == [KeepKeys(("s3",), ())]
 
 
-async def test_a_cluster_is_born_from_its_template_alone() -> None:
+async def test_cluster_is_created_from_the_template_alone() -> None:
     there = There()
     (step,) = (await there.plan(there.restore(template=spec_of(), source={"destination": PLACE}))).steps
     assert isinstance(step.action, CreateCluster)
     assert "null" not in step.action.manifest
 
 
-async def test_what_its_job_said_stands_for_ever() -> None:
+async def test_final_status_is_permanent() -> None:
     there = There()
     there.cluster(place=PLACE)
     key = there.restore()

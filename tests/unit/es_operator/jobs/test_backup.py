@@ -1,4 +1,4 @@
-"""The program of the snapshot Jobs before a small Elasticsearch: what works is not spoiled, and only its own go."""
+"""The snapshot Job against a fake Elasticsearch: repository registration, failures and retention."""
 
 from __future__ import annotations
 
@@ -55,23 +55,25 @@ async def take(
     return decode_result(encode_with_newest(result, newest).decode(), SnapshotResult) or SnapshotResult()
 
 
-async def test_the_repository_is_registered_and_a_snapshot_named_by_its_time() -> None:
+async def test_repository_is_registered_and_snapshot_is_named_by_time() -> None:
     there = Elasticsearch("s3-a")
     result = await take(there, wish())
     assert result.taken is not None
     assert (result.taken.name, result.taken.indices) == ("20261125t025411z-hourly", 2)
     settings = {"bucket": "backups", "base_path": "ns/c/u-1", "client": "s3-a"}
-    assert there.repositories == {"backups": {"type": "s3", "settings": settings}}, "and no trial is left"
+    assert there.repositories == {"backups": {"type": "s3", "settings": settings}}, (
+        "the verification repository is removed"
+    )
 
 
-async def test_keys_are_waited_for_until_the_nodes_have_read_them() -> None:
+async def test_job_waits_for_nodes_to_load_the_credentials() -> None:
     there = Elasticsearch("s3-a")
     there.arriving = ["other", "another", "s3-b"]
     await take(there, wish("s3-b"))
     assert there.repositories["backups"]["settings"]["client"] == "s3-b"
 
 
-async def test_wrong_keys_never_take_the_place_of_those_that_work() -> None:
+async def test_invalid_credentials_never_replace_working_ones() -> None:
     there = Elasticsearch("s3-a", "s3-wrong")
     there.wrong = {"s3-wrong"}
     await take(there, wish())
@@ -81,23 +83,23 @@ async def test_wrong_keys_never_take_the_place_of_those_that_work() -> None:
     assert {n: r["settings"]["client"] for n, r in there.repositories.items()} == {"backups": "s3-a"}
 
 
-async def test_two_jobs_may_try_the_same_place_at_once() -> None:
+async def test_two_jobs_can_verify_one_repository_concurrently() -> None:
     there = Elasticsearch("s3-a")
     there.tidied = True
     assert (await take(there, wish())).taken is not None
 
 
-async def test_nodes_that_never_find_the_keys_are_named(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_credentials_that_never_load_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("es_operator.jobs.backup.KEY_PROPAGATION_SECONDS", 0.0)
     with pytest.raises(Failure) as failed:
         await take(Elasticsearch(), wish())
     assert failed.value.reason == KEYS_NOT_LOADED
 
 
-async def test_a_path_that_another_cluster_writes_to_is_refused_before_anything_is_registered(
+async def test_path_of_another_cluster_is_rejected_before_registration(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Each would take the other's files for garbage."""
+    """Each cluster would delete the other's files as unreferenced."""
     there: Any = Elasticsearch("s3-a")
 
     @asynccontextmanager
@@ -114,7 +116,7 @@ async def test_a_path_that_another_cluster_writes_to_is_refused_before_anything_
     assert there.log == []
 
 
-async def test_an_image_without_the_plugin_is_named_and_not_tried_again() -> None:
+async def test_missing_plugin_is_a_permanent_failure() -> None:
     there = Elasticsearch("s3-a")
     there.has_plugin = False
     with pytest.raises(Failure) as failed:
@@ -123,22 +125,22 @@ async def test_an_image_without_the_plugin_is_named_and_not_tried_again() -> Non
     assert PLUGIN_MISSING in PERMANENT_FAILURES
 
 
-async def test_what_is_at_work_in_the_repository_is_waited_for() -> None:
-    """Before 7.9 there is one operation at a time; and a repository in use cannot be changed."""
+async def test_job_waits_for_a_busy_repository() -> None:
+    """Before 7.9, only one operation runs at a time, and a repository in use cannot be changed."""
     there = Elasticsearch("s3-a", "s3-b")
     await take(there, wish())
     there.busy = 5
     assert (await take(there, wish("s3-b"))).taken is not None
 
 
-async def test_a_trial_takes_no_snapshot() -> None:
+async def test_verification_takes_no_snapshot() -> None:
     there = Elasticsearch("s3-a")
     assert (await take(there, wish(only_repository=True))).taken is None
     assert there.snapshots == {}
 
 
 @pytest.mark.parametrize(("state", "reason"), [("PARTIAL", SNAPSHOT_PARTIAL), ("FAILED", SNAPSHOT_FAILED)])
-async def test_one_that_lacks_a_shard_is_no_success(state: str, reason: str) -> None:
+async def test_partial_snapshot_is_a_failure(state: str, reason: str) -> None:
     there = Elasticsearch("s3-a")
     there.state = state
     with pytest.raises(Failure) as failed:
@@ -146,10 +148,12 @@ async def test_one_that_lacks_a_shard_is_no_success(state: str, reason: str) -> 
     assert (failed.value.reason, "a[0]: primary shard" in failed.value.message) == (reason, True)
     there.state = "SUCCESS"
     result = await take(there, wish())
-    assert (result.deleted, [s["state"] for s in there.snapshots.values()]) == (1, ["SUCCESS"]), "gone with the next"
+    assert (result.deleted, [s["state"] for s in there.snapshots.values()]) == (1, ["SUCCESS"]), (
+        "the next successful run deletes it"
+    )
 
 
-async def test_partial_ones_do_not_pile_up_and_cost_no_good_one() -> None:
+async def test_partial_snapshots_expire_without_displacing_successful_ones() -> None:
     there = Elasticsearch("s3-a")
     for _ in range(2):
         await take(there, wish())
@@ -160,7 +164,7 @@ async def test_partial_ones_do_not_pile_up_and_cost_no_good_one() -> None:
     assert [s["state"] for s in there.snapshots.values()] == ["SUCCESS", "SUCCESS", "PARTIAL", "PARTIAL"]
 
 
-def test_the_last_partial_one_with_a_shard_that_was_lost_since_stays() -> None:
+def test_last_partial_snapshot_with_a_lost_shard_is_kept() -> None:
     lacking = ("a", "a", "ab", "ab", "ab")
     mine = [
         SnapshotInfo(
@@ -187,7 +191,7 @@ async def test_retention_deletes_only_its_own_and_never_the_last() -> None:
     assert sorted(s.rpartition("-")[2] for s in there.snapshots) == ["daily", "hourly", "person"]
 
 
-async def test_before_7_3_snapshots_are_known_by_their_names() -> None:
+async def test_snapshots_are_identified_by_name_before_7_3() -> None:
     there = Elasticsearch("s3-a")
     for _ in range(3):
         await take(there, wish(count=1), version="7.2.0")
@@ -195,16 +199,16 @@ async def test_before_7_3_snapshots_are_known_by_their_names() -> None:
     assert len(there.snapshots) == 1
 
 
-async def test_outages_in_the_middle_end_no_snapshot() -> None:
-    """Elasticsearch goes on with it. Two of them used up both tries of the Job, hours into the work."""
+async def test_snapshot_survives_outages() -> None:
+    """Elasticsearch continues the snapshot, so outages must not use up the Job's two attempts."""
     there = Elasticsearch("s3-a")
     there.outages = 3
     assert (await take(there, wish())).taken is not None
     assert there.outages == 0
 
 
-async def test_a_job_goes_on_with_what_it_had_begun() -> None:
-    """Its pod was taken away; Elasticsearch went on."""
+async def test_replacement_pod_resumes_the_snapshot() -> None:
+    """Elasticsearch continues the snapshot after the Job's pod is deleted."""
     there = Elasticsearch("s3-a")
     await take(there, wish())
     (begun,) = there.snapshots.values()
@@ -213,10 +217,10 @@ async def test_a_job_goes_on_with_what_it_had_begun() -> None:
     assert len(there.snapshots) == 1
     begun["state"] = "IN_PROGRESS"
     await take(there, wish(run="job-2"))
-    assert len(there.snapshots) == 2, "another Job takes another"
+    assert len(there.snapshots) == 2, "another Job takes its own snapshot"
 
 
-def test_as_many_of_the_newest_are_told_as_have_room() -> None:
+def test_result_lists_as_many_recent_snapshots_as_fit() -> None:
     many = [
         SnapshotEntry(f"20261125t0254{n:02}z-{'x' * 200}", "2026-11-25T02:54:11Z", 3, 10, "8.19.0") for n in range(20)
     ]
@@ -227,7 +231,7 @@ def test_as_many_of_the_newest_are_told_as_have_room() -> None:
     assert 0 < len(told.newest) < len(many)
 
 
-def test_options_are_what_the_jobs_write() -> None:
+def test_parser_accepts_the_job_arguments() -> None:
     words = ["--host=c-es", "--bucket=b", "--repository=r", "--owner-uid=u", "--owner=ns/c", "--schedule=hourly"]
     found = request_from_options(
         parser().parse_args([*words, "--index=logs-*", "--index=-logs-old", "--path-style", "--keep=3"])

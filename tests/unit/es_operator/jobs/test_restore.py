@@ -1,4 +1,4 @@
-"""The program of the restore Jobs before a small Elasticsearch."""
+"""The restore Job against a fake Elasticsearch."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ async def put_back(there: Elasticsearch, wanted: RestoreRequest) -> RestoreResul
 
 
 def holding(**states: str) -> Elasticsearch:
-    """Snapshots by name and state, a minute apart."""
+    """Build a cluster with these snapshots and states, one minute apart."""
     there = Elasticsearch("s3-a")
     for n, (name, state) in enumerate(states.items()):
         start = 1_795_575_251_000 + n * 60_000
@@ -45,16 +45,16 @@ def holding(**states: str) -> Elasticsearch:
     return there
 
 
-async def test_the_newest_good_one_is_put_back_from_a_repository_that_only_reads() -> None:
+async def test_newest_successful_snapshot_is_restored_from_a_read_only_repository() -> None:
     there = holding(one="SUCCESS", two="SUCCESS", three="PARTIAL")
     result = await put_back(there, wish())
     assert (result.key, result.indices) == ("two", 2)
     registered = next(b for b in there.bodies if "settings" in b)
     assert (registered["settings"]["readonly"], registered["settings"]["base_path"]) == ("true", "ns/c/u-1")
-    assert there.repositories == {}, "and it is forgotten"
+    assert there.repositories == {}, "the repository is unregistered afterwards"
 
 
-async def test_an_earlier_one_and_a_partial_one_where_they_are_asked_for() -> None:
+async def test_older_and_partial_snapshots_are_restored_on_request() -> None:
     there = holding(one="SUCCESS", two="SUCCESS", three="PARTIAL")
     assert (await put_back(there, wish(before="2026-11-25T02:54:30Z"))).key == "one"
     assert (await put_back(holding(three="PARTIAL"), wish(key="three"))).key == "three"
@@ -64,7 +64,7 @@ async def test_an_earlier_one_and_a_partial_one_where_they_are_asked_for() -> No
 
 
 class Bucket:
-    """Objects by their keys, and when they were written."""
+    """A fake bucket of keys and modification times."""
 
     name = "backups"
 
@@ -78,15 +78,15 @@ class Bucket:
         return [o for o in self._objects if o.key.startswith(prefix)]
 
 
-def test_a_new_cluster_does_not_take_its_own_repository_for_that_of_the_former_one() -> None:
-    """A schedule may have had its turn before the restore had."""
+def test_new_cluster_does_not_select_its_own_repository() -> None:
+    """A scheduled snapshot may run before the restore does."""
     latest = {"ns__c__old__index.latest": 90.0, "ns__c__new__index.latest": 200.0}
     bucket: Any = Bucket(**latest, **{"ns__c__old__snap-a.dat": 80.0, "ns__c__new__snap-b.dat": 200.0})
     assert newest_repository_path(bucket, wish(below="ns/c")) == "ns/c/new"
     assert newest_repository_path(bucket, wish(below="ns/c", before="1970-01-01T00:01:40Z")) == "ns/c/old"
 
 
-async def test_an_open_index_is_never_written_over() -> None:
+async def test_open_index_is_never_overwritten() -> None:
     there = holding(one="SUCCESS")
     there.restored = {"a": "its own"}
     with pytest.raises(Failure) as failed:
@@ -95,7 +95,7 @@ async def test_an_open_index_is_never_written_over() -> None:
     assert there.restored == {"a": "its own"}
 
 
-async def test_renamed_indices_stand_beside_and_take_no_alias_along() -> None:
+async def test_renamed_indices_are_restored_without_aliases() -> None:
     there = holding(one="SUCCESS")
     there.restored = {"a": "its own"}
     await put_back(there, wish(rename_pattern="(.+)", rename_replacement="old-$1"))
@@ -103,14 +103,14 @@ async def test_renamed_indices_stand_beside_and_take_no_alias_along() -> None:
     assert there.bodies[-1]["include_aliases"] is False
 
 
-async def test_a_second_pod_goes_on_with_what_the_first_began() -> None:
+async def test_replacement_pod_resumes_the_restore() -> None:
     there = holding(one="SUCCESS")
     await put_back(there, wish())
     assert (await put_back(there, wish())).indices == 2
     assert there.log.count("POST _snapshot/restore-u/one/_restore") == 1
 
 
-async def test_outages_in_the_middle_end_no_restore(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_restore_survives_outages(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(repository, "RETRY_SECONDS", 0.0)
     there = holding(one="SUCCESS")
     await put_back(there, wish())
@@ -118,8 +118,8 @@ async def test_outages_in_the_middle_end_no_restore(monkeypatch: pytest.MonkeyPa
     assert await await_restore(SnapshotClient(there, Version(8, 19, 0)), "restore-u") == ["a", "b"]
 
 
-async def test_shards_that_were_given_up_are_no_success() -> None:
-    """Elasticsearch lists their recovery no more: all that is left of it is that they have no place."""
+async def test_failed_shards_fail_the_restore() -> None:
+    """Elasticsearch no longer lists their recovery, so they show up only as unassigned."""
     for damaged in ({"a"}, {"a", "b"}):
         there = holding(one="SUCCESS")
         there.damaged = damaged
@@ -129,8 +129,8 @@ async def test_shards_that_were_given_up_are_no_success() -> None:
             assert (failed.value.reason, failed.value.message[:1]) == (RESTORE_INCOMPLETE, "a")
 
 
-async def test_global_state_brings_no_held_back_allocation_along() -> None:
-    """It may be from a moment when the former cluster drained a node, or restarted one."""
+async def test_allocation_settings_are_reset_after_restoring_global_state() -> None:
+    """The source cluster may have been draining or restarting a node when the snapshot was taken."""
     there = holding(one="SUCCESS")
     await put_back(there, wish(global_state=True))
     settings = there.bodies[-1]["persistent"]
@@ -139,13 +139,13 @@ async def test_global_state_brings_no_held_back_allocation_along() -> None:
     assert "cluster.routing.allocation.awareness.*" in settings, "nodes without its attributes would get no shard"
     there.bodies.clear()
     await put_back(there, wish(global_state=True))
-    assert there.bodies[-1]["persistent"] == settings, "the first pod may have ended before it came to that"
+    assert there.bodies[-1]["persistent"] == settings, "the first pod may have exited before this step"
     plain = holding(one="SUCCESS")
     await put_back(plain, wish())
     assert "PUT _cluster/settings" not in plain.log
 
 
-async def test_settings_that_name_nodes_of_the_former_cluster_stay_behind() -> None:
+async def test_node_filters_of_the_source_cluster_are_not_restored() -> None:
     there = holding(one="SUCCESS")
     await put_back(there, wish())
     ignored = there.bodies[-1]["ignore_index_settings"]
@@ -163,7 +163,7 @@ def test_progress_counts_only_this_restore() -> None:
     assert recovered_percent(answer, "restore-v") == ""
 
 
-def test_options_are_what_the_jobs_write() -> None:
+def test_parser_accepts_the_job_arguments() -> None:
     words = ["--host=c-es", "--bucket=b", "--below=ns/c", "--repository=r", "--rename-pattern=(.+)", "--global-state"]
     found = request_from(RestoreRequest, parser().parse_args(words))
     assert (found.below, found.rename_pattern, found.global_state) == ("ns/c", "(.+)", True)

@@ -1,4 +1,4 @@
-"""What a restore may overwrite, the snapshot that it takes first, and where it looks after a re-creation."""
+"""What a restore may overwrite, its safety snapshot, and which paths it searches for a recreated cluster."""
 
 from contextlib import asynccontextmanager
 

@@ -1,4 +1,4 @@
-"""What stands beside a cluster of 2017."""
+"""Kibana and Cerebro, the companions of a legacy cluster."""
 
 from __future__ import annotations
 
@@ -16,7 +16,7 @@ SPEC = {
 
 
 def templates(fingerprint: str, trust: str, password: str = "p") -> dict[str, object]:
-    """The pods of each, by name."""
+    """Return the pod template of each companion by name."""
     leaves = {HTTP: ObservedCertificate(fingerprint=fingerprint, trust=trust)}
     observed = new(
         SPEC,
@@ -29,15 +29,15 @@ def templates(fingerprint: str, trust: str, password: str = "p") -> dict[str, ob
     }
 
 
-def test_they_start_anew_with_certificates_that_they_read_only_then() -> None:
-    """Kibana went on showing its first one, which was over after three months."""
+def test_companions_restart_when_certificates_change() -> None:
+    """They read certificates only at startup, so Kibana would otherwise serve an expired one."""
     first, renewed, authority = templates("a", "1"), templates("b", "1"), templates("b", "2")
     assert {name for name in first if first[name] != renewed[name]} == {"kibana-c"}
     assert {name for name in first if renewed[name] != authority[name]} == {"kibana-c", "cerebro-c"}
     assert templates("a", "1") == first
 
 
-def test_kibana_starts_anew_with_another_password() -> None:
-    """It reads it only then. Its Secret was deleted for a new one, and Elasticsearch let it in no more."""
+def test_kibana_restarts_when_its_password_changes() -> None:
+    """Kibana reads its password only at startup, so it would otherwise be locked out."""
     first, changed = templates("a", "1"), templates("a", "1", "q")
     assert {name for name in first if first[name] != changed[name]} == {"kibana-c"}

@@ -1,4 +1,4 @@
-"""Names that users know, and which nodes there are."""
+"""Object names and the layout of node groups."""
 
 from typing import Any
 
@@ -25,7 +25,7 @@ OLD = {
 }  # fmt: skip
 
 
-def test_2017_names_by_role_cluster_and_zone() -> None:
+def test_legacy_names_contain_role_cluster_and_zone() -> None:
     layout = new(OLD, "2017", "example").layout
     assert [(g.name, g.count, g.workload) for g in layout.groups] == [
         ("es-master-example-us-east-1c", 1, "StatefulSet"),
@@ -42,7 +42,7 @@ def test_2017_names_by_role_cluster_and_zone() -> None:
     assert (layout.claim, layout.data_path) == ("es-data", "/data")
 
 
-def test_2017_without_zones_names_the_class_or_default() -> None:
+def test_legacy_names_without_zones_use_the_class_or_default() -> None:
     plain = {**OLD, "zones": []}
     assert new(plain, "2017", "x").layout.groups[0].name == "es-master-x-default"
     of_class = {**plain, "storage": {"storage-class": "Fast.SSD"}}
@@ -50,15 +50,15 @@ def test_2017_without_zones_names_the_class_or_default() -> None:
     assert (group.name, group.storage_class) == ("es-data-x-fast-ssd", "Fast.SSD")
 
 
-def test_2017_labels() -> None:
+def test_legacy_labels() -> None:
     observed = new(OLD, "2017", "example")
     labels = cluster_labels(observed.key, observed.layout)
     assert (labels["component"], labels["cluster"]) == ("elasticsearch-example", "example")
     assert labels["triad.dev/kind"] == "ElasticsearchCluster.enterprises.upmc.com"
 
 
-def test_2017_data_nodes_serve_until_the_first_client_node_does() -> None:
-    """Where client nodes came later, and could not start, all clients were cut off from a healthy cluster."""
+def test_legacy_data_nodes_serve_until_a_client_node_is_ready() -> None:
+    """Otherwise, adding client nodes that cannot start would cut all clients off from a healthy cluster."""
 
     def served_by(observed: Observation) -> str:
         (service,) = (s for s in services(observed) if s["metadata"]["name"] == "elasticsearch-c")
@@ -71,8 +71,8 @@ def test_2017_data_nodes_serve_until_the_first_client_node_does() -> None:
     assert served_by(asks_for(with_client, OLD, "2017")) == served_by(new(OLD, "2017")) == "client"
 
 
-def test_2017_data_is_found_where_the_images_of_that_time_had_it() -> None:
-    """One folder deeper: nodes started empty beside it, and the volume of one that left was deleted with it."""
+def test_data_of_legacy_images_is_found() -> None:
+    """It is one directory deeper, so nodes would otherwise start empty and their volumes would appear drained."""
 
     def script(observed: Observation) -> str:
         pod = next(iter(desired_workloads(observed, target_release(observed))))["spec"]["template"]["spec"]
@@ -82,19 +82,19 @@ def test_2017_data_is_found_where_the_images_of_that_time_had_it() -> None:
     assert "mv " not in script(new(spec_of()))
 
 
-async def test_a_cluster_that_the_operator_of_2017_runs_is_left_alone() -> None:
-    """Its selectors cannot be changed, and its Services would have changed hands."""
+async def test_cluster_of_the_legacy_operator_is_not_changed() -> None:
+    """Its selectors are immutable, and its Services would be taken over."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: NOW)
     server: Any = Former()
     world.lookup = Lookup(server)
     found = resource(OLD, "2017")
     plan = await compute_plan(OPERATOR, Key(found.kind.key, "ns", "c"), found, world)
     assert "es-master-c-us-east-1c is of the operator of 2017" in plan.reasons[0].message
-    assert plan.requeue_after, "nobody tells when it has gone"
+    assert plan.requeue_after, "no watch reports its deletion"
 
 
 class Former:
-    """So much of a Client as tells of one StatefulSet."""
+    """A fake client that returns one StatefulSet."""
 
     async def get_as(self, _: Any, __: Any, name: str, ___: Any) -> Object:
         return Object(metadata=ObjectMeta(name=name, labels={"component": "elasticsearch-c"}))
@@ -107,7 +107,7 @@ def test_node_sets_by_zone() -> None:
     assert layout.size == 4
 
 
-def test_zones_that_make_one_name_are_seen() -> None:
+def test_colliding_zone_names_are_detected() -> None:
     assert duplicate_group_name(new(spec_of(node_set(zones=["a.b", "a-b"]))).layout) == "c-es-all-a-b"
     assert duplicate_group_name(new().layout) is None
 

@@ -1,4 +1,4 @@
-"""Settings by version: what one needs stops the boot of another."""
+"""Node settings by version. A setting that one version needs can stop another from starting."""
 
 import pytest
 
@@ -21,18 +21,18 @@ def _all(version: str, *node_sets: dict[str, object], **more: object) -> dict[st
     }
 
 
-def test_6_8_counts_its_masters_by_hand_and_has_a_boolean_a_role() -> None:
+def test_6_8_uses_minimum_master_nodes_and_boolean_roles() -> None:
     settings = _all("6.8.23", node_set(count=3, roles=["master", "ingest"]), node_set("d", 2, roles=["data"]))
     assert settings["discovery.zen.minimum_master_nodes"] == 2
     assert settings["discovery.zen.ping.unicast.hosts"] == ["c-es-discovery.ns.svc"]
     assert (settings["node.master"], settings["node.data"], settings["node.ingest"]) == (True, False, True)
     assert "cluster.initial_master_nodes" not in settings
     assert "node.roles" not in settings
-    assert "xpack.security.enabled" not in settings, "an OSS image does not know it"
+    assert "xpack.security.enabled" not in settings, "an OSS image rejects the setting"
 
 
 @pytest.mark.parametrize("version", ["7.17.29", "8.19.0", "9.2.0"])
-def test_from_7_on_the_first_masters_are_named_and_nothing_of_zen_is_left(version: str) -> None:
+def test_7_0_uses_initial_master_nodes_and_no_zen_settings(version: str) -> None:
     settings = _all(version)
     assert settings["cluster.initial_master_nodes"] == ["c-es-all-0", "c-es-all-1", "c-es-all-2"]
     assert settings["discovery.seed_hosts"] == ["c-es-discovery.ns.svc"]
@@ -41,12 +41,12 @@ def test_from_7_on_the_first_masters_are_named_and_nothing_of_zen_is_left(versio
     assert "node.master" not in settings
 
 
-def test_7_8_has_booleans_yet_and_7_9_has_roles() -> None:
+def test_node_roles_replace_booleans_in_7_9() -> None:
     assert _all("7.8.1")["node.master"] is True
     assert "node.roles" in _all("7.9.0")
 
 
-def test_coordinating_only_is_said_by_an_empty_list() -> None:
+def test_coordinating_only_node_has_an_empty_role_list() -> None:
     observed = new(spec_of(node_set(), node_set("coordinate", 1, roles=[])))
     settings = node_settings(observed, observed.layout.groups[1], Version(8, 19, 0))
     assert settings["node.roles"] == []
@@ -64,28 +64,28 @@ def test_mmap_is_off_unless_it_is_allowed() -> None:
     assert _all("6.1.3")["index.store.type"] == "niofs"
 
 
-def test_zones_make_copies_spread() -> None:
+def test_zones_enable_allocation_awareness() -> None:
     settings = _all("8.19.0", node_set(zones=["a", "b"]))
     assert settings["node.attr.zone"] == "a"
     assert settings["cluster.routing.allocation.awareness.attributes"] == "zone"
 
 
-def test_copies_are_spread_over_zones_only_where_all_data_nodes_are_in_one() -> None:
-    """A node without the attribute gets no shard at all: with zones for masters alone no index could be made."""
+def test_zone_awareness_requires_a_zone_on_every_data_node() -> None:
+    """A node without the attribute gets no shards, so zones on masters alone would make every index unassignable."""
     masters = node_set("m", 3, roles=["master"], zones=["a", "b", "c"])
     settings = _all("8.19.0", masters, node_set("d", 2, roles=["data"]))
     assert settings["node.attr.zone"] == "a"
     assert "cluster.routing.allocation.awareness.attributes" not in settings
 
 
-def test_the_users_lines_win_and_those_of_the_node_set_last() -> None:
+def test_user_settings_override_defaults_and_node_set_settings_win() -> None:
     config = {"network": {"host": "_site_"}, "a.b": 1}
     settings = _all("8.19.0", node_set(config={"a": {"b": 2}}), config=config)
     assert (settings["network.host"], settings["a.b"]) == ("_site_", 2)
 
 
-def test_what_passes_is_not_part_of_what_makes_nodes_restart() -> None:
-    """Else every new master would restart all the others."""
+def test_bootstrap_settings_do_not_restart_nodes() -> None:
+    """Otherwise every new master would restart all the others."""
     three, five = new(spec_of(node_set(count=3))), new(spec_of(node_set(count=5)))
     version = Version(6, 8, 23)
     assert node_settings(three, three.layout.groups[0], version) == node_settings(five, five.layout.groups[0], version)
@@ -113,18 +113,18 @@ def test_before_7_11_the_heap_is_half_of_the_limit() -> None:
     assert _heap("6.8.23") == ""
 
 
-def test_a_heap_that_was_asked_for_is_given() -> None:
+def test_explicit_heap_size_is_used() -> None:
     assert _heap("8.19.0", heap="2g", javaOptions="-Dx=1") == "-Xms2g -Xmx2g -Dx=1"
     old = _heap("6.8.23", javaOptions="-Xms256m -Xmx256m", resources={"limits": {"memory": "4Gi"}})
     assert old == "-Xms256m -Xmx256m"
 
 
 @pytest.mark.parametrize(("masters", "needed"), [(1, 1), (2, 2), (3, 2), (4, 3), (5, 3)])
-def test_a_majority(masters: int, needed: int) -> None:
+def test_quorum_is_a_majority(masters: int, needed: int) -> None:
     assert quorum(masters) == needed
 
 
-def test_settings_have_one_full_name() -> None:
+def test_nested_settings_are_flattened() -> None:
     assert flatten_settings({"a": {"b": {"c": 1}}, "d.e": [1]}) == {"a.b.c": 1, "d.e": [1]}
 
 
@@ -132,5 +132,5 @@ def test_settings_have_one_full_name() -> None:
     ("setting", "ours"),
     [("discovery.seed_hosts", True), ("cluster.name", True), ("discovery", False), ("cluster.name.x", False)],
 )
-def test_which_settings_are_the_operators(setting: str, ours: bool) -> None:
+def test_reserved_settings(setting: str, ours: bool) -> None:
     assert is_reserved_setting(setting) is ours

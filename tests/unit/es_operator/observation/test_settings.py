@@ -1,4 +1,4 @@
-"""The low watermark, in all the ways in which Elasticsearch lets one write it."""
+"""The low disk watermark in every notation that Elasticsearch accepts."""
 
 from __future__ import annotations
 
@@ -24,11 +24,11 @@ GB = 1024**3
         (Watermark("50%", enabled=False), 40 * GB),
     ],
 )
-def test_room_for_shards_on_a_disk_of_100_gb_with_60_in_use(watermark: Watermark, room: int) -> None:
+def test_free_bytes_on_a_100_gb_disk_with_60_in_use(watermark: Watermark, room: int) -> None:
     assert watermark.free_bytes(60 * GB, 100 * GB) == pytest.approx(room)
 
 
-def test_what_is_set_is_read_and_the_rest_is_as_by_default() -> None:
+def test_unset_watermark_settings_use_defaults() -> None:
     assert parse_watermark({}) == Watermark()
     low = watermark_setting("low")
     as_set = parse_watermark({low: "3gb", f"{low}.max_headroom": "-1", DISK_THRESHOLD_SETTING: "false"})

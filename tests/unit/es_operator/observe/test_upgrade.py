@@ -1,4 +1,4 @@
-"""Reading what Elasticsearch says stands in the way of another major version. Answers as real servers gave them."""
+"""The checks before a major upgrade, with responses from real servers."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ INDICES: dict[str, Any] = {
 
 
 class Server:
-    """Knows these answers by a part of their path, and refuses the rest."""
+    """Responds to requests by a part of their path, and rejects all others."""
 
     def __init__(self, refusal: int = 405, **answers: Any) -> None:
         self._answers = answers
@@ -39,7 +39,7 @@ class Server:
     ("wanted", "incompatible_indices"),
     [(Version(7, 17, 29), ()), (Version(8, 19, 0), ("by-6",)), (Version(9, 2, 0), ("by-6", "by-7"))],
 )
-async def test_indices_of_two_majors_before_are_too_old_unless_9_finds_them_read_only(
+async def test_indices_from_two_majors_earlier_are_incompatible_unless_read_only_on_9(
     wanted: Version, incompatible_indices: tuple[str, ...]
 ) -> None:
     assert await observe_upgrade(Client(Server(_settings=INDICES)), Version(7, 17, 0), wanted) == UpgradeObservation(
@@ -47,20 +47,20 @@ async def test_indices_of_two_majors_before_are_too_old_unless_9_finds_them_read
     )
 
 
-async def test_an_image_without_these_calls_stands_in_nobodys_way() -> None:
+async def test_missing_apis_do_not_block_an_upgrade() -> None:
     assert await observe_upgrade(Client(Server()), Version(7, 17, 0), Version(8, 19, 0)) == UpgradeObservation()
 
 
 @pytest.mark.parametrize("busy", [429, 503])
-async def test_a_server_that_cannot_say_it_now_is_not_taken_for_one_without_obstacles(busy: int) -> None:
-    """The first node on the new version would end over an old index, and none goes back."""
+async def test_failed_check_is_not_treated_as_passed(busy: int) -> None:
+    """The first upgraded node would exit because of an old index, and nodes cannot be downgraded."""
     found = await observe_upgrade(Client(Server(busy, _migration={})), Version(8, 19, 0), Version(9, 2, 0))
     assert "_settings" in found.error
     observed = asks_for(with_cluster(running(spec_of(version="8.19.0")), survey=found), spec_of(version="9.2.0"))
     assert target_release(observed).blocker is not None
 
 
-def test_only_what_a_person_must_mend_is_named() -> None:
+def test_only_deprecations_that_need_manual_action_are_reported() -> None:
     ours = {
         "level": "critical",
         "message": "Security is enabled by default for all licenses",

@@ -1,4 +1,4 @@
-"""Which schedules run, what is tried before the first is due, and what is asked before an upgrade."""
+"""Snapshot schedules, repository verification and pre-upgrade snapshots."""
 
 from __future__ import annotations
 
@@ -48,8 +48,8 @@ def condition(observed: Observation, type_: str = "SnapshotsSucceed") -> tuple[s
     return (found.status, found.reason, found.message) if found is not None else ("", "", "")
 
 
-def test_an_etcd_cluster_of_the_same_name_may_have_schedules_of_the_same_names() -> None:
-    """Two operators with one CronJob between them would apply it for ever, each its own."""
+def test_cron_job_names_do_not_collide_with_an_etcd_cluster() -> None:
+    """Two operators that shared a CronJob would overwrite each other's version forever."""
     names = made(analyze(cluster(schedule(drill="@daily"))), "CronJob").keys()
     assert len(names) == 2
     assert not names & {cron_job_name("c", "hourly"), drill_name("c", "hourly")}
@@ -66,17 +66,19 @@ def test_a_schedule_becomes_a_cron_job_that_needs_no_operator() -> None:
     assert found["metadata"]["ownerReferences"][0]["name"] == "c"
 
 
-def test_each_place_is_tried_as_soon_as_the_cluster_answers() -> None:
-    """Or a wrong bucket shows at two in the morning."""
+def test_repository_is_verified_as_soon_as_the_cluster_responds() -> None:
+    """Otherwise a wrong bucket would go unnoticed until the first scheduled snapshot."""
     observed = cluster(schedule())
     ((name, trial),) = made(analyze(observed), "Job").items()
     assert "--only-repository" in arguments(trial)
     assert made(analyze(replaced(observed, cluster=None)), "Job") == {}
     other_keys = msgspec.structs.replace(KEYS, origins={"s3": S3KeySource(version="1", client="s3-b2")})
-    assert set(made(analyze(replaced(observed, keystore=other_keys)), "Job")) != {name}, "other keys are another trial"
+    assert set(made(analyze(replaced(observed, keystore=other_keys)), "Job")) != {name}, (
+        "new credentials are verified again"
+    )
 
 
-def test_a_trial_that_failed_is_held_again_since_a_bucket_is_mended_unseen() -> None:
+def test_failed_verification_is_retried() -> None:
     observed = cluster(schedule())
     (name,) = made(analyze(observed), "Job")
 
@@ -98,7 +100,7 @@ def test_a_trial_that_failed_is_held_again_since_a_bucket_is_mended_unseen() -> 
     assert deleted(after(SNAPSHOT_RETRY_SECONDS + 1, good)) == []
 
 
-def test_no_run_without_its_keys_in_the_keystore() -> None:
+def test_no_job_runs_without_credentials_in_the_keystore() -> None:
     observed = cluster(schedule(), keystore=KeystoreState(formats=frozenset({7})), s3_secrets={})
     missing = BackupObservation(missing_secrets=("s3",))
     assert made(analyze(observed), "CronJob") == {}
@@ -109,23 +111,23 @@ def test_no_run_without_its_keys_in_the_keystore() -> None:
     assert condition(replaced(observed, keystore=empty, s3_secrets={"s3": "1"}))[1] == "SecretIncomplete"
 
 
-def test_a_mistake_in_a_schedule_holds_nothing_up() -> None:
+def test_invalid_schedule_does_not_block_the_cluster() -> None:
     there = BackupObservation(schedules=(ObservedCronJob("c-es-snapshot-hourly", "uid", "hourly"),))
     observed = cluster(schedule(when="61 * * * *"), snapshots=there)
     plan = analyze(observed)
     assert made(plan, "StatefulSet")
-    assert not [s for s in plan.steps if isinstance(s.action, Delete)], "the CronJob from before the mistake goes on"
+    assert not [s for s in plan.steps if isinstance(s.action, Delete)], "the existing CronJob keeps running"
     assert condition(observed)[1] == "InvalidSchedule"
 
 
-def test_a_schedule_that_was_taken_out_is_deleted() -> None:
+def test_cron_job_of_a_removed_schedule_is_deleted() -> None:
     there = BackupObservation(schedules=(ObservedCronJob("c-es-snapshot-hourly", "uid", "hourly"),))
     deleted = [s.action for s in analyze(cluster(snapshots=there)).steps if isinstance(s.action, Delete)]
     assert [d.name for d in deleted] == ["c-es-snapshot-hourly"]
     assert condition(cluster(snapshots=there)) == ("", "", "")
 
 
-def test_before_another_version_a_snapshot_is_taken_where_there_is_a_place_for_it() -> None:
+def test_upgrade_takes_a_snapshot_if_there_is_a_destination() -> None:
     wanted = Version(9, 2, 0)
     assert pre_upgrade_snapshot(cluster(), wanted) is None
     observed = cluster(schedule())
@@ -150,7 +152,7 @@ OLD = {
 }  # fmt: skip
 
 
-def test_a_schedule_of_2017_keeps_the_names_that_its_users_know() -> None:
+def test_legacy_schedule_keeps_its_names() -> None:
     keys = KeystoreState(formats=frozenset({7}), origins={"elastic-c-snapshot": S3KeySource(version="1", client="k")})
     observed = running(OLD, "2017", keystore=keys, s3_secrets={"elastic-c-snapshot": "1"})
     found = made(analyze(observed), "CronJob")["elastic-c-snapshot"]
@@ -159,21 +161,21 @@ def test_a_schedule_of_2017_keeps_the_names_that_its_users_know() -> None:
     assert {"--repository=old-snaps", "--style=2017", "--region=eu-west-1", "--host=elasticsearch-c.ns.svc"} <= set(
         words
     )
-    assert not [w for w in words if w.startswith("--base-path")], "everything lies at the top of the bucket"
+    assert not [w for w in words if w.startswith("--base-path")], "the repository is at the root of the bucket"
     assert condition(observed, "CredentialsInSecrets")[0] == "False"
     (told,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
-    assert "instance role" in told, "who only took the keys out had no more snapshots"
+    assert "instance role" in told, "removing the credentials must not stop snapshots"
 
 
-def test_a_schedule_of_2017_may_go_to_another_store_than_that_of_aws() -> None:
+def test_legacy_schedule_supports_a_custom_endpoint() -> None:
     elsewhere = {"scheduler-enabled": True, "bucket-name": "old-snaps", "repo-endpoint": "http://s3:7070"}
     observed = running(OLD | {"snapshot": elsewhere}, "2017", keystore=KeystoreState(formats=frozenset({7})))
     words = arguments(made(analyze(observed), "CronJob")["elastic-c-snapshot"])
     assert {"--s3-endpoint=http://s3:7070", "--path-style"} <= set(words)
 
 
-def test_what_was_told_is_known_by_the_status_of_either_type() -> None:
-    """Or each look tells of the same snapshot again."""
+def test_reported_snapshots_are_read_from_the_status_of_either_api() -> None:
+    """Otherwise every reconcile would report the same snapshot again."""
     taken = SnapshotSummary(key="k", schedule="snapshot", time="2026-11-25T12:00:00Z")
     run = SnapshotRun(name="r", schedule="snapshot", started=1.0, ended=2.0, succeeded=True, taken=taken)
     for kind, spec in (("v1", spec_of()), ("2017", OLD)):
@@ -182,7 +184,7 @@ def test_what_was_told_is_known_by_the_status_of_either_type() -> None:
         assert [s["key"] for s in plan.status["snapshots"]] == ["k"]
 
 
-def test_keys_in_plain_text_go_into_a_secret_and_into_no_plan() -> None:
+def test_plaintext_credentials_go_into_a_secret_and_never_into_a_plan() -> None:
     plan = analyze(replaced(new(OLD, "2017"), keys_to_move="elastic-c-snapshot"))
     assert "MoveKeys" in [type(s.action).__name__ for s in plan.steps]
     assert "hidden" not in str(plan)

@@ -1,4 +1,4 @@
-"""spec.restoreFrom: a new cluster begins with a snapshot, once."""
+"""spec.restoreFrom restores a snapshot into a new cluster exactly once."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def source(asked: dict[str, Any], **more: Any) -> dict[str, Any]:
     return found
 
 
-def test_it_is_asked_for_before_anything_is_there_and_never_again() -> None:
+def test_restore_is_created_first_and_only_once() -> None:
     asked = spec({"destination": BUCKET})
     assert isinstance(first(new(asked)).action, AskForRestore)
     begun = running(asked)
@@ -43,16 +43,16 @@ def test_it_is_asked_for_before_anything_is_there_and_never_again() -> None:
         assert not [step for step in analyze(observed).steps if isinstance(step.action, AskForRestore)]
 
 
-def test_the_new_clusters_own_snapshots_are_not_taken_for_those_of_the_old_one() -> None:
+def test_new_clusters_own_snapshots_are_excluded() -> None:
     found = source({}, snapshots=[SCHEDULE])
     assert found["destination"]["bucket"] == "mine"
 
 
-def test_what_is_said_is_left_as_it_is() -> None:
+def test_explicit_source_is_not_changed() -> None:
     assert source({"snapshotName": "by-hand"}) == {"snapshotName": "by-hand"}
     assert source({"clusterName": "other", "key": "k"}) == {"clusterName": "other", "key": "k"}
 
 
-def test_a_cluster_that_would_begin_empty_is_refused() -> None:
+def test_restore_without_a_source_is_rejected() -> None:
     with pytest.raises(Refused, match="restoreFrom"):
         analyze(new(spec({})))

@@ -1,4 +1,4 @@
-"""Restore drills: a CronJob with a node of its own, and what the status tells of the last one."""
+"""Restore drills: the CronJob with its temporary node, and the status of the last drill."""
 
 from __future__ import annotations
 
@@ -21,7 +21,7 @@ def drill(observed: Observation) -> dict[str, Any]:
     return found
 
 
-def test_a_throw_away_node_of_the_clusters_version_puts_the_newest_snapshot_back() -> None:
+def test_drill_restores_the_newest_snapshot_into_a_node_of_the_same_version() -> None:
     observed = cluster(schedule(drill="@daily"))
     observed.hub.image_pull_secrets = ["ours"]
     found = drill(observed)
@@ -38,7 +38,7 @@ def test_a_throw_away_node_of_the_clusters_version_puts_the_newest_snapshot_back
     assert (read["discovery.type"], read["network.host"]) == ("single-node", "127.0.0.1"), "it joins no other node"
 
 
-def test_its_node_has_what_opensearch_needs_to_start() -> None:
+def test_drill_node_has_the_opensearch_settings() -> None:
     wish = spec_of(version="2.19.6", distribution="opensearch", snapshots=[schedule(drill="@daily")])
     here = cluster(schedule(drill="@daily"))
     observed = running(wish, keystore=here.keystore, s3_secrets=here.s3_secrets, snapshots=here.snapshots)
@@ -46,7 +46,7 @@ def test_its_node_has_what_opensearch_needs_to_start() -> None:
     assert {"name": "DISABLE_SECURITY_PLUGIN", "value": "true"} in node["env"]
 
 
-def test_its_volume_has_room_for_what_all_nodes_hold_and_goes_soon() -> None:
+def test_drill_volume_fits_all_data_and_is_short_lived() -> None:
     found = drill(cluster(schedule(drill="@daily")))["spec"]["jobTemplate"]["spec"]
     (data,) = (v for v in found["template"]["spec"]["volumes"] if v["name"] == "data")
     asked = data["ephemeral"]["volumeClaimTemplate"]["spec"]["resources"]["requests"]["storage"]
@@ -54,7 +54,7 @@ def test_its_volume_has_room_for_what_all_nodes_hold_and_goes_soon() -> None:
     assert found["ttlSecondsAfterFinished"] <= 3600
 
 
-def test_no_drill_is_held_unasked_and_one_that_is_taken_out_goes() -> None:
+def test_drill_cron_job_exists_only_while_requested() -> None:
     there = ObservedDrills(cron_jobs=(ObservedCronJob(NAME, "uid", "hourly"),))
     plan = analyze(cluster(schedule(), drills=there))
     assert NAME not in made(plan, "CronJob")
@@ -62,7 +62,7 @@ def test_no_drill_is_held_unasked_and_one_that_is_taken_out_goes() -> None:
     assert condition(cluster(schedule()), "DrillFailed") == ("", "", "")
 
 
-def test_the_last_drill_is_told_and_remembered() -> None:
+def test_last_drill_is_reported_and_kept_in_the_status() -> None:
     observed = cluster(schedule(drill="@daily"))
     assert condition(observed, "DrillFailed")[:2] == ("Unknown", "NoneYet")
     failed = ObservedDrill(name="a", ended=100.0, reason="RestoreIncomplete", message="books did not come back whole")

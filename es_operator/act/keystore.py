@@ -113,11 +113,11 @@ def _desired_entries(
             origins[name] = state.S3KeySource(version=version, complaint=complaint)
             continue
         client = keystore.s3_client_name(name, found, stored[SEED_ENTRY])
-        former = "" if before is None else before.former if before.client == client else before.client
-        origins[name] = state.S3KeySource(version=version, client=client, former=former)
+        previous = "" if before is None else before.former if before.client == client else before.client
+        origins[name] = state.S3KeySource(version=version, client=client, former=previous)
         desired |= keystore.s3_client_entries(client, found)
-        if former:
-            desired |= {entry: value for entry, value in stored.items() if entry.startswith(f"s3.client.{former}.")}
+        if previous:
+            desired |= {entry: value for entry, value in stored.items() if entry.startswith(f"s3.client.{previous}.")}
     return origins, desired
 
 
@@ -130,10 +130,10 @@ async def _write_secret(manifest: dict[str, Any], before: Secret | None, world: 
     world.remember(SECRET, response)
 
 
-async def _trigger_volume_sync(key: Key, world: World, client: Client, told: str) -> None:
+async def _trigger_volume_sync(key: Key, world: World, client: Client, revision: str) -> None:
     """Annotate the pods. The kubelet syncs Secret volumes once a minute, but immediately when a pod changes."""
     pods = [p.metadata for p in node_pods(key, world)]
-    annotations = {state.KEYSTORE_ANNOTATION: told}
+    annotations = {state.KEYSTORE_ANNOTATION: revision}
     await asyncio.gather(*(annotate_pod(client, key.namespace, p.name, p.uid, annotations) for p in pods))
 
 

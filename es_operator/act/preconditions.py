@@ -32,9 +32,9 @@ async def read_pods_and_pvcs(kubernetes: Kubernetes, key: Key, world: World) -> 
     """The cached observation, with pods and PVCs from a live read."""
     observed = observe_cached(key, require_resource(key, world), world)
     pods, _ = await kubernetes.list_(POD, key.namespace, Pod, label_selector=label_selector(key))
-    claims, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
+    pvcs, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
     return msgspec.structs.replace(
-        observed, pods=tuple(map(parse_pod, pods)), claims=tuple(parse_pvc(c, observed.layout.claim) for c in claims)
+        observed, pods=tuple(map(parse_pod, pods)), claims=tuple(parse_pvc(c, observed.layout.claim) for c in pvcs)
     )
 
 
@@ -56,11 +56,11 @@ async def refresh_cache(
     kind: Resource, type_: type[Object], kubernetes: Kubernetes, key: Key, world: World, name: str
 ) -> None:
     """Update the cache after a deletion: drop the object, or store its terminating state."""
-    going, known = await kubernetes.get_as(kind, key.namespace, name, type_), world.store(kind)
-    if going is None:
+    terminating, known = await kubernetes.get_as(kind, key.namespace, name, type_), world.store(kind)
+    if terminating is None:
         known.discard(key.namespace, name)
     else:
-        known.put(going)
+        known.put(terminating)
 
 
 def ready_addresses(key: Key, world: World) -> list[str]:

@@ -68,9 +68,9 @@ async def _delete_pod(kubernetes: Kubernetes, key: Key, world: World, name: str,
     The node responds for a few more seconds. A reconcile that found it ready and joined would consider the restart
     complete and let its shards be rebuilt on other nodes.
     """
-    claims, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
-    for claim in (found.metadata for found in claims):
-        if claim.deletion_timestamp is not None and claim.name.endswith(f"-{name}"):
-            raise PreconditionFailed(f"Cannot restart {name}: its terminating PVC {claim.name} would be lost")
+    pvcs, _ = await kubernetes.list_(PVC, key.namespace, PersistentVolumeClaim, label_selector=label_selector(key))
+    for pvc in (found.metadata for found in pvcs):
+        if pvc.deletion_timestamp is not None and pvc.name.endswith(f"-{name}"):
+            raise PreconditionFailed(f"Cannot restart {name}: PVC {pvc.name} is being deleted and would be lost")
     await kubernetes.delete(POD, key.namespace, name, uid=uid)
     await refresh_cache(POD, Pod, kubernetes, key, world, name)

@@ -45,9 +45,9 @@ async def scale_down(client: Client, kubernetes: Kubernetes, key: Key, world: Wo
     observed = await read_pods_and_pvcs(kubernetes, key, world)
     if (terminating := terminating_pvc_blocker(observed)) is not None:
         raise PreconditionFailed(terminating.message)
-    for claim in observed.claims:
-        if claim.node in call.nodes and claim.drained != call.volumes_go:
-            await mark_drained(kubernetes, key, world, claim.name, claim.uid, drained=call.volumes_go)
+    for pvc in observed.claims:
+        if pvc.node in call.nodes and pvc.drained != call.volumes_go:
+            await mark_drained(kubernetes, key, world, pvc.name, pvc.uid, drained=call.volumes_go)
     await _patch_replicas(kubernetes, key, world, call)
 
 

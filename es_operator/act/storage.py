@@ -40,14 +40,14 @@ async def delete_drained_pvc(
 ) -> None:
     """Delete a drained PVC after rechecking live state, which may have changed since the PVC was marked."""
     observed = await read_pods_and_pvcs(kubernetes, key, world)
-    claim = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
-    if claim is not None:
-        owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, claim.group, StatefulSet)
+    pvc = next((c for c in observed.claims if c.uid == call.uid and c.drained), None)
+    if pvc is not None:
+        owner = await kubernetes.get_as(STATEFUL_SET, key.namespace, pvc.group, StatefulSet)
         scaled_up = owner is not None and int(call.node.rpartition("-")[2]) < owner.replicas
         if observed.pod(call.node) is not None or scaled_up:
             raise PreconditionFailed(f"Cannot delete PVC {call.claim}: {call.node} is running again")
         blocked = terminating_pvc_blocker(observed) is not None
         if blocked or not (await read_cluster_state(client)).is_complete_without(call.node):
             raise PreconditionFailed(f"Cannot delete PVC {call.claim}: the cluster may still need its data")
-        await kubernetes.delete(PVC, key.namespace, call.claim, uid=call.uid, resource_version=claim.resource_version)
+        await kubernetes.delete(PVC, key.namespace, call.claim, uid=call.uid, resource_version=pvc.resource_version)
     await refresh_cache(PVC, PersistentVolumeClaim, kubernetes, key, world, call.claim)

@@ -41,7 +41,7 @@ async def copy_certificate(
     annotations = secret_annotations.leaf_annotations(certificate, secret_version(source.metadata), 0)
     annotations[secret_annotations.TRUST_REVISION] = bundle_digest(source.data[keys.authorities])
     pairs = zip(STANDARD_KEYS.all, keys.all, strict=True)
-    data = {name: base64.b64encode(source.data[of_user]).decode() for name, of_user in pairs}
+    data = {name: base64.b64encode(source.data[source_key]).decode() for name, source_key in pairs}
     manifest = secret_manifest(key, resource, layout, TLS_SECRET_TYPE, call.secret, annotations, data)
     world.remember(SECRET, await client.apply(manifest, OPERATOR))
 

@@ -272,12 +272,12 @@ class Client:
 
         headers = HEADERS if body is None else {**HEADERS, "content-type": "application/json"}
         # Only idempotent requests are retried after a timeout: a snapshot or restore must not start twice.
-        may_be_said_twice = method == "GET" or path.startswith("/_cluster/")
+        idempotent = method == "GET" or path.startswith("/_cluster/")
         try:
             async with asyncio.timeout(timeout * 2):  # the pool may try other nodes
                 response = await self._transport.perform_request(
                     method, path, body=body, headers=headers, request_timeout=timeout, max_retries=RETRIES,
-                    retry_on_status=retry_on_status, retry_on_timeout=may_be_said_twice,
+                    retry_on_status=retry_on_status, retry_on_timeout=idempotent,
                 )  # fmt: skip
         except (TransportError, TimeoutError, OSError) as error:
             raise Unreachable(f"{path.split('?')[0]}: {type(error).__name__}") from error

@@ -144,7 +144,7 @@ async def connect_when_ready(host: str, timeout: float) -> AsyncIterator[tuple[S
             if uuid and versions:
                 break
             if time.monotonic() >= deadline:
-                raise Failure(UNREACHABLE, f"Cannot reach {host}: {why}")
+                raise Failure(UNREACHABLE, f"Cluster at {host} is not available: {why}")
             await asyncio.sleep(1)
         yield SnapshotClient(client, min(versions)), uuid
 

@@ -45,9 +45,9 @@ def desired_realm(layout: Layout, auth: Auth | None) -> FileRealm:
     users[OPERATOR_USER] = RealmUser(
         roles=(OPERATOR_USER,), password=PasswordSource(name=secrets.operator_user), made=True
     )
-    mine = auth.elastic_password_secret
+    provided = auth.elastic_password_secret
     users[ELASTIC_USER] = RealmUser(
-        roles=("superuser",), password=mine or PasswordSource(name=secrets.elastic_user), made=mine is None
+        roles=("superuser",), password=provided or PasswordSource(name=secrets.elastic_user), made=provided is None
     )
     if layout.kibana:
         users[KIBANA_USER] = RealmUser(

@@ -131,9 +131,9 @@ def verification_job(observed: Observation, schedule: IndexSchedule, client: str
     place = job_spec.repository
     to = place.destination
     digest = _digest(place.name, place.base_path, client, to.endpoint, to.region, str(to.path_style))
-    tried = SnapshotJobSpec(repository=place, client=client, schedule=schedule.name, verification=digest)
+    verify_only = SnapshotJobSpec(repository=place, client=client, schedule=schedule.name, verification=digest)
     name = job_name(observed.key.name, f"repository-{digest}")
-    return build_job(name, snapshot_task(observed_job_target(observed), tried))
+    return build_job(name, snapshot_task(observed_job_target(observed), verify_only))
 
 
 def snapshot_job(observed: Observation, name: str) -> Manifest | None:

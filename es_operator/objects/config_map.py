@@ -55,5 +55,5 @@ def _files_in_use(observed: Observation) -> dict[str, str]:
         groups |= {node.name.rpartition("-")[0] for node in observed.cluster.nodes}
     elif observed.cluster_uuid:
         groups |= {key.rpartition("-")[0] for key in files}
-    going = tuple(f"{name}-" for name in groups if observed.layout.group(name) is None)
-    return {key: text for key, text in files.items() if key in named or key.startswith(going)}
+    removed = tuple(f"{name}-" for name in groups if observed.layout.group(name) is None)
+    return {key: text for key, text in files.items() if key in named or key.startswith(removed)}

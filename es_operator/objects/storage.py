@@ -42,7 +42,7 @@ def storage_class_for(observed: Observation, group: NodeGroup) -> str | None:
         return None
     if observed.layout.zone_classes and observed.around.csi_drivers is None:
         # An operator that could list the drivers may have chosen the default class. Keep the class that is in use.
-        in_use = (claim.storage_class for claim in observed.claims if claim.group == group.name and claim.storage_class)
+        in_use = (pvc.storage_class for pvc in observed.claims if pvc.group == group.name and pvc.storage_class)
         return next(in_use, group.storage_class)
     return group.storage_class
 

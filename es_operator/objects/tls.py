@@ -29,7 +29,7 @@ ACCEPTED_SECRET_KEYS = (
 """The standard Kubernetes keys, and those of the legacy operator."""
 
 
-def desired_certificates(key: Key, layout: Layout, tls: TLS, terms: TlsConfig) -> DesiredCertificates:
+def desired_certificates(key: Key, layout: Layout, tls: TLS, config: TlsConfig) -> DesiredCertificates:
     """Return the certificates that the operator issues, which are all that the user does not provide."""
     secrets = {
         HTTP: layout.secrets.http,
@@ -37,16 +37,18 @@ def desired_certificates(key: Key, layout: Layout, tls: TLS, terms: TlsConfig) -
         LEGACY: layout.secrets.legacy_certificates,
     }
     # Server authentication only, so that the HTTP certificate cannot be used to join the cluster.
-    shown = Subject(common_name="elasticsearch", names=http_names(key, layout, tls), server=True)
-    between = Subject(common_name="elasticsearch-node", names=transport_names(key, layout), server=True, client=True)
-    own = [part for part, given in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if not given]
-    if layout.secrets.legacy_certificates and terms.http != layout.secrets.legacy_certificates:
+    http_subject = Subject(common_name="elasticsearch", names=http_names(key, layout, tls), server=True)
+    transport_subject = Subject(
+        common_name="elasticsearch-node", names=transport_names(key, layout), server=True, client=True
+    )
+    own = [part for part, given in ((HTTP, config.http), (TRANSPORT, config.transport)) if not given]
+    if layout.secrets.legacy_certificates and config.http != layout.secrets.legacy_certificates:
         own.append(LEGACY)
     return DesiredCertificates(
         authority=layout.secrets.ca,
         common_name=f"elasticsearch {key.name}"[:MAX_COMMON_NAME_LENGTH],
         secrets={part: secrets[part] for part in own},
-        subjects={HTTP: shown, LEGACY: shown, TRANSPORT: between},
+        subjects={HTTP: http_subject, LEGACY: http_subject, TRANSPORT: transport_subject},
         life=duration_seconds(tls.validity) or 0.0,
     )
 

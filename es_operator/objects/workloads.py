@@ -184,5 +184,5 @@ def image_for_version(observed: Observation, version: Version) -> str:
     """Return the image of a version, from the workloads, the cluster record or the default repository."""
     existing = next((w.image for w in observed.workloads if w.version == version and w.image), "")
     record = observed.surviving_record
-    noted = record.image if record is not None and record.version == version else ""
-    return existing or noted or f"{DISTRIBUTIONS[observed.hub.distribution].repository}:{version}"
+    recorded = record.image if record is not None and record.version == version else ""
+    return existing or recorded or f"{DISTRIBUTIONS[observed.hub.distribution].repository}:{version}"

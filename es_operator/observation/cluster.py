@@ -83,7 +83,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """The record in the ConfigMap or, if that was deleted (for example with the CRD), the newest copy on a PVC."""
         if self.record is not None:
             return self.record
-        fields = (claim.record.split(" ") for claim in self.claims)
+        fields = (pvc.record.split(" ") for pvc in self.claims)
         copies = [
             ClusterRecord(cluster_uuid=f[0], version=parse_version(f[1]), image=f[2]) for f in fields if len(f) == 3
         ]
@@ -112,8 +112,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         """The nodes that will restart without a data role. Such a node does not start with shards on its volume."""
         desired = {group.name: group.node_set.data for group in self.layout.groups}
         nodes = {n.name: n for n in self.cluster.nodes} if self.cluster else {}
-        held = (p for p in self.outdated if p.name in nodes and nodes[p.name].data)
-        return tuple(sorted(p.name for p in held if not desired.get(p.group, True)))
+        data_pods = (p for p in self.outdated if p.name in nodes and nodes[p.name].data)
+        return tuple(sorted(p.name for p in data_pods if not desired.get(p.group, True)))
 
     @cached_property
     def draining(self) -> tuple[str, ...]:
@@ -136,15 +136,15 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     @cached_property
     def terminating_claims(self) -> tuple[Pvc, ...]:
         """PVCs that someone else deleted, and that exist only as long as their pods do."""
-        deleted = (claim for claim in self.claims if claim.terminating and not self._is_removed(claim))
-        return tuple(claim for claim in deleted if self.pod(claim.node) is not None)
+        deleted = (pvc for pvc in self.claims if pvc.terminating and not self._is_removed(pvc))
+        return tuple(pvc for pvc in deleted if self.pod(pvc.node) is not None)
 
-    def _is_removed(self, claim: Pvc) -> bool:
-        return claim.drained and claim.node not in self.layout.nodes
+    def _is_removed(self, pvc: Pvc) -> bool:
+        return pvc.drained and pvc.node not in self.layout.nodes
 
     def has_terminating_pvc(self, pod: Pod) -> bool:
         """Whether deleting this pod would delete its volume."""
-        return any(claim.node == pod.name for claim in self.terminating_claims)
+        return any(pvc.node == pod.name for pvc in self.terminating_claims)
 
     @cached_property
     def stale_pods(self) -> tuple[Pod, ...]:

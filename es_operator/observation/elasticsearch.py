@@ -107,8 +107,8 @@ class VotingConfiguration(Struct, frozen=True):
         A node that lost its volume has a new ID, so an exclusion under its name no longer applies.
         """
         excluded = {i for n, i in self.excluded if n == name}
-        mine = excluded if node_id is None else {node_id}
-        return not mine or not mine <= excluded or bool(mine & self.voters)
+        ids = excluded if node_id is None else {node_id}
+        return not ids or not ids <= excluded or bool(ids & self.voters)
 
 
 class ShardCopy(Struct, frozen=True):

@@ -30,9 +30,9 @@ class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
 TLS_OFF = TlsConfig()
 
 
-def encode_tls_config(terms: TlsConfig, name: str) -> dict[str, str]:
+def encode_tls_config(config: TlsConfig, name: str) -> dict[str, str]:
     """Encode the configuration as a ConfigMap entry or annotation. A cluster without TLS has none."""
-    return {name: msgspec.json.encode(terms).decode()} if terms.secured else {}
+    return {name: msgspec.json.encode(config).decode()} if config.secured else {}
 
 
 def decode_tls_config(annotations: Mapping[str, str], name: str) -> TlsConfig:

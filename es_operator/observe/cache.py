@@ -134,11 +134,11 @@ def _previous_cluster_objects(key: Key, resource: CustomResource, config_map: st
     """Return the objects of a deleted cluster with this name. Retained PVCs have no owner and are not included."""
     record = world.store(kinds.CONFIG_MAP).get(key.namespace, config_map)
     existing = [found.metadata for found in (*world.owned(key, kinds.STATEFUL_SET), record) if found is not None]
-    going = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
+    terminating = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
     if not existing:
-        claims = [claim.metadata for claim in world.owned(key, kinds.PVC)]
-        going = [claim.name for claim in claims if claim.deletion_timestamp or claim.owner_references]
-    return tuple(going)
+        pvcs = [pvc.metadata for pvc in world.owned(key, kinds.PVC)]
+        terminating = [pvc.name for pvc in pvcs if pvc.deletion_timestamp or pvc.owner_references]
+    return tuple(terminating)
 
 
 def _observe_environment(

@@ -55,8 +55,8 @@ async def _with_cluster_state(observed: Observation, world: World, *, needs_s3: 
     """Add the state that Elasticsearch reports."""
     key = observed.key
     if legacy_workload := await _legacy_operator_workload(observed, world):
-        around = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
-        return msgspec.structs.replace(observed, around=around)
+        environment = msgspec.structs.replace(observed.around, legacy_workload=legacy_workload)
+        return msgspec.structs.replace(observed, around=environment)
     addresses = [p.ip for p in observed.pods if p.ready]
     if world.offline or not addresses:
         HEALTH_METRICS.record(key, world, None)
@@ -130,13 +130,13 @@ async def _with_volume_expansion(observed: Observation, world: World) -> Observa
     """Add the StorageClasses that prevent undersized PVCs from expanding."""
     try:
         sizes = {node: volume_bytes(group) for group in observed.layout.groups for node in group.nodes}
-        sizes |= {claim.node: size for claim, size in nearly_full_pvcs(observed)}
+        sizes |= {pvc.node: size for pvc, size in nearly_full_pvcs(observed)}
     except QuantityError:
         return observed  # a validation rule reports this
     small = {c.storage_class for c in observed.claims if c.may_grow(sizes.get(c.node, 0))}
-    rigid = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
-    around = msgspec.structs.replace(observed.around, unexpandable_classes=rigid)
-    return msgspec.structs.replace(observed, around=around) if rigid else observed
+    unexpandable = frozenset([name for name in small if await allows_expansion(name, world.lookup) is False])
+    environment = msgspec.structs.replace(observed.around, unexpandable_classes=unexpandable)
+    return msgspec.structs.replace(observed, around=environment) if unexpandable else observed
 
 
 def current_tls_config(observed: Observation, world: World) -> TlsConfig:

@@ -33,15 +33,15 @@ PROBE_VALIDITY_SECONDS = 3600.0
 
 
 async def observe_tls(
-    key: Key, resource: CustomResource, layout: Layout, tls: TLS, terms: TlsConfig, world: World
+    key: Key, resource: CustomResource, layout: Layout, tls: TLS, config: TlsConfig, world: World
 ) -> TlsObservation:
     """Observe the certificates of a cluster with this TLS configuration."""
-    if not terms.secured:
+    if not config.secured:
         return TlsObservation()
-    sources = {part: source for part, source in ((HTTP, terms.http), (TRANSPORT, terms.transport)) if source}
+    sources = {part: source for part, source in ((HTTP, config.http), (TRANSPORT, config.transport)) if source}
     if world.secrets is None:  # under `plan`, assume that the user's Secrets exist
-        return TlsObservation(config=terms, user_secrets=dict.fromkeys(sources, ""))
-    needed = desired_certificates(key, layout, tls, terms)
+        return TlsObservation(config=config, user_secrets=dict.fromkeys(sources, ""))
+    needed = desired_certificates(key, layout, tls, config)
     mounted = {HTTP: layout.secrets.http, TRANSPORT: layout.secrets.transport}
     every = msgspec.structs.replace(needed, secrets={**needed.secrets, **mounted})
     found = observe_managed(key, resource, every, cluster_labels(key, layout), world)
@@ -53,7 +53,7 @@ async def observe_tls(
         except InvalidCertificate as error:
             problems.append(f"Secret {source} for the {part} certificate {error}")
     return TlsObservation(
-        config=terms,
+        config=config,
         authority=found.authority,
         leaves=found.leaves,
         taken=found.taken,
@@ -91,26 +91,26 @@ async def observe_ca_rotation(
     observed: TlsObservation, layout: Layout, namespace: str, addresses: Mapping[str, str], world: World
 ) -> TlsObservation:
     """During a CA rotation, find the pods that do not trust the new CA or still serve old certificates."""
-    authority = observed.authority
-    if authority is None or not observed.rotating:
+    ca = observed.authority
+    if ca is None or not observed.rotating:
         return observed
     ca_secret = await world.secret(namespace, layout.secrets.ca)
     pod_names = tuple(sorted(addresses))
     sources = {HTTP: observed.config.http, TRANSPORT: observed.config.transport}
     own_parts = [part for part, source in sources.items() if not source]
-    if ca_secret is None or world.now < authority.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
+    if ca_secret is None or world.now < ca.not_before + BACKDATE_SECONDS + PROPAGATION_SECONDS:
         untrusting = pod_names if TRANSPORT in own_parts else ()
         return msgspec.structs.replace(observed, untrusting_pods=untrusting, stale=pod_names)
     pair = KeyPair(ca_secret.data[CERTIFICATE], ca_secret.data[KEY])
     subject = Subject(common_name="probe", client=True)
     probe = await asyncio.to_thread(issue_certificate, pair, subject, world.now, PROBE_VALIDITY_SECONDS)
     fingerprints = await asyncio.gather(*(_served_fingerprints(addresses[p], own_parts, probe) for p in pod_names))
-    shown = dict(zip(pod_names, fingerprints, strict=True))
+    served = dict(zip(pod_names, fingerprints, strict=True))
     desired = {part: observed.leaves[part].fingerprint for part in own_parts if part in observed.leaves}
     return msgspec.structs.replace(
         observed,
-        untrusting_pods=tuple(pod for pod in pod_names if shown[pod].get(TRANSPORT, "") is None),
-        stale=tuple(pod for pod in pod_names if shown[pod] != desired),
+        untrusting_pods=tuple(pod for pod in pod_names if served[pod].get(TRANSPORT, "") is None),
+        stale=tuple(pod for pod in pod_names if served[pod] != desired),
     )
 
 

@@ -81,8 +81,8 @@ def _succeeded_since(observed: Observation, moment: float) -> bool:
 def schedules_condition(observed: Observation) -> Condition | None:
     """Return the condition of the snapshot schedules. Problems with S3 credentials take precedence."""
     if observed.s3_secrets and (withheld := s3_keys_blocker(observed)) is not None:
-        status = "False" if withheld.code == PLUGIN_MISSING else "Unknown"
-        return Condition(SNAPSHOTS_CONDITION, status, withheld.code, withheld.message)
+        unsupported = withheld.code == PLUGIN_MISSING
+        return Condition(SNAPSHOTS_CONDITION, "False" if unsupported else "Unknown", withheld.code, withheld.message)
     origins = observed.keystore.origins if observed.keystore is not None else {}
     for schedule in observed.hub.snapshots:
         origin = origins.get(schedule.destination.secret_name or "")

@@ -108,8 +108,8 @@ def replaced(observed: Observation, **changes: Any) -> Observation:
 
 def asks_for(observed: Observation, spec: dict[str, Any], kind: str = "v1") -> Observation:
     """Return the same cluster with an edited spec."""
-    wanted = new(spec, kind)
-    return replaced(observed, hub=wanted.hub, layout=wanted.layout, version=wanted.version, notes=wanted.notes)
+    desired = new(spec, kind)
+    return replaced(observed, hub=desired.hub, layout=desired.layout, version=desired.version, notes=desired.notes)
 
 
 def with_cluster(observed: Observation, **changes: Any) -> Observation:

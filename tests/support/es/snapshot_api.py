@@ -38,7 +38,7 @@ class Elasticsearch:
         """The final state of the next snapshot."""
         self.busy = 0
         """The number of requests to reject because of a concurrent operation."""
-        self.tidied = False
+        self.unregistered_concurrently = False
         """Whether another Job unregisters the repository just before it is verified."""
         self.outages = 0
         """The number of status requests that get no response or find no master."""
@@ -129,8 +129,8 @@ class Elasticsearch:
         return self.busy >= 0
 
     def _verify(self, name: str) -> Answer:
-        if self.tidied:
-            self.tidied = False
+        if self.unregistered_concurrently:
+            self.unregistered_concurrently = False
             del self.repositories[name]
             return error(404, "repository_missing_exception", f"[{name}] missing")
         client = self.repositories[name]["settings"].get("client", "default")

@@ -139,10 +139,10 @@ async def test_no_plan_status_or_condition_shows_a_password() -> None:
 def test_unknown_privileges_are_reported() -> None:
     odd = {**ROLE, "cluster": ["monitr", "cluster:admin/*"]}
     observed = running(spec_of(auth={"roles": [odd]}))
-    said = user_problems(observed)
-    assert said is not None
-    assert (said.reason, "monitr in role app" in said.message) == ("PrivilegeUnknown", True)
-    assert "cluster:admin" not in said.message
+    message = user_problems(observed)
+    assert message is not None
+    assert (message.reason, "monitr in role app" in message.message) == ("PrivilegeUnknown", True)
+    assert "cluster:admin" not in message.message
 
 
 @pytest.mark.parametrize(

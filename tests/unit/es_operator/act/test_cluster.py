@@ -24,8 +24,8 @@ KEY = Key("ElasticsearchCluster.data.triad.dev", "ns", "c")
 class Kubernetes:
     """A fake API server that terminates pods gracefully."""
 
-    def __init__(self, there: Object, *pods: Pod) -> None:
-        self.there = there
+    def __init__(self, kubernetes: Object, *pods: Pod) -> None:
+        self.there = kubernetes
         self.pods = list(pods)
 
     async def get_as(self, *_: Any) -> Object:

@@ -169,44 +169,44 @@ async def stage(monkeypatch: pytest.MonkeyPatch) -> AsyncIterator[Stage]:
 
 
 async def test_previous_credentials_are_kept_for_running_snapshots(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with stage(monkeypatch) as there:
-        await there.give(access_key="a", secret_key="b")
-        _, first = await there.keep()
-        await there.give(access_key="a", secret_key="c")
-        entries, second = await there.keep()
+    async with stage(monkeypatch) as env:
+        await env.give(access_key="a", secret_key="b")
+        _, first = await env.keep()
+        await env.give(access_key="a", secret_key="c")
+        entries, second = await env.keep()
         assert first is not None and second is not None
         assert (second.former, second.client != first.client) == (first.client, True)
         assert entries[f"s3.client.{first.client}.secret_key"] == "b"
         assert entries[f"s3.client.{second.client}.secret_key"] == "c"
-        await there.give(access_key="a", secret_key="d")
-        entries, third = await there.keep()
+        await env.give(access_key="a", secret_key="d")
+        entries, third = await env.keep()
         assert third is not None
         assert "b" not in entries.values(), "only the most recent previous credentials are kept"
 
 
 async def test_unchanged_keystore_is_not_rewritten(monkeypatch: pytest.MonkeyPatch) -> None:
     """A node that reloads its keystore during a change must find a complete file with the same seed."""
-    async with stage(monkeypatch) as there:
-        await there.give(access_key="a", secret_key="b")
-        entries, _ = await there.keep()
-        before = (await there.secret()).data[keystore_file_name(7)]
-        again, _ = await there.keep(7, 4)
-        found = await there.secret()
+    async with stage(monkeypatch) as env:
+        await env.give(access_key="a", secret_key="b")
+        entries, _ = await env.keep()
+        before = (await env.secret()).data[keystore_file_name(7)]
+        again, _ = await env.keep(7, 4)
+        found = await env.secret()
         assert (found.data[keystore_file_name(7)], again) == (before, entries)
         assert opened(found.data[keystore_file_name(4)], 4) == entries
 
 
 async def test_secret_without_credentials_is_reported(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with stage(monkeypatch) as there:
-        await there.give(user="a")
-        _, origin = await there.keep()
+    async with stage(monkeypatch) as env:
+        await env.give(user="a")
+        _, origin = await env.keep()
         assert origin is not None
         assert (origin.client, "access-key and secret-key" in origin.complaint) == ("", True)
 
 
 async def test_s3_keys_can_be_removed(monkeypatch: pytest.MonkeyPatch) -> None:
-    async with stage(monkeypatch) as there:
-        await there.give(access_key="a", secret_key="b")
-        before, _ = await there.keep()
-        await write_keystore(KeepKeys((), (7,), remove_s3_keys=True), KEY, there.resource, there.world, there.client)
-        assert opened((await there.secret()).data[keystore_file_name(7)], 7) == {SEED_ENTRY: before[SEED_ENTRY]}
+    async with stage(monkeypatch) as env:
+        await env.give(access_key="a", secret_key="b")
+        before, _ = await env.keep()
+        await write_keystore(KeepKeys((), (7,), remove_s3_keys=True), KEY, env.resource, env.world, env.client)
+        assert opened((await env.secret()).data[keystore_file_name(7)], 7) == {SEED_ENTRY: before[SEED_ENTRY]}

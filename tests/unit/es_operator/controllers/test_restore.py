@@ -26,7 +26,7 @@ PLACE = {"bucket": "backups", "secretName": "s3"}
 KEYS = KeystoreState(formats=frozenset({7}), origins={"s3": S3KeySource(version="1", client="s3-a1")})
 
 
-class There:
+class FakeCaches:
     """The objects in the operator's caches."""
 
     def __init__(self) -> None:
@@ -58,7 +58,7 @@ class There:
         assert resource is not None
         return await compute_plan(OPERATOR, key, resource, self.world)
 
-    async def words(self, key: Key) -> set[str]:
+    async def job_args(self, key: Key) -> set[str]:
         """Return the arguments of the restore Job."""
         (step,) = (await self.plan(key)).steps
         assert isinstance(step.action, Apply)
@@ -66,82 +66,82 @@ class There:
 
 
 async def test_location_defaults_to_the_clusters_schedule() -> None:
-    there = There()
-    there.cluster(place=PLACE)
-    words = await there.words(there.restore(rename={"pattern": "(.+)", "replacement": "old-$1"}))
-    assert {"--base-path=ns/c/uid-c", "--client=s3-a1", "--rename-replacement=old-$1"} <= words
-    assert "--repository=restore-uid-again" in words
+    env = FakeCaches()
+    env.cluster(place=PLACE)
+    args = await env.job_args(env.restore(rename={"pattern": "(.+)", "replacement": "old-$1"}))
+    assert {"--base-path=ns/c/uid-c", "--client=s3-a1", "--rename-replacement=old-$1"} <= args
+    assert "--repository=restore-uid-again" in args
 
 
 async def test_snapshots_of_a_deleted_cluster_are_found_by_name() -> None:
-    there = There()
-    there.cluster()
-    words = await there.words(there.restore(source={"clusterName": "gone", "destination": PLACE}))
-    assert "--below=ns/gone" in words
+    env = FakeCaches()
+    env.cluster()
+    args = await env.job_args(env.restore(source={"clusterName": "gone", "destination": PLACE}))
+    assert "--below=ns/gone" in args
 
 
 async def test_on_demand_snapshot_is_found_at_its_destination() -> None:
-    there = There()
-    there.cluster()
-    there.cluster("other", place=PLACE)
-    key = there.restore(source={"snapshotName": "one"})
-    assert "ElasticsearchSnapshot one" in (await there.plan(key)).reasons[0].message
-    there.add(v1_snapshot.KIND, "one", {"clusterName": "other"}, phase="Succeeded", key="20261125t025411z-one")
-    assert {"--base-path=ns/other/uid-other", "--key=20261125t025411z-one"} <= await there.words(key)
+    env = FakeCaches()
+    env.cluster()
+    env.cluster("other", place=PLACE)
+    key = env.restore(source={"snapshotName": "one"})
+    assert "ElasticsearchSnapshot one" in (await env.plan(key)).reasons[0].message
+    env.add(v1_snapshot.KIND, "one", {"clusterName": "other"}, phase="Succeeded", key="20261125t025411z-one")
+    assert {"--base-path=ns/other/uid-other", "--key=20261125t025411z-one"} <= await env.job_args(key)
 
 
 async def test_pending_restore_reports_what_it_waits_for() -> None:
-    there = There()
-    key = there.restore(source={"destination": PLACE})
-    assert "Elasticsearch cluster c does not exist" in (await there.plan(key)).reasons[0].message
-    there.cluster(formed=False)
-    assert "elected" in (await there.plan(key)).reasons[0].message
-    nowhere = there.restore()
-    there.cluster()
-    assert "spec.source.destination" in (await there.plan(nowhere)).reasons[0].message
+    env = FakeCaches()
+    key = env.restore(source={"destination": PLACE})
+    assert "Elasticsearch cluster c does not exist" in (await env.plan(key)).reasons[0].message
+    env.cluster(formed=False)
+    assert "to elect a master" in (await env.plan(key)).reasons[0].message
+    nowhere = env.restore()
+    env.cluster()
+    assert "spec.source.destination" in (await env.plan(nowhere)).reasons[0].message
 
 
 async def test_snapshot_waits_until_its_cluster_is_valid_again() -> None:
-    there = There()
+    env = FakeCaches()
     manifest = {"metadata": {"name": "c", "namespace": "ns", "uid": "u"}, "spec": {"version": 8}}
-    there.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
-    plan = await there.plan(there.add(v1_snapshot.KIND, "one", {"clusterName": "c"}))
+    env.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
+    plan = await env.plan(env.add(v1_snapshot.KIND, "one", {"clusterName": "c"}))
     assert (plan.reasons[0].code, plan.refused) == ("ClusterInvalid", False)
     assert plan.requeue_after, "no watch reports the cluster's next edit"
 
 
 async def test_changed_credentials_are_written_to_the_keystore_first() -> None:
     """The cluster does not refresh a Secret that no schedule references, so the restore has to."""
-    there = There()
-    there.cluster()
-    key = there.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": PLACE})
-    assert [type(s.action) for s in (await there.plan(key)).steps] == [Apply]
-    there.secret("s3", version="2")
-    for by_hand in (key, there.restore(source={"destination": PLACE})):
-        assert [s.action for s in (await there.plan(by_hand)).steps] == [KeepKeys(("s3",), ())]
+    env = FakeCaches()
+    env.cluster()
+    key = env.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": PLACE})
+    assert [type(s.action) for s in (await env.plan(key)).steps] == [Apply]
+    env.secret("s3", version="2")
+    for by_hand in (key, env.restore(source={"destination": PLACE})):
+        assert [s.action for s in (await env.plan(by_hand)).steps] == [KeepKeys(("s3",), ())]
 
 
 async def test_cluster_is_created_from_the_template_alone() -> None:
-    there = There()
-    (step,) = (await there.plan(there.restore(template=spec_of(), source={"destination": PLACE}))).steps
+    env = FakeCaches()
+    (step,) = (await env.plan(env.restore(template=spec_of(), source={"destination": PLACE}))).steps
     assert isinstance(step.action, CreateCluster)
     assert "null" not in step.action.manifest
 
 
 async def test_final_status_is_permanent() -> None:
-    there = There()
-    there.cluster(place=PLACE)
-    key = there.restore()
-    (step,) = (await there.plan(key)).steps
+    env = FakeCaches()
+    env.cluster(place=PLACE)
+    key = env.restore()
+    (step,) = (await env.plan(key)).steps
     assert isinstance(step.action, Apply)
     meta: Any = step.action.object["metadata"]
     end = {"type": "Complete", "status": "True", "lastTransitionTime": "2026-11-25T12:00:00Z"}
-    there.world.store(JOB).put(msgspec.convert({"metadata": dict(meta), "status": {"conditions": [end]}}, Job))
+    env.world.store(JOB).put(msgspec.convert({"metadata": dict(meta), "status": {"conditions": [end]}}, Job))
     said = {"name": "restore", "state": {"terminated": {"message": '{"key":"k","indices":2}', "exitCode": 0}}}
     labels = {**meta["labels"], "batch.kubernetes.io/job-name": meta["name"]}
     pod = {"metadata": {"name": "p", "namespace": "ns", "labels": labels}, "status": {"containerStatuses": [said]}}
-    there.world.store(POD).put(msgspec.convert(pod, Pod))
-    status = dict((await there.plan(key)).status)
+    env.world.store(POD).put(msgspec.convert(pod, Pod))
+    status = dict((await env.plan(key)).status)
     assert (status["phase"], status["key"], status["indices"]) == ("Succeeded", "k", 2)
-    over = there.add(v1_restore.KIND, "again", {"clusterName": "elsewhere"}, **status)
-    assert dict((await there.plan(over)).status) == status
+    over = env.add(v1_restore.KIND, "again", {"clusterName": "elsewhere"}, **status)
+    assert dict((await env.plan(over)).status) == status

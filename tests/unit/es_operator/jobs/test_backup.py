@@ -38,7 +38,7 @@ def _no_pauses(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("es_operator.jobs.repository.POLL_SECONDS", (0.0, 0.0))
 
 
-def wish(client: str = "s3-a", **more: Any) -> SnapshotRequest:
+def make_request(client: str = "s3-a", **more: Any) -> SnapshotRequest:
     known: dict[str, Any] = {
         "schedule": "hourly", "label": "hourly", "run": "job-1", "place": BucketConfig(bucket="backups"),
     }  # fmt: skip
@@ -48,51 +48,51 @@ def wish(client: str = "s3-a", **more: Any) -> SnapshotRequest:
 
 
 async def take(
-    there: Elasticsearch, wanted: SnapshotRequest, version: str = "8.19.0", owner: Owner = OWNER
+    es: Elasticsearch, desired: SnapshotRequest, version: str = "8.19.0", owner: Owner = OWNER
 ) -> SnapshotResult:
     parts = Version(*map(int, version.split(".")))
-    result, newest = await take_snapshot(SnapshotClient(there, parts), wanted, owner, lambda: there.clock)
+    result, newest = await take_snapshot(SnapshotClient(es, parts), desired, owner, lambda: es.clock)
     return decode_result(encode_with_newest(result, newest).decode(), SnapshotResult) or SnapshotResult()
 
 
 async def test_repository_is_registered_and_snapshot_is_named_by_time() -> None:
-    there = Elasticsearch("s3-a")
-    result = await take(there, wish())
+    es = Elasticsearch("s3-a")
+    result = await take(es, make_request())
     assert result.taken is not None
     assert (result.taken.name, result.taken.indices) == ("20261125t025411z-hourly", 2)
     settings = {"bucket": "backups", "base_path": "ns/c/u-1", "client": "s3-a"}
-    assert there.repositories == {"backups": {"type": "s3", "settings": settings}}, (
+    assert es.repositories == {"backups": {"type": "s3", "settings": settings}}, (
         "the verification repository is removed"
     )
 
 
 async def test_job_waits_for_nodes_to_load_the_credentials() -> None:
-    there = Elasticsearch("s3-a")
-    there.arriving = ["other", "another", "s3-b"]
-    await take(there, wish("s3-b"))
-    assert there.repositories["backups"]["settings"]["client"] == "s3-b"
+    es = Elasticsearch("s3-a")
+    es.arriving = ["other", "another", "s3-b"]
+    await take(es, make_request("s3-b"))
+    assert es.repositories["backups"]["settings"]["client"] == "s3-b"
 
 
 async def test_invalid_credentials_never_replace_working_ones() -> None:
-    there = Elasticsearch("s3-a", "s3-wrong")
-    there.wrong = {"s3-wrong"}
-    await take(there, wish())
+    es = Elasticsearch("s3-a", "s3-wrong")
+    es.wrong = {"s3-wrong"}
+    await take(es, make_request())
     with pytest.raises(Failure) as failed:
-        await take(there, wish("s3-wrong"))
+        await take(es, make_request("s3-wrong"))
     assert failed.value.reason == ACCESS_DENIED
-    assert {n: r["settings"]["client"] for n, r in there.repositories.items()} == {"backups": "s3-a"}
+    assert {n: r["settings"]["client"] for n, r in es.repositories.items()} == {"backups": "s3-a"}
 
 
 async def test_two_jobs_can_verify_one_repository_concurrently() -> None:
-    there = Elasticsearch("s3-a")
-    there.tidied = True
-    assert (await take(there, wish())).taken is not None
+    es = Elasticsearch("s3-a")
+    es.unregistered_concurrently = True
+    assert (await take(es, make_request())).taken is not None
 
 
 async def test_credentials_that_never_load_are_reported(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr("es_operator.jobs.backup.KEY_PROPAGATION_SECONDS", 0.0)
     with pytest.raises(Failure) as failed:
-        await take(Elasticsearch(), wish())
+        await take(Elasticsearch(), make_request())
     assert failed.value.reason == KEYS_NOT_LOADED
 
 
@@ -100,68 +100,68 @@ async def test_path_of_another_cluster_is_rejected_before_registration(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
     """Each cluster would delete the other's files as unreferenced."""
-    there: Any = Elasticsearch("s3-a")
+    es: Any = Elasticsearch("s3-a")
 
     @asynccontextmanager
     async def asked(*_: object) -> AsyncIterator[tuple[SnapshotClient, str]]:
-        yield SnapshotClient(there, Version(8, 19, 0)), "c-2"
+        yield SnapshotClient(es, Version(8, 19, 0)), "c-2"
 
-    def claim(wanted: SnapshotRequest, owner: Owner) -> None:
-        raise Failure(PREFIX_TAKEN, f"{wanted.base_path} is not for {owner.cluster_id}")
+    def claim(desired: SnapshotRequest, owner: Owner) -> None:
+        raise Failure(PREFIX_TAKEN, f"{desired.base_path} is not for {owner.cluster_id}")
 
     monkeypatch.setattr(program, "connect_when_ready", asked)
     monkeypatch.setattr(program, "_claim_path", claim)
     with pytest.raises(Failure, match=r"ns/c/u-1 is not for c-2"):
-        await program.run_backup(wish(place=BucketConfig(bucket="backups", credentials="/keys")))
-    assert there.log == []
+        await program.run_backup(make_request(place=BucketConfig(bucket="backups", credentials="/keys")))
+    assert es.log == []
 
 
 async def test_missing_plugin_is_a_permanent_failure() -> None:
-    there = Elasticsearch("s3-a")
-    there.has_plugin = False
+    es = Elasticsearch("s3-a")
+    es.has_plugin = False
     with pytest.raises(Failure) as failed:
-        await take(there, wish())
+        await take(es, make_request())
     assert failed.value.reason == PLUGIN_MISSING
     assert PLUGIN_MISSING in PERMANENT_FAILURES
 
 
 async def test_job_waits_for_a_busy_repository() -> None:
     """Before 7.9, only one operation runs at a time, and a repository in use cannot be changed."""
-    there = Elasticsearch("s3-a", "s3-b")
-    await take(there, wish())
-    there.busy = 5
-    assert (await take(there, wish("s3-b"))).taken is not None
+    es = Elasticsearch("s3-a", "s3-b")
+    await take(es, make_request())
+    es.busy = 5
+    assert (await take(es, make_request("s3-b"))).taken is not None
 
 
 async def test_verification_takes_no_snapshot() -> None:
-    there = Elasticsearch("s3-a")
-    assert (await take(there, wish(only_repository=True))).taken is None
-    assert there.snapshots == {}
+    es = Elasticsearch("s3-a")
+    assert (await take(es, make_request(only_repository=True))).taken is None
+    assert es.snapshots == {}
 
 
 @pytest.mark.parametrize(("state", "reason"), [("PARTIAL", SNAPSHOT_PARTIAL), ("FAILED", SNAPSHOT_FAILED)])
 async def test_partial_snapshot_is_a_failure(state: str, reason: str) -> None:
-    there = Elasticsearch("s3-a")
-    there.state = state
+    es = Elasticsearch("s3-a")
+    es.state = state
     with pytest.raises(Failure) as failed:
-        await take(there, wish())
+        await take(es, make_request())
     assert (failed.value.reason, "a[0]: primary shard" in failed.value.message) == (reason, True)
-    there.state = "SUCCESS"
-    result = await take(there, wish())
-    assert (result.deleted, [s["state"] for s in there.snapshots.values()]) == (1, ["SUCCESS"]), (
+    es.state = "SUCCESS"
+    result = await take(es, make_request())
+    assert (result.deleted, [s["state"] for s in es.snapshots.values()]) == (1, ["SUCCESS"]), (
         "the next successful run deletes it"
     )
 
 
 async def test_partial_snapshots_expire_without_displacing_successful_ones() -> None:
-    there = Elasticsearch("s3-a")
+    es = Elasticsearch("s3-a")
     for _ in range(2):
-        await take(there, wish())
-    there.state = "PARTIAL"
+        await take(es, make_request())
+    es.state = "PARTIAL"
     for _ in range(5):
         with pytest.raises(Failure):
-            await take(there, wish(count=2, max_age=100.0))
-    assert [s["state"] for s in there.snapshots.values()] == ["SUCCESS", "SUCCESS", "PARTIAL", "PARTIAL"]
+            await take(es, make_request(count=2, max_age=100.0))
+    assert [s["state"] for s in es.snapshots.values()] == ["SUCCESS", "SUCCESS", "PARTIAL", "PARTIAL"]
 
 
 def test_last_partial_snapshot_with_a_lost_shard_is_kept() -> None:
@@ -176,48 +176,48 @@ def test_last_partial_snapshot_with_a_lost_shard_is_kept() -> None:
 
 
 async def test_retention_deletes_only_its_own_and_never_the_last() -> None:
-    there = Elasticsearch("s3-a")
-    await take(there, wish(schedule="daily", label="daily"))
-    there.snapshots["by-a-person"] = {
-        **next(iter(there.snapshots.values())),
+    es = Elasticsearch("s3-a")
+    await take(es, make_request(schedule="daily", label="daily"))
+    es.snapshots["by-a-person"] = {
+        **next(iter(es.snapshots.values())),
         "snapshot": "by-a-person",
         "metadata": None,
     }
     for _ in range(3):
-        result = await take(there, wish(count=2))
-    assert sorted(s.rpartition("-")[2] for s in there.snapshots) == ["daily", "hourly", "hourly", "person"]
+        result = await take(es, make_request(count=2))
+    assert sorted(s.rpartition("-")[2] for s in es.snapshots) == ["daily", "hourly", "hourly", "person"]
     assert (result.deleted, len(result.newest)) == (1, 2)
-    await take(there, wish(max_age=0.0))
-    assert sorted(s.rpartition("-")[2] for s in there.snapshots) == ["daily", "hourly", "person"]
+    await take(es, make_request(max_age=0.0))
+    assert sorted(s.rpartition("-")[2] for s in es.snapshots) == ["daily", "hourly", "person"]
 
 
 async def test_snapshots_are_identified_by_name_before_7_3() -> None:
-    there = Elasticsearch("s3-a")
+    es = Elasticsearch("s3-a")
     for _ in range(3):
-        await take(there, wish(count=1), version="7.2.0")
-    assert all(s["metadata"] is None for s in there.snapshots.values())
-    assert len(there.snapshots) == 1
+        await take(es, make_request(count=1), version="7.2.0")
+    assert all(s["metadata"] is None for s in es.snapshots.values())
+    assert len(es.snapshots) == 1
 
 
 async def test_snapshot_survives_outages() -> None:
     """Elasticsearch continues the snapshot, so outages must not use up the Job's two attempts."""
-    there = Elasticsearch("s3-a")
-    there.outages = 3
-    assert (await take(there, wish())).taken is not None
-    assert there.outages == 0
+    es = Elasticsearch("s3-a")
+    es.outages = 3
+    assert (await take(es, make_request())).taken is not None
+    assert es.outages == 0
 
 
 async def test_replacement_pod_resumes_the_snapshot() -> None:
     """Elasticsearch continues the snapshot after the Job's pod is deleted."""
-    there = Elasticsearch("s3-a")
-    await take(there, wish())
-    (begun,) = there.snapshots.values()
+    es = Elasticsearch("s3-a")
+    await take(es, make_request())
+    (begun,) = es.snapshots.values()
     begun["state"] = "IN_PROGRESS"
-    await take(there, wish())
-    assert len(there.snapshots) == 1
+    await take(es, make_request())
+    assert len(es.snapshots) == 1
     begun["state"] = "IN_PROGRESS"
-    await take(there, wish(run="job-2"))
-    assert len(there.snapshots) == 2, "another Job takes its own snapshot"
+    await take(es, make_request(run="job-2"))
+    assert len(es.snapshots) == 2, "another Job takes its own snapshot"
 
 
 def test_result_lists_as_many_recent_snapshots_as_fit() -> None:
@@ -232,9 +232,9 @@ def test_result_lists_as_many_recent_snapshots_as_fit() -> None:
 
 
 def test_parser_accepts_the_job_arguments() -> None:
-    words = ["--host=c-es", "--bucket=b", "--repository=r", "--owner-uid=u", "--owner=ns/c", "--schedule=hourly"]
+    args = ["--host=c-es", "--bucket=b", "--repository=r", "--owner-uid=u", "--owner=ns/c", "--schedule=hourly"]
     found = request_from_options(
-        parser().parse_args([*words, "--index=logs-*", "--index=-logs-old", "--path-style", "--keep=3"])
+        parser().parse_args([*args, "--index=logs-*", "--index=-logs-old", "--path-style", "--keep=3"])
     )
     assert (found.indices, found.count, found.label) == (("logs-*", "-logs-old"), 3, "hourly")
     settings = repository_settings(found.place, found.base_path, found.client)

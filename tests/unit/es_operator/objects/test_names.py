@@ -85,7 +85,7 @@ def test_data_of_legacy_images_is_found() -> None:
 async def test_cluster_of_the_legacy_operator_is_not_changed() -> None:
     """Its selectors are immutable, and its Services would be taken over."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: NOW)
-    server: Any = Former()
+    server: Any = LegacyClient()
     world.lookup = Lookup(server)
     found = resource(OLD, "2017")
     plan = await compute_plan(OPERATOR, Key(found.kind.key, "ns", "c"), found, world)
@@ -93,7 +93,7 @@ async def test_cluster_of_the_legacy_operator_is_not_changed() -> None:
     assert plan.requeue_after, "no watch reports its deletion"
 
 
-class Former:
+class LegacyClient:
     """A fake client that returns one StatefulSet."""
 
     async def get_as(self, _: Any, __: Any, name: str, ___: Any) -> Object:

@@ -58,10 +58,10 @@ def test_cron_job_names_do_not_collide_with_an_etcd_cluster() -> None:
 def test_a_schedule_becomes_a_cron_job_that_needs_no_operator() -> None:
     plan = analyze(cluster(schedule(indices=["logs-*"], retention={"count": 24, "maxAge": "48h"})))
     found = made(plan, "CronJob")["c-es-snapshot-hourly"]
-    words = arguments(found)
-    assert words[:2] == ["es_operator", "snapshot"]
-    assert {"--host=c-es.ns.svc", "--base-path=ns/c/u-1", "--client=s3-a1", "--index=logs-*"} <= set(words)
-    assert {"--keep=24", "--max-age=172800", "--schedule=hourly", "--path-style"} <= set(words)
+    args = arguments(found)
+    assert args[:2] == ["es_operator", "snapshot"]
+    assert {"--host=c-es.ns.svc", "--base-path=ns/c/u-1", "--client=s3-a1", "--index=logs-*"} <= set(args)
+    assert {"--keep=24", "--max-age=172800", "--schedule=hourly", "--path-style"} <= set(args)
     assert found["spec"]["concurrencyPolicy"] == "Forbid"
     assert found["metadata"]["ownerReferences"][0]["name"] == "c"
 
@@ -128,17 +128,17 @@ def test_cron_job_of_a_removed_schedule_is_deleted() -> None:
 
 
 def test_upgrade_takes_a_snapshot_if_there_is_a_destination() -> None:
-    wanted = Version(9, 2, 0)
-    assert pre_upgrade_snapshot(cluster(), wanted) is None
+    desired = Version(9, 2, 0)
+    assert pre_upgrade_snapshot(cluster(), desired) is None
     observed = cluster(schedule())
-    missing = pre_upgrade_snapshot(observed, wanted)
+    missing = pre_upgrade_snapshot(observed, desired)
     assert missing is not None and missing.job is not None
     name = missing.job["metadata"]["name"]
     assert name == "c-before-9-2-0-1-1"
     taken = SnapshotRun(name=name, started=1.0, ended=2.0, succeeded=True)
-    assert pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(taken,))), wanted) is None
+    assert pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(taken,))), desired) is None
     failed = msgspec.structs.replace(taken, succeeded=False, ended=NOW, reason="SnapshotPartial", message="a[0]")
-    waits = pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(failed,))), wanted)
+    waits = pre_upgrade_snapshot(replaced(observed, snapshots=BackupObservation(runs=(failed,))), desired)
     assert waits is not None
     assert (waits.job, "SnapshotPartial" in waits.why) == (None, True)
 
@@ -157,11 +157,11 @@ def test_legacy_schedule_keeps_its_names() -> None:
     observed = running(OLD, "2017", keystore=keys, s3_secrets={"elastic-c-snapshot": "1"})
     found = made(analyze(observed), "CronJob")["elastic-c-snapshot"]
     assert found["spec"]["schedule"] == "@every 2m"
-    words = arguments(found)
+    args = arguments(found)
     assert {"--repository=old-snaps", "--style=2017", "--region=eu-west-1", "--host=elasticsearch-c.ns.svc"} <= set(
-        words
+        args
     )
-    assert not [w for w in words if w.startswith("--base-path")], "the repository is at the root of the bucket"
+    assert not [w for w in args if w.startswith("--base-path")], "the repository is at the root of the bucket"
     assert condition(observed, "CredentialsInSecrets")[0] == "False"
     (told,) = [c.message for c in analyze(observed).conditions if c.type == "CredentialsInSecrets"]
     assert "instance role" in told, "removing the credentials must not stop snapshots"
@@ -170,8 +170,8 @@ def test_legacy_schedule_keeps_its_names() -> None:
 def test_legacy_schedule_supports_a_custom_endpoint() -> None:
     elsewhere = {"scheduler-enabled": True, "bucket-name": "old-snaps", "repo-endpoint": "http://s3:7070"}
     observed = running(OLD | {"snapshot": elsewhere}, "2017", keystore=KeystoreState(formats=frozenset({7})))
-    words = arguments(made(analyze(observed), "CronJob")["elastic-c-snapshot"])
-    assert {"--s3-endpoint=http://s3:7070", "--path-style"} <= set(words)
+    args = arguments(made(analyze(observed), "CronJob")["elastic-c-snapshot"])
+    assert {"--s3-endpoint=http://s3:7070", "--path-style"} <= set(args)
 
 
 def test_reported_snapshots_are_read_from_the_status_of_either_api() -> None:

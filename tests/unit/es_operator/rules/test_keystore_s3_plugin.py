@@ -11,7 +11,7 @@ from es_operator.observation.calls import KeepKeys
 from es_operator.observation.state import S3KeySource
 from es_operator.observe.workloads import parse_exit_error
 from tests.support.es.observations import KEYSTORE, asks_for, new, next_calls, replaced, running, spec_of, with_cluster
-from tests.unit.es_operator.controllers.test_restore import PLACE, There
+from tests.unit.es_operator.controllers.test_restore import PLACE, FakeCaches
 
 SCHEDULES = [{"name": "daily", "schedule": "@daily", "destination": PLACE}]
 WITH_KEYS = msgspec.structs.replace(KEYSTORE, origins={"s3": S3KeySource(version="1", client="s3-a1")})
@@ -85,7 +85,7 @@ def test_keys_that_already_stop_every_node_are_removed():
 
 
 async def test_a_snapshot_or_restore_does_not_add_the_keys_either():
-    there = There()
+    there = FakeCaches()
     there.add(v1.KIND, "c", spec_of(version="7.17.29"), clusterUUID="u")
     there.secret("c-es-keystore")
     there.secret("s3")

@@ -26,9 +26,9 @@ def test_drill_restores_the_newest_snapshot_into_a_node_of_the_same_version() ->
     observed.hub.image_pull_secrets = ["ours"]
     found = drill(observed)
     assert found["spec"]["schedule"] == "@daily"
-    words = arguments(found)
-    assert words[:2] == ["es_operator", "restore"]
-    assert {"--host=127.0.0.1", "--base-path=ns/c/u-1", "--client=s3-a1", "--path-style"} <= set(words)
+    args = arguments(found)
+    assert args[:2] == ["es_operator", "restore"]
+    assert {"--host=127.0.0.1", "--base-path=ns/c/u-1", "--client=s3-a1", "--path-style"} <= set(args)
     pod = found["spec"]["jobTemplate"]["spec"]["template"]["spec"]
     assert pod["imagePullSecrets"] == [{"name": "ours"}]
     settings, node = pod["initContainers"]
@@ -65,7 +65,7 @@ def test_drill_cron_job_exists_only_while_requested() -> None:
 def test_last_drill_is_reported_and_kept_in_the_status() -> None:
     observed = cluster(schedule(drill="@daily"))
     assert condition(observed, "DrillFailed")[:2] == ("Unknown", "NoneYet")
-    failed = ObservedDrill(name="a", ended=100.0, reason="RestoreIncomplete", message="books did not come back whole")
+    failed = ObservedDrill(name="a", ended=100.0, reason="RestoreIncomplete", message="Restore is incomplete for books")
     good = ObservedDrill(name="b", ended=200.0, succeeded=True, key="20261218t020000z-hourly")
     assert condition(replaced(observed, drills=ObservedDrills(ended=(failed,))), "DrillFailed")[:2] == (
         "True", "RestoreIncomplete",

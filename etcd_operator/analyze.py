@@ -1,4 +1,4 @@
-"""The policy: what is checked, what is kept up, and in which order an administrator would look at things."""
+"""The policy for an etcd cluster: its rules in order of priority, and the plan that they produce."""
 
 from __future__ import annotations
 
@@ -49,11 +49,11 @@ WARNING_RULES = (
     storage.warn_expansion_unsupported,
     remediation.warn_unmanaged_members,
 )
-"""What is said beside what is done."""
+"""Rules that report a problem alongside the current operation."""
 CONCURRENT_RULES = (remediation.track_unmanaged_members, auth.sync_auth, secrets.set_secret_owners, storage.expand_pvcs)
-"""Rules that wait for no other, and that no other waits for. Their calls come last: a wish that the API server or etcd
-refuses, again and again, must not keep a member from being replaced. Volumes are the last of them: a quota of storage
-may not let them grow for months, and nobody's password may wait for that."""
+"""Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
+of a member. PVC expansion is the very last: a storage quota can block it for months.
+"""
 RULES = (
     delete_stuck_pods,
     tls.await_certificates,
@@ -83,12 +83,11 @@ RULES = (
 )
 
 REMEDIATION_REASONS = frozenset({"Replacing", "Joining"})
-"""What goes on also while the API server refuses the StatefulSet: pods and their number are then as they were, which is
-all that a member needs who takes the place of a lost one."""
+"""Operations that continue while the API server rejects the StatefulSet: a replacement needs no change to it."""
 
 
 def analyze(observed: Observation) -> Plan:
-    """The next safe steps for one cluster. Pure. Raises Refused for a new cluster whose spec is invalid."""
+    """Plan the next safe steps for one cluster, without I/O. Raises Refused for a new cluster with an invalid spec."""
     if (blocked := health.paused(observed)) is not None:
         return _with_status(observed, blocked)
     try:
@@ -118,20 +117,27 @@ def analyze(observed: Observation) -> Plan:
         ClusterObjects(observed, record, state.desired_replicas(observed), release.version, release.image),
         release.why,
     )
-    late = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
-    noted = [step for entry in concurrent for step in entry.steps if step not in late]
-    heals = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)
-    next_steps = remediation_steps(outcome) if heals else outcome.steps
-    steps = (*applies, *noted, *next_steps, *backup.snapshot_steps(observed), *backup.drill_steps(observed), *late)
+    late_steps = [step for entry in concurrent for step in entry.steps if isinstance(step.action, Call)]
+    state_steps = [step for entry in concurrent for step in entry.steps if step not in late_steps]
+    remediating = any(reason.code in REMEDIATION_REASONS for reason in outcome.reasons)
+    next_steps = remediation_steps(outcome) if remediating else outcome.steps
+    steps = (
+        *applies,
+        *state_steps,
+        *next_steps,
+        *backup.snapshot_steps(observed),
+        *backup.drill_steps(observed),
+        *late_steps,
+    )
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
-    warnings = (release.blocked_by, *(notice(observed) for notice in WARNING_RULES))
+    warnings = (release.blocked_by, *(rule(observed) for rule in WARNING_RULES))
     more = tuple(r for r in warnings if r is not None and r not in plan.reasons)
     plan = msgspec.structs.replace(plan, reasons=(*plan.reasons, *more))
     return _with_status(observed, plan)
 
 
 def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
-    """Renew certificates and report how the members are. Raises Refused for a cluster that does not exist yet."""
+    """Only renew certificates and report member health. Raises Refused for a cluster that does not exist yet."""
     renewal = tls.renew_despite_invalid_spec(observed)
     if observed.stateful_set is None and not observed.pods:
         return refused_with_steps(refused, renewal)
@@ -148,40 +154,40 @@ def _plan_for_rejected_spec(observed: Observation, refused: Refused) -> Plan:
 
 
 def _apply_steps(observed: Observation, objects: ClusterObjects, why: str) -> tuple[Step, ...]:
-    """Every object, as it is wanted now.
+    """Return the steps that apply every desired object.
 
-    The member list is written first: a pod must find its name in it. And where there is a StatefulSet but no list,
-    somebody took the list away; a first look that was cut off half way must not look like that.
+    The member list comes first: a pod must find its name in it, and a StatefulSet without a list must mean that the
+    list was deleted, not that the first reconcile was interrupted.
     """
     members, *rest = objects
-    if storage.immutable_fields_differ(observed):  # the API server would refuse it: renew_stateful_set comes first
+    if storage.immutable_fields_differ(observed):  # recreate_stateful_set must run first
         rest = [o for o in rest if o["kind"] != "StatefulSet"]
     first = observed.stateful_set is None
-    why = _CREATED if first else why or "brought in line with the resource"
-    starts_over = observed.is_new and observed.was_available  # the caches may not have heard of an import yet
+    why = _CREATED if first else why or "Updating to match the spec"
+    starts_over = observed.is_new and observed.was_available  # the caches may not show imported objects yet
     return (
         *([Step(ConfirmNothingLeft(), _CREATED, quiet=True)] if starts_over else []),
         *tls.certificate_steps(observed),
-        Step(Apply(members), _CREATED if first else "the member list changed", alone=True, quiet=not first),
+        Step(Apply(members), _CREATED if first else "Updating the member list", alone=True, quiet=not first),
         *(Step(Apply(manifest, state.replicas_to_confirm(observed, manifest)), why) for manifest in rest),
     )
 
 
-_CREATED = "the cluster is created"
+_CREATED = "Creating the cluster"
 
 
 NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
-"""Seconds until a look at a cluster of which no pod runs yet: what keeps them from it may make no event."""
+"""The requeue delay while no pod runs: whatever blocks the pods may not cause a watch event."""
 
 
 def _with_status(observed: Observation, plan: Plan) -> Plan:
-    """With conditions and status; without a look before long where no pod runs that could change unseen."""
-    watched = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
+    """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
+    has_activity = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
     return msgspec.structs.replace(
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
         events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
-        requeue_after=plan.requeue_after if watched or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
+        requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )

@@ -1,8 +1,4 @@
-"""Carries out what is decided about users and roles: reads everything anew, writes down whom it makes, calls etcd.
-
-Whom it is about to make is written down first: cut off in between, a user is at worst noted that was not made. Which
-state of a Secret a password is of is written down after: at worst the same password is set twice.
-"""
+"""Applies changes to etcd users and roles, based on a live read."""
 
 from __future__ import annotations
 
@@ -33,12 +29,12 @@ from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.auth import auth_digest, read_auth_config_map
 from etcd_operator.rules.auth import diff_auth
 
-PASSWORD_KEY = "password"  # noqa: S105 - the key of a Secret
+PASSWORD_KEY = "password"  # noqa: S105 - a Secret key, not a password
 PASSWORD_BYTES = 24
 
 
 class AuthExecutor:
-    """Does one call for one cluster."""
+    """Executes an authentication call for one cluster."""
 
     def __init__(self, key: Key, resource: CustomResource, world: World, client: Client) -> None:
         self._key = key
@@ -48,14 +44,14 @@ class AuthExecutor:
         self._owner = owner_reference(resource.kind.resource, resource.metadata)
 
     async def execute(self, call: calls.AuthCall, leader: str, credentials: Credentials | None) -> None:
-        """Carry it out. Raises Conflict or client.Unanswered where it cannot be done now."""
+        """Execute the call. Raises Conflict or EtcdError if that is not possible now."""
         match call:
             case calls.MakeRootPassword(secret=name):
                 await self._make_root_password(name)
             case calls.ChangeAuth():
                 await self._change(leader, credentials)
             case _:
-                raise TypeError(f"there is no call {type(call).__name__} about users")
+                raise TypeError(f"Unknown authentication call {type(call).__name__}")
 
     async def _make_root_password(self, name: str) -> None:
         if await read_secret(self._client, self._key.namespace, name) is not None:
@@ -66,6 +62,7 @@ class AuthExecutor:
         self._world.remember(SECRET, answer)
 
     async def _change(self, leader: str, credentials: Credentials | None) -> None:
+        """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
         auth = hub_of(self._resource).spec.auth
         found = await self._client.get_as(
             CONFIG_MAP, self._key.namespace, auth_state.auth_config_map_name(self._key.name), RawObject
@@ -98,7 +95,7 @@ class AuthExecutor:
             secret = await read_secret(self._client, self._key.namespace, user.password.name)
             value = secret.data.get(user.password.key) if secret is not None else None
             if secret is None or not value:
-                raise Conflict(409, "Unmet", f"the Secret {user.password.name} has no {user.password.key}")
+                raise Conflict(409, "Unmet", f"Secret {user.password.name} has no key {user.password.key}")
             found[name] = (secret, value)
         return found
 
@@ -118,7 +115,9 @@ def _password_text(password: tuple[Secret, bytes] | None) -> str | None:
 
 
 def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:
-    """Who has the name of a former user now was made by somebody else."""
+    """Mark deleted users as former, and forget a former user whose name exists again: the operator
+    did not create it.
+    """
     existing = live.users.keys()
     return msgspec.structs.replace(
         managed, users=managed.users & existing, former=(managed.former | managed.users) - existing
@@ -137,7 +136,7 @@ def _managed_before_changes(
 def managed_after_changes(
     managed: auth_state.ManagedAuth, changes: Sequence[calls.AuthChange], states: Mapping[str, str]
 ) -> auth_state.ManagedAuth:
-    """What is written down once all of it was done."""
+    """Return the state to persist once all changes have been applied."""
     gone = {change.user for change in changes if isinstance(change, calls.DeleteUser)}
     back = {change.user for change in changes if isinstance(change, calls.AddUser)}
     set_ = {change.user for change in changes if isinstance(change, calls.AddUser | calls.SetPassword)}

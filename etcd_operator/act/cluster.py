@@ -1,7 +1,4 @@
-"""Calls of etcd's API, each after a fresh look at what it rests on.
-
-Every call can be cut off anywhere and made again: what is done already is left as it is.
-"""
+"""Executes calls after checking their preconditions live. Every call is idempotent and safe to interrupt."""
 
 from __future__ import annotations
 
@@ -23,14 +20,14 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observe.cluster import observe_live
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
-"""That one look has the log go on by; the next one looks after the cluster first."""
+"""Limits how far one reconcile advances the raft log, so that more urgent rules can run in between."""
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Carry one call out. Raises Unmet or client.Unanswered where it cannot be done now."""
+    """Execute one call. Raises PreconditionError or EtcdError if that is not possible now."""
     resource = world.resource(key)
     if resource is None or resource.spec is None:
-        raise PreconditionError(f"{key} is gone")
+        raise PreconditionError(f"{key} no longer exists")
     if isinstance(call, TlsCall):
         await act_tls(call, key, resource, world, client)
         return
@@ -86,5 +83,5 @@ def _leader_address(observed: Observation) -> str:
     leader = observed.leader
     pod = None if leader is None else observed.pod(leader.pod)
     if pod is None or not pod.address:
-        raise PreconditionError("the leader has no pod")
+        raise PreconditionError("the leader has no running pod")
     return pod.address

@@ -1,4 +1,4 @@
-"""Carrying out the calls of care."""
+"""Executes maintenance calls: compaction, defragmentation, disarming alarms and PVC expansion."""
 
 from __future__ import annotations
 
@@ -20,7 +20,7 @@ log = logging.getLogger(__name__)
 async def act_maintenance(
     call: calls.CareCall | GrowClaim, observed: Observation, client: Client, pvcs: Store[PersistentVolumeClaim]
 ) -> None:
-    """Make one call, at the member that it concerns. Raises Unanswered where it has no pod to ask."""
+    """Execute one call. Raises EtcdError if the member that it concerns has no running pod."""
     credentials = observed.credentials
     match call:
         case calls.Compact(revision=revision):
@@ -38,7 +38,7 @@ async def act_maintenance(
             async with session(_pod_address(observed, pod), credentials=credentials) as member:
                 await member.defragment()
             seconds = round(time.monotonic() - began, 2)
-            log.info("A member was defragmented", extra={"pod": pod, "seconds_without_service": seconds})
+            log.info("Defragmented a member", extra={"pod": pod, "seconds_without_service": seconds})
 
 
 def _leader_pod(observed: Observation) -> str:
@@ -48,5 +48,5 @@ def _leader_pod(observed: Observation) -> str:
 def _pod_address(observed: Observation, pod: str) -> str:
     found = observed.pod(pod)
     if found is None or not found.address:
-        raise EtcdError(f"{pod or 'the leader'} has no pod")
+        raise EtcdError(f"{pod or 'the leader'} has no running pod")
     return found.address

@@ -17,7 +17,7 @@ from etcd_operator.rules.upgrade_checks import health_blocker
 
 
 def is_done(call: Call, observed: Observation) -> bool:
-    """What the call is to bring about is so already; it may have been made before and cut off."""
+    """Whether the call has already taken effect, for example in an interrupted reconcile."""
     match call:
         case calls.AddLearner(pod=pod):
             return observed.member_of(pod) is not None
@@ -38,15 +38,15 @@ def is_done(call: Call, observed: Observation) -> bool:
             return observed.leader is not None and observed.protocol.downgrade_to is None
         case calls.CareCall() | GrowClaim():
             return _is_maintenance_done(call, observed)
-    raise TypeError(f"etcd has no call {type(call).__name__}")
+    raise TypeError(f"Unknown call {type(call).__name__}")
 
 
 def unmet_precondition(call: Call, observed: Observation) -> str:
-    """Why the call cannot be made now; empty where it can."""
+    """Return why the call cannot run now, or "" if it can."""
     if isinstance(call, calls.CareCall | GrowClaim):
         return _maintenance_blocker(call, observed)
     if observed.leader is None:
-        return "no quorum answers"
+        return "the cluster has no quorum"
     match call:
         case calls.AddLearner(pod=pod):
             return _add_learner_blocker(pod, observed)
@@ -56,66 +56,62 @@ def unmet_precondition(call: Call, observed: Observation) -> str:
             return "" if ready else f"{pod} has not caught up"
         case calls.RemoveMember(id=id_):
             member = _member_by_id(observed, id_)
-            return f"there is no member {id_:x}" if member is None else _remove_member_blocker(call, member, observed)
+            return f"member {id_:x} not found" if member is None else _remove_member_blocker(call, member, observed)
         case calls.MoveLeader(to_id=to, to_pod=pod):
             member = _member_by_id(observed, to)
-            return "" if member is not None and member.alive and not member.learner else f"{pod} cannot lead"
+            return "" if member is not None and member.alive and not member.learner else f"{pod} cannot be the leader"
         case calls.RestartMember(id=id_):
             member = _member_by_id(observed, id_)
-            return f"there is no member {id_:x}" if member is None else _restart_blocker(member, observed)
+            return f"member {id_:x} not found" if member is None else _restart_blocker(member, observed)
         case calls.EnableDowngrade() | calls.TurnLog():
             return health_blocker(observed)
         case calls.CancelDowngrade(major=major, minor=minor):
-            return "" if observed.protocol.downgrade_to == (major, minor) else "another downgrade is under way"
-    raise TypeError(f"etcd has no call {type(call).__name__}")
+            return "" if observed.protocol.downgrade_to == (major, minor) else "the downgrade target has changed"
+    raise TypeError(f"Unknown call {type(call).__name__}")
 
 
 def _add_learner_blocker(pod: str, observed: Observation) -> str:
     if observed.joining or observed.learner is not None:
-        return "another member joins"
+        return "another member is joining"
     pvc = observed.pvc_of(pod)
     if pvc is not None and pvc.terminating:
-        return f"the volume of {pod} is being deleted"
-    return f"the volume of {pod} holds data" if may_hold_stale_data(observed, pod) else ""
+        return f"the PVC of {pod} is being deleted"
+    return f"the volume of {pod} may hold stale data" if may_hold_stale_data(observed, pod) else ""
 
 
 def _remove_member_blocker(call: calls.RemoveMember, member: Member, observed: Observation) -> str:
     if call.unstarted and member.started:
         return f"{member.url} has started"
     if call.lost and member.alive:
-        return f"{member.pod} answers again"
+        return f"{member.pod} is responding again"
     if call.lost and not is_lost(member):
-        return f"the volume of {member.pod} is there"
+        return f"the volume of {member.pod} is not lost"
     if call.spoiled and member.id not in corrupt_members(observed):
-        return f"{member.pod} is well again"
+        return f"{member.pod} is no longer corrupt"
     if call.spoiled and not has_healthy_quorum_without(observed, member):
-        return f"without {member.pod} the members that are sound would be no majority"
+        return f"the healthy members have no quorum without {member.pod}"
     if member.learner:
         return ""
     if not (call.lost or call.spoiled or call.unstarted) and voters_at_risk(observed, member):
         return "the PVCs of the remaining members are being deleted"
     if observed.must_transfer_leadership(member):
-        return f"{member.pod} leads"
-    return (
-        ""
-        if observed.has_quorum_without(member)
-        else f"without {member.pod} the members that answer would be no majority"
-    )
+        return f"{member.pod} is the leader"
+    return "" if observed.has_quorum_without(member) else f"quorum would be lost without {call.pod}"
 
 
 def _restart_blocker(member: Member, observed: Observation) -> str:
     if holds_last_copy(observed, member.pod):
         return f"the PVC of {member.pod} is being deleted"
     if observed.must_transfer_leadership(member):
-        return f"{member.pod} leads"
-    if not observed.tolerates_restart_of(member):  # also one that seems down: it may only be out of our reach
-        return f"without {member.pod} the members that answer would be no majority"
+        return f"{member.pod} is the leader"
+    if not observed.tolerates_restart_of(member):  # even if it seems down: it may only be unreachable from here
+        return f"quorum would be lost without {member.pod}"
     if observed.template_too_old:
-        return "the members have agreed on a newer minor than the template's"
+        return "the cluster version is newer than the version in the pod template"
     others = [m.pod for m in observed.voters if m is not member and not (m.alive and is_caught_up(observed, m))]
     pod = observed.pod(member.pod)
     works = member.alive or (pod is not None and pod.ready)
-    return f"{', '.join(others)} must be well first" if works and others else ""
+    return f"{', '.join(others)} must be healthy first" if works and others else ""
 
 
 def _member_by_id(observed: Observation, member_id: int) -> Member | None:
@@ -123,7 +119,6 @@ def _member_by_id(observed: Observation, member_id: int) -> Member | None:
 
 
 def _is_maintenance_done(call: calls.CareCall | GrowClaim, observed: Observation) -> bool:
-    """What the call is to bring about is so already."""
     match call:
         case calls.Disarm(alarm=alarm):
             return observed.has_quorum and alarm not in observed.alarms
@@ -134,15 +129,12 @@ def _is_maintenance_done(call: calls.CareCall | GrowClaim, observed: Observation
 
 
 def _maintenance_blocker(call: calls.CareCall | GrowClaim, observed: Observation) -> str:
-    """Why the call cannot be made now; empty where it can."""
     if isinstance(call, GrowClaim):
         return _pvc_expansion_blocker(call, observed)
     if isinstance(call, calls.ConfirmNoVolume):
         live_uid = observed.stateful_set.uid if observed.stateful_set is not None else ""
         same = live_uid == call.stateful_set
-        return (
-            "" if same and observed.never_had_volumes else "a volume came after all, or the StatefulSet is another one"
-        )
+        return "" if same and observed.never_had_volumes else "a volume was bound, or the StatefulSet was replaced"
     if isinstance(call, calls.ConfirmNothingLeft):
         return "" if observed.is_new else "objects of an earlier cluster exist"
     if isinstance(call, calls.ConfirmClaimsStay):
@@ -150,23 +142,23 @@ def _maintenance_blocker(call: calls.CareCall | GrowClaim, observed: Observation
             (f"the PVC of {pod} is being deleted" for pod in call.pods if deletion_releases_data(observed, pod)), ""
         )
     if observed.leader is None:
-        return "no quorum answers"
+        return "the cluster has no quorum"
     match call:
         case calls.Compact():
-            return "" if any(a.name == NOSPACE for a in observed.alarms) else "there is room again"
+            return "" if any(a.name == NOSPACE for a in observed.alarms) else "the NOSPACE alarm was cleared"
         case calls.Defragment(pod=pod, id=id_):
             member = next((m for m in observed.members if m.id == id_), None)
-            return f"there is no member {id_:x}" if member is None else _defragment_blocker(pod, member, observed)
+            return f"member {id_:x} not found" if member is None else _defragment_blocker(pod, member, observed)
         case calls.Disarm():
             return ""
-    raise TypeError(f"care has no call {type(call).__name__}")
+    raise TypeError(f"Unknown maintenance call {type(call).__name__}")
 
 
 def _pvc_expansion_blocker(call: GrowClaim, observed: Observation) -> str:
     if _target_pvc(call, observed) is None:
-        return f"{call.claim} is another one now"
+        return f"PVC {call.claim} was deleted or recreated"
     growing = [c.name for c in observed.claims if c.is_expanding_within(to_bytes(call.size)) and c.uid != call.uid]
-    return f"{', '.join(growing)} has yet to show that it can grow" if growing else ""
+    return f"PVC {', '.join(growing)} is still being expanded" if growing else ""
 
 
 def _target_pvc(call: GrowClaim, observed: Observation) -> ObservedPvc | None:
@@ -175,27 +167,27 @@ def _target_pvc(call: GrowClaim, observed: Observation) -> ObservedPvc | None:
 
 def _defragment_blocker(pod: str, member: Member, observed: Observation) -> str:
     if not member.alive:
-        return f"{pod} does not answer"
+        return f"{pod} is not responding"
     if observed.must_transfer_leadership(member) and observed.best_successor(member) is not None:
-        return f"{pod} leads"
+        return f"{pod} is the leader"
     full = any(a.name == NOSPACE for a in observed.alarms)
     if not full and not observed.tolerates_restart_of(member):
-        return f"without {pod} the members that answer would be no majority"
+        return f"quorum would be lost without {pod}"
     return ""
 
 
 def unmet_restore_precondition(call: calls.RestoreCall, observed: Observation) -> str:
-    """Why the step behind it may not be taken now; empty where it may."""
+    """Return why the restore step that this call guards cannot run now, or "" if it can."""
     match call:
         case calls.ConfirmRestore(id=id_):
             return _restore_blocker(observed, id_)
         case calls.ConfirmStopped():
-            return "" if members_stopped(observed) and _is_scaled_to_zero(observed) else "pods are still there"
+            return "" if members_stopped(observed) and _is_scaled_to_zero(observed) else "pods are still running"
         case calls.ConfirmLoss(lost=lost):
             return _loss_blocker(observed, lost)
         case calls.ConfirmVolume(pod=pod, uid=uid):
-            return "" if observed.volume_uid(pod) == uid else f"{pod} has another volume than the one that was chosen"
-    raise TypeError(f"there is no look {type(call).__name__}")
+            return "" if observed.volume_uid(pod) == uid else f"the volume of {pod} changed after it was selected"
+    raise TypeError(f"Unknown restore call {type(call).__name__}")
 
 
 def _restore_blocker(observed: Observation, id_: str) -> str:
@@ -203,9 +195,9 @@ def _restore_blocker(observed: Observation, id_: str) -> str:
     if known is None:
         return ""
     if known.is_finished(id_):
-        return "it was done before"
+        return "this restore has already finished"
     if known.restoring is not None or rebuild_is_running(observed):
-        return "another one is under way"
+        return "another restore or rebuild is in progress"
     return _terminating_pvc_blocker(observed)
 
 
@@ -215,11 +207,11 @@ def _is_scaled_to_zero(observed: Observation) -> bool:
 
 def _loss_blocker(observed: Observation, lost: tuple[str, ...]) -> str:
     if observed.has_quorum:
-        return "a quorum answers"
+        return "the cluster has a quorum"
     if observed.denying:
-        return "members are there, and do not tell the operator how they are"
+        return "members are running but deny the operator access"
     back = [pod for pod in lost if pod not in lost_voters(observed)]
-    return f"the volume of {', '.join(back)} is there again" if back else _terminating_pvc_blocker(observed)
+    return f"the volume of {', '.join(back)} is no longer lost" if back else _terminating_pvc_blocker(observed)
 
 
 def _terminating_pvc_blocker(observed: Observation) -> str:
@@ -229,7 +221,7 @@ def _terminating_pvc_blocker(observed: Observation) -> str:
 
 
 class PreconditionError(Conflict):
-    """What a call rests on is not so (any more). Nothing was done; the next look decides anew."""
+    """A precondition of a call does not hold. Nothing was changed, and the next reconcile plans again."""
 
     def __init__(self, message: str) -> None:
         super().__init__(409, "Unmet", message)

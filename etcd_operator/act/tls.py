@@ -20,14 +20,14 @@ from etcd_operator.rules.tls import can_drop_previous_ca
 
 
 async def act_tls(call: TlsCall, key: Key, resource: CustomResource, world: World, client: Client) -> None:
-    """Without a look at the members, who need not be there yet; but where trust is to end, past the caches."""
+    """Execute a TLS call. The members need not exist yet, so only removing the previous CA checks them, live."""
     if isinstance(call, DropAuthority) and not can_drop_previous_ca(await observe_live(key, resource, world, client)):
-        raise PreconditionError("the former authority is still needed")
+        raise PreconditionError("the previous CA is still in use")
     await certificate_issuer(key, resource, world, client).do(call)
 
 
 def certificate_issuer(key: Key, resource: CustomResource, world: World, client: Client) -> Issuer:
-    """Where the certificates of one cluster are made."""
+    """Return the issuer of one cluster's certificates."""
 
     def shape(name: str, annotations: Mapping[str, str], data: Mapping[str, str]) -> Manifest:
         return certificate_secret(key, secret_owner(resource, name), name, annotations, data)

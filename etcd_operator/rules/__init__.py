@@ -1,1 +1,1 @@
-"""What an administrator of etcd knows, one lesson a function, one subject a file. analyze.py has their order."""
+"""Pure rules for operating etcd, one subject per module. analyze.py defines their order."""

@@ -22,79 +22,75 @@ from etcd_operator.observation.auth import (
 from etcd_operator.observation.cluster import Observation
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
-"""The first release that says whether it asks who is there. Before it, users made without a password and the way up to
-3.5 have problems of their own."""
+"""The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
 
 
 def validate_auth(observed: Observation) -> None:
-    """A wish that contradicts itself, that would lock the operator out, or that a new cluster could not grant."""
+    """Reject a spec that is inconsistent, would lock the operator out, or cannot work in a new cluster."""
     auth = observed.spec.auth
     if auth is None:
         return
     roles = {role.name for role in auth.roles}
     for role in auth.roles:
         if role.name == ROOT:
-            raise Refused("InvalidSpec", "spec.auth.roles: root is there by itself, and may do everything; take it out")
+            raise Refused("InvalidSpec", "spec.auth.roles: root is built in and has full access; remove it")
         for permission in role.permissions:
             if permission.prefix and permission.range_end:
-                raise Refused("InvalidSpec", f"spec.auth.roles {role.name}: give rangeEnd or prefix, not both")
+                raise Refused("InvalidSpec", f"spec.auth.roles {role.name}: set rangeEnd or prefix, not both")
     for user in auth.users:
         if user.name == ROOT:
-            raise Refused("InvalidSpec", "spec.auth.users: root is there by itself; see spec.auth.rootPasswordSecret")
+            raise Refused("InvalidSpec", "spec.auth.users: root is built in; use spec.auth.rootPasswordSecret")
         unknown = [role for role in user.roles if role not in roles | {ROOT}]
         if unknown:
-            raise Refused(
-                "InvalidSpec", f"spec.auth.users {user.name}: there is no role {unknown[0]} in spec.auth.roles"
-            )
+            raise Refused("InvalidSpec", f"spec.auth.users {user.name}: role {unknown[0]} is not in spec.auth.roles")
     missing = [
         name
         for name in observed.auth.missing
         if name != root_secret_name(observed.key.name) or auth.root_password_secret
     ]
     if missing:
-        raise Refused("SecretMissing", f"the Secret {missing[0]} is named by spec.auth and not there; create it")
+        raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
     locks_out = observed.auth.managed.enabled and not observed.tls.config.client_authentication
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
         raise Refused("AuthNotPossible", f"spec.auth: {message}")
 
 
 def auth_blocker(observed: Observation) -> str:
-    """Why users and roles cannot be in force in this cluster; empty where they can.
+    """Return why this cluster cannot use authentication, or "" if it can.
 
-    The operator connects as root by its certificate. Where members ask for none it would have to send a password with
-    each question, and a token would be lost with each restart.
+    The operator authenticates as root with its client certificate. Without one it would have to send a password with
+    every request, because tokens do not survive a restart.
     """
     if observed.spec.auth is None:
         return ""
     tls_config = observed.tls.config
     if not tls_config.server or not tls_config.client or not tls_config.client_authentication:
-        return "it needs TLS with certificates of clients (spec.tls), since the operator connects as root by its own"
-    mine = observed.tls.leaves.get("client")
-    if tls_config.mode != "Own" and mine is not None and mine.common_name != ROOT:
-        return f"the operator's certificate in the Secret {tls_config.client} must have the common name root"
+        return "requires TLS with client certificates (spec.tls), because the operator uses one to authenticate as root"
+    leaf = observed.tls.leaves.get("client")
+    if tls_config.mode != "Own" and leaf is not None and leaf.common_name != ROOT:
+        return f"the operator's certificate in Secret {tls_config.client} must have the common name root"
     managed = (
         observed.stateful_set.version if observed.stateful_set is not None else parse_version(observed.spec.version)
     )
     if managed is not None and managed < AUTH_STATUS_SINCE:
-        return "it needs etcd 3.5 or later"
+        return "requires etcd 3.5 or later"
     return ""
 
 
 def sync_auth(observed: Observation) -> Plan | None:
-    """Make users and roles as they are wanted. Beside all else: it restarts nobody, and waits for no member."""
+    """Reconcile users and roles. This runs alongside other rules, because it restarts nothing."""
     auth, current = observed.spec.auth, observed.auth
     if auth is not None and not auth.root_password_secret and root_secret_name(observed.key.name) in current.missing:
         if auth_blocker(observed):
             return None
-        return proceed(
-            "Authenticating", "root needs a password", calls.MakeRootPassword(root_secret_name(observed.key.name))
-        )
+        call = calls.MakeRootPassword(root_secret_name(observed.key.name))
+        return proceed("Authenticating", "Generating the root password", call)
     if observed.leader is None or current.live is None or auth_blocker(observed):
         return None
     if current.unusable:
         return Plan(reasons=(Reason("PasswordMissing", f"spec.auth: {current.unusable[0]}; add it"),))
     if auth is not None and (role := _role_with_empty_range(auth)):
-        message = f"spec.auth.roles {role}: key has to be given, and rangeEnd to come after it; correct it"
+        message = f"spec.auth.roles {role}: each permission needs a key, and rangeEnd must sort after it"
         return Plan(reasons=(Reason("InvalidPermission", message),))
     changes: tuple[str, ...]
     if auth is None:
@@ -104,32 +100,30 @@ def sync_auth(observed: Observation) -> Plan | None:
     else:
         desired = desired_auth(observed.key.name, auth)
         found = diff_auth(desired, current.live, current.managed, current.secrets, enabled=auth.enabled)
-        changes = tuple(describe_change(change) for change in found) or ("nothing, but what was written down",)
-    return (
-        proceed("Authenticating", f"users and roles: {', '.join(changes)}"[:500], calls.ChangeAuth(changes))
-        if changes
-        else None
-    )
+        changes = tuple(describe_change(change) for change in found) or ("only the recorded state",)
+    message = f"Updating users and roles: {', '.join(changes)}"[:500]
+    return proceed("Authenticating", message, calls.ChangeAuth(changes)) if changes else None
 
 
 def warn_operator_denied(observed: Observation) -> Reason | None:
-    """Somebody turned authentication on beside the resource: such a cluster serves, and can only not be looked after.
+    """Report that authentication was enabled manually: the cluster may be serving, but the operator cannot manage it.
 
-    Until a patch release (3.5.28, 3.6.9) members told everybody how they are. Source: etcd-io/etcd #21663.
+    Before 3.5.28 and 3.6.9, members reported their status to any client. Source: etcd-io/etcd #21663.
     """
     if not observed.denying:
         return None
     client = observed.tls.config.client
-    way = f", or give the certificate in the Secret {client} the common name root" if client else ""
+    advice = f", or give the certificate in Secret {client} the common name root" if client else ""
     return Reason(
         "OperatorDenied",
-        f"authentication was turned on by hand, and {join_names(observed.denying)} tells only root how it is: "
-        f"it may serve, and is not looked after; turn it off (etcdctl --user root auth disable){way}",
+        f"Authentication was enabled manually, and {join_names(observed.denying)} denies the operator access. The "
+        "cluster may be serving but is not managed. Disable authentication (etcdctl --user root auth "
+        f"disable){advice}",
     )
 
 
 def _role_with_empty_range(auth: Auth) -> str:
-    """A role with a permission that etcd refuses ("invalid auth management"), and everything else with it."""
+    """Return a role with a key range that etcd rejects ("invalid auth management"), which would block later changes."""
     for role in auth.roles:
         for entry in map(to_grant, role.permissions):
             if not entry.key or (entry.end not in (b"", ALL_KEYS) and entry.end <= entry.key):
@@ -140,10 +134,10 @@ def _role_with_empty_range(auth: Auth) -> str:
 def diff_auth(
     desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth, secrets: Mapping[str, str], *, enabled: bool
 ) -> tuple[calls.AuthChange, ...]:
-    """What to call, in an order in which it can be cut off anywhere.
+    """Return the changes to apply, in an order that is safe to interrupt.
 
-    Roles come before the users who have them, and who is asking is checked only when all are there; what is taken away
-    comes last. `secrets` says in which state the Secret of each user's password is.
+    Roles precede their users, authentication is enabled once all exist, and deletions come last. `secrets` maps each
+    user to the version of its password Secret.
     """
     return (
         *_role_changes(desired, live),
@@ -162,7 +156,7 @@ def _role_changes(desired: DesiredAuth, live: LiveAuth) -> Iterator[calls.AuthCh
             continue
         has = live.roles.get(role, frozenset())
         yield from (calls.Allow(role, grant) for grant in sorted(grants - has))
-        ranges = {(g.key, g.end) for g in grants}  # another access to the same range takes the place of the old
+        ranges = {(g.key, g.end) for g in grants}  # a new grant for the same range replaces the old one
         yield from (calls.Forbid(role, grant) for grant in sorted(has - grants) if (grant.key, grant.end) not in ranges)
 
 
@@ -173,7 +167,7 @@ def _user_changes(
         if name not in live.users:
             yield calls.AddUser(name)
         elif (user.password is None) != (name not in managed.passwords) and name in managed.users and name != ROOT:
-            # etcd gives no password to a user who was made without one, and takes none away.
+            # etcd can neither add a password to a passwordless user nor remove one.
             yield calls.DeleteUser(name)
             yield calls.AddUser(name)
             yield from (calls.GiveRole(name, role) for role in sorted(user.roles))
@@ -193,6 +187,6 @@ def _deletions(desired: DesiredAuth, live: LiveAuth, managed: ManagedAuth) -> It
 
 
 def describe_change(change: calls.AuthChange) -> str:
-    """For people."""
+    """Describe a change for a message, such as `GiveRole app reader`."""
     named = [getattr(change, field_) for field_ in ("user", "role") if hasattr(change, field_)]
     return " ".join((type(change).__name__, *named))

@@ -13,22 +13,22 @@ from etcd_operator.observation.members import ObservedPod
 
 
 def await_garbage_collection(observed: Observation) -> Plan | None:
-    """A resource that was deleted and made anew at once finds the former one's objects, which go in a moment.
+    """Wait until the objects of a deleted resource of the same name are gone.
 
-    What they say of the members would have this cluster wait for data that goes with them.
+    Their member list would make this cluster wait for data that is being deleted.
     """
     if not observed.former:
         return None
-    message = f"{join_names(observed.former)} of a deleted resource of this name has yet to go"
+    message = f"Waiting for garbage collection of {join_names(observed.former)} from a deleted resource of this name"
     return wait("WaitingForFormer", message, REQUEUE_SOON_SECONDS)
 
 
 def delete_stuck_pods(observed: Observation) -> Plan | None:
-    """A pod of an outdated template that cannot start never will, and no health can be waited for first.
+    """Without a quorum, delete pods that cannot start from an outdated template.
 
-    A StatefulSet keeps such pods for ever, also after its template was mended (kubernetes/kubernetes #67250). Only pods
-    whose container does not run are taken (it may have started since: hence the resourceVersion), and none that holds
-    data in itself once there may be some, or that keeps a terminating PVC from being deleted.
+    A StatefulSet never replaces them, even once the template is fixed (kubernetes/kubernetes #67250). The
+    resourceVersion protects a pod that has started since. Pods that may hold data in an emptyDir, or that keep a
+    terminating PVC alive, stay.
     """
     if observed.has_quorum or (
         observed.ephemeral and observed.bootstrapped and not observed.recovery_state.restored_but_not_serving
@@ -41,7 +41,7 @@ def delete_stuck_pods(observed: Observation) -> Plan | None:
     ]
     if not stuck:
         return None
-    message = f"{join_names([p.name for p in stuck])} cannot start from an outdated template"
+    message = f"Recreating pod {join_names([p.name for p in stuck])}: it cannot start from its outdated template"
     plan = proceed("Starting", message, *(delete_pod(observed, p) for p in stuck))
     if observed.ephemeral or observed.never_had_volumes:
         return plan
@@ -50,10 +50,10 @@ def delete_stuck_pods(observed: Observation) -> Plan | None:
 
 
 def bootstrap(observed: Observation) -> Plan | None:
-    """All members start at once with one list, and decide between themselves that they are a cluster."""
+    """Wait while the initial members, which all start with the same member list, form the cluster."""
     if observed.bootstrapped:
         return None
-    return wait("Creating", f"the members start for the first time{observed.pod_problems}")
+    return wait("Creating", f"Waiting for the members to start for the first time{observed.pod_problems}")
 
 
 def delete_pod(observed: Observation, pod: ObservedPod) -> Delete:

@@ -12,41 +12,37 @@ from etcd_operator.rules.quorum import count_lost_voters, quorum_is_lost
 
 HEALTH_CHECK_SECONDS = 30.0
 CLUSTER_VERSION_POLL_SECONDS = 4.0
-_DATA_LOSS_ADVICE = "restore a snapshot into a new cluster, or delete this resource and create it anew to start empty"
+_DATA_LOSS_ADVICE = "Restore a snapshot into a new cluster, or delete and recreate this resource to start empty"
 
 
 def await_members(observed: Observation) -> Plan | None:
-    """A member that is down with its volume is the kubelet's to bring back."""
+    """Wait for members that are down but still have their volumes: the kubelet restarts them."""
     starting = [m.pod for m in observed.joining if not m.alive and m.pod]
     if starting:
-        return wait("Creating", f"{join_names(starting)} starts for the first time")
+        return wait("Creating", f"Waiting for {join_names(starting)} to start for the first time")
     down = [m.pod for m in observed.members if not m.alive and m.pod]
     if not down:
         return None
-    return wait("MembersDown", f"no answer from {join_names(down)}{observed.pod_problems}")
+    return wait("MembersDown", f"No response from {join_names(down)}{observed.pod_problems}")
 
 
 def steady_state(observed: Observation) -> Plan:
-    """All is as wanted; look at its health from time to time.
-
-    The members agree on the version of the cluster seconds after the last of them is well, and no event tells of it.
-    """
+    """Requeue for the next health check, and sooner while the cluster version is unknown: no event announces it."""
     can_be_asked = all(version.line >= AUTH_LOG_CHANGED_IN for version in observed.versions())
     agree = observed.protocol.line is not None or not can_be_asked
     return Plan(requeue_after=HEALTH_CHECK_SECONDS if agree else CLUSTER_VERSION_POLL_SECONDS)
 
 
 def paused(observed: Observation) -> Plan | None:
-    """A person works on the cluster: change nothing, heal nothing, go on reporting."""
-    return wait("Paused", "spec.paused is set; nothing is changed", 30.0) if observed.spec.paused else None
+    """Change nothing while `spec.paused` is set, but keep reporting the status."""
+    return wait("Paused", "spec.paused is set; the operator makes no changes", 30.0) if observed.spec.paused else None
 
 
 def await_quorum(observed: Observation) -> Plan | None:
-    """No quorum answers. All pods down at once is not a loss: their volumes are there, so wait for them.
+    """Wait for a quorum, and report a loss only once a majority of the volumes is proven empty.
 
-    Earlier operators deleted pods here and lost the data [coreos/etcd-operator #1323, #1467, #1684, #1972, #2110]. Only
-    when the volumes of a majority are proven to be empty is it a loss, and then only a person can say what to do: any
-    way on from there forgets writes that were acknowledged.
+    Deleting pods here can destroy data (coreos/etcd-operator #1323, #1467, #1684, #1972, #2110). A real loss requires
+    manual action, because any recovery from it discards acknowledged writes.
     """
     if observed.has_quorum:
         return None
@@ -55,26 +51,25 @@ def await_quorum(observed: Observation) -> Plan | None:
     if quorum_is_lost(observed):
         lost, voters = count_lost_voters(observed)
         if lost == voters:
-            return wait("DataLost", f"the data of all {voters} members is gone; {_DATA_LOSS_ADVICE}")
-        return wait("QuorumLost", f"the data of {lost} of {voters} members is gone; {_DATA_LOSS_ADVICE}")
+            return wait("DataLost", f"All {voters} members lost their data. {_DATA_LOSS_ADVICE}")
+        return wait("QuorumLost", f"{lost} of {voters} members lost their data. {_DATA_LOSS_ADVICE}")
     if observed.record is not None and not observed.record.cluster_id and observed.claims:
         return wait(
             "WaitingForMembers",
-            "volumes of an earlier cluster of this name were found, and its members do not answer yet; "
-            "if those volumes hold nothing that is needed, delete this resource and them to start anew",
+            "Found PVCs of an earlier cluster with this name, and its members are not responding yet. If the "
+            "data is not needed, delete this resource and the PVCs to start empty",
         )
     if observed.foreign:
         return wait(
             "ForeignData",
-            f"{join_names(observed.foreign)} answers with the data of another cluster than the one that was "
-            f"written down; if a person restored that by hand, delete the ConfigMap {observed.key.name}-members, "
-            "and it is taken on",
+            f"{join_names(observed.foreign)} reports a different cluster ID than the recorded one. If you "
+            f"restored the data manually, delete ConfigMap {observed.key.name}-members to adopt it",
         )
     if unverified := unverified_voters(observed):
         return wait(
             "WaitingForMembers",
-            f"No quorum answers. The PVC of {join_names(unverified)} was deleted or recreated; waiting for the "
-            f"pod to start and report whether the data is still there{observed.pod_problems}",
+            f"No quorum. The PVC of {join_names(unverified)} was deleted or recreated; waiting for the pod to "
+            f"start and report whether the data is still there{observed.pod_problems}",
         )
-    message = f"no quorum answers; the volumes are there, so the members are waited for{observed.pod_problems}"
+    message = f"No quorum. The volumes still exist; waiting for the members to return{observed.pod_problems}"
     return wait("WaitingForMembers", message)

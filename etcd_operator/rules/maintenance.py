@@ -1,4 +1,4 @@
-"""Space: the alarm that it has run out, and giving back what compaction freed."""
+"""Reclaims space after a NOSPACE alarm, and defragments members."""
 
 from __future__ import annotations
 
@@ -19,23 +19,20 @@ from etcd_operator.rules.scaling import transfer_leadership
 from etcd_operator.rules.state import save_state_after, save_state_before
 
 DEFAULT_QUOTA_BYTES = 2 << 30
-"""Bytes, as etcd has it."""
 QUOTA_MARGIN_BYTES = 16 << 20
-"""Bytes below the quota at which no single request raises the alarm: etcd takes none of more than 1.5 MiB by itself."""
+"""This far below the quota no single request can raise the alarm: by default etcd accepts at most 1.5 MiB."""
 DEFRAGMENT_INTERVAL_SECONDS = 3600.0
-"""Seconds until a member is defragmented again, whatever it could give back: it serves nobody meanwhile."""
+"""The minimum time between defragmentations of a member, which serves no requests during one."""
 _MEBIBYTE = 1 << 20
 
 
 def reclaim_space(observed: Observation) -> Plan | None:
-    """The database has reached its quota, and etcd takes no writes until a person, or this rule, has made room.
+    """Clear a NOSPACE alarm, which blocks all writes: compact, defragment each responding member, then disarm.
 
-    Compact to the present revision, defragment every member that answers, followers first and the leader last, and
-    clear the alarm only then: a member that is still full would raise it again with the next write. Where it comes
-    back all the same, the data itself is too much, and the pauses between tries grow: then only a larger quota, or
-    fewer keys, help. Each step is noted, so that it goes on where it was cut off; that a member is told to defragment
-    beforehand, since one that the kubelet ends over it would be told again and again, and the alarm never be cleared.
-    Source: etcd, "Maintenance: space quota".
+    Disarming comes last because a full member would raise the alarm again. If it returns anyway, the data itself is too
+    large, and retries back off. Progress is persisted, so an interrupted run resumes. Each defragmentation is recorded
+    before it starts, so that a member that the kubelet kills during one is not asked again forever. Source: etcd,
+    "Maintenance: space quota".
     """
     alarms = [a for a in observed.alarms if a.name == NOSPACE]
     if not alarms or not observed.spec.maintenance.heal_no_space:
@@ -46,7 +43,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
         and _is_below_quota(observed, alarms)
     ):
         tries = {what: entry for what, entry in observed.notes.tries.items() if what != RECLAIM_ATTEMPT}
-        plan = proceed("MakingRoom", "the databases are smaller than the quota by now", *(Disarm(a) for a in alarms))
+        plan = proceed("MakingRoom", "Database is below the quota; disarming NOSPACE", *(Disarm(a) for a in alarms))
         return save_state_after(
             observed,
             plan,
@@ -57,9 +54,7 @@ def reclaim_space(observed: Observation) -> Plan | None:
     if not observed.notes.space_since:
         state = msgspec.structs.replace(observed.notes, space_since=observed.now)
         revision = max(m.revision for m in observed.members)
-        plan = proceed(
-            "MakingRoom", f"the quota is reached; history before revision {revision} goes", Compact(revision)
-        )
+        plan = proceed("MakingRoom", f"Quota exceeded; compacting to revision {revision}", Compact(revision))
         return save_state_after(observed, plan, state)
     full = [
         m
@@ -67,21 +62,21 @@ def reclaim_space(observed: Observation) -> Plan | None:
         if m.alive and observed.notes.defragmented.get(m.pod, 0.0) < observed.notes.space_since
     ]
     if full:
-        return _defragment_next(observed, full, "MakingRoom", "the quota is reached")
+        return _defragment_next(observed, full, "MakingRoom", "Quota exceeded")
     state = msgspec.structs.replace(observed.notes.with_attempt(RECLAIM_ATTEMPT, observed.now), space_since=0.0)
-    plan = proceed("MakingRoom", "all members were defragmented", *(Disarm(a) for a in alarms))
+    plan = proceed("MakingRoom", "Disarming NOSPACE after defragmentation", *(Disarm(a) for a in alarms))
     return save_state_after(observed, plan, state)
 
 
 def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
-    """The quota was raised since, or somebody else made room: the alarm is an old one, which etcd keeps for ever.
+    """Whether the alarm is stale, because the quota was raised or space was freed. etcd never clears it by itself.
 
-    Nobody who did what he was told should wait for the next try, which may be an hour away. Where the alarm comes back
-    the quota is another one than we know (`envFrom`, a webhook), and room is made in the usual way.
+    This spares the user the backoff of up to an hour. If the alarm returns, the real quota is not the one in the spec
+    (`envFrom`, a webhook), and space is reclaimed as usual.
     """
     stateful_set, raised = observed.stateful_set, {a.member for a in alarms}
     if stateful_set is None or not stateful_set.settled or any(p.outdated for p in observed.pods):
-        return False  # members that have yet to restart have the quota from before
+        return False  # members that have not restarted still have the old quota
     if any(m.id in raised and not m.alive for m in observed.members):
         return False
     requested = observed.spec.etcd.max_request
@@ -90,7 +85,7 @@ def _is_below_quota(observed: Observation, alarms: list[Alarm]) -> bool:
 
 
 def _quota_bytes(observed: Observation) -> int:
-    """Bytes that a database may have; 0 where nobody can say."""
+    """Return the backend quota, or 0 if it is unknown."""
     given = etcd_env(observed.spec.pod_template).get("ETCD_QUOTA_BACKEND_BYTES")
     if given is not None:
         return int(given) if given.isdecimal() and given.isascii() else 0
@@ -99,34 +94,34 @@ def _quota_bytes(observed: Observation) -> int:
 
 
 def warn_no_space(observed: Observation) -> Reason | None:
-    """Why nothing is done (yet) about a reached quota."""
+    """Report a NOSPACE alarm that the operator is not acting on."""
     if not any(a.name == NOSPACE for a in observed.alarms):
         return None
-    what = "raise spec.etcd.quotaBackend, or delete keys"
+    what = "Raise spec.etcd.quotaBackend or delete keys"
     if not observed.spec.maintenance.heal_no_space:
-        clear = "then clear the alarm, which stays until somebody does (etcdctl alarm disarm)"
-        return Reason("NoSpace", f"the quota is reached and maintenance.healNoSpace is off; {what}, {clear}")
+        clear = "then clear the alarm (etcdctl alarm disarm)"
+        return Reason("NoSpace", f"The backend quota is exceeded and maintenance.healNoSpace is off. {what}, {clear}")
     ends = observed.notes.backoff_until(RECLAIM_ATTEMPT, observed.now)
     if not ends:
         return None
-    recorded = max((m.db_size_in_use for m in observed.members), default=0) // _MEBIBYTE
+    in_use = max((m.db_size_in_use for m in observed.members), default=0) // _MEBIBYTE
     return Reason(
         "NoSpace",
-        f"the quota is reached again although room was made; {recorded} MiB hold data: {what}. "
-        f"Room is made once more at {timestamp(ends)}",
+        f"The backend quota is exceeded again after compaction and defragmentation; {in_use} MiB are in use. "
+        f"{what}. The next attempt is at {timestamp(ends)}",
     )
 
 
 SPACE_METRIC_HELP = {
-    "etcd_alarms_nospace": "Members that raised the alarm NOSPACE.",
-    "etcd_alarms_corrupt": "Members that raised the alarm CORRUPT.",
-    "etcd_database_bytes": "Size of the largest member's database.",
-    "etcd_database_in_use_bytes": "Part of it that holds something.",
+    "etcd_alarms_nospace": "Number of members with a NOSPACE alarm.",
+    "etcd_alarms_corrupt": "Number of members with a CORRUPT alarm.",
+    "etcd_database_bytes": "Size of the largest member database, in bytes.",
+    "etcd_database_in_use_bytes": "Largest in-use size of a member database, in bytes.",
 }
 
 
 def space_metrics(observed: Observation) -> dict[str, float]:
-    """For the metrics; none while nobody can be asked."""
+    """Return the alarm and database size metrics, or none without a quorum."""
     if not observed.has_quorum:
         return {}
     raised = [a.name for a in observed.alarms]
@@ -139,12 +134,10 @@ def space_metrics(observed: Observation) -> dict[str, float]:
 
 
 def defragment(observed: Observation) -> Plan | None:
-    """Give back what compaction freed: etcd reuses it, and the file, its backups and the quota never shrink by itself.
+    """Defragment one member at a time, the leader last, and only while all are healthy.
 
-    One member at a time, only while all are well, since each serves nobody while it rewrites its database; followers
-    first, the leader last after it handed over. The note comes first, so that one whose defragmentation never ends in
-    time is not told again at every look.
-    Source: etcd, "Maintenance: defragmentation".
+    Compaction never shrinks the database file, which counts toward the quota and the size of snapshots. The attempt is
+    recorded first, so that one that times out is not repeated in every reconcile. Source: etcd, "Maintenance".
     """
     if not observed.members or not all(m.alive and not m.learner for m in observed.members) or observed.alarms:
         return None
@@ -155,10 +148,7 @@ def defragment(observed: Observation) -> Plan | None:
 
 
 def _is_fragmented(observed: Observation, member: Member) -> bool:
-    """Not for releases whose members differ from the others after a crash in the middle of it, unless it is asked for.
-
-    Source: etcd-io/etcd #14685, 3.5.0 to 3.5.5.
-    """
+    """Whether defragmenting frees enough. Never for 3.5.0 to 3.5.5, where a crash during it corrupts (etcd #14685)."""
     policy = observed.spec.maintenance.defragmentation
     if member.version is not None and member.version.line == (3, 5) and may_lose_data(member.version):
         return False
@@ -172,7 +162,7 @@ def _is_fragmented(observed: Observation, member: Member) -> bool:
 
 
 def _is_scheduled(observed: Observation, member: Member) -> bool:
-    """At set times every member is, whatever it gives back. A time that passed an hour ago is left out."""
+    """Whether a scheduled defragmentation is due. One that was missed by more than an hour is skipped."""
     policy = observed.spec.maintenance.defragmentation
     last = observed.notes.defragmented.get(member.pod, observed.created_at)
     if policy.mode != "Schedule" or policy.schedule is None or schedule_error(policy.schedule):
@@ -185,7 +175,7 @@ def _defragment_next(observed: Observation, due: list[Member], code: str, why: s
     if observed.must_transfer_leadership(member) and observed.best_successor(member) is not None:
         return transfer_leadership(observed, member, code)
     free = (member.db_size - member.db_size_in_use) // _MEBIBYTE
-    message = f"{why}; " * bool(why) + f"{member.pod} gives back {free} MiB"
+    message = f"{why}. " * bool(why) + f"Defragmenting {member.pod} to free {free} MiB"
     defragmented = {**observed.notes.defragmented, member.pod: observed.now}
     state = msgspec.structs.replace(observed.notes, defragmented=defragmented)
     plan = proceed(code, message, Defragment(member.pod, member.id))

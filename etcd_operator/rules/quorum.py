@@ -11,30 +11,25 @@ from etcd_operator.observation.state import ClusterRecord, pod_of_url
 
 
 def count_lost_voters(observed: Observation, apart: Collection[str] = ()) -> tuple[int, int]:
-    """While no quorum answers: of how many voters the data is proven to be gone, and of how many there are.
-
-    The pods `apart` are taken to hold none.
-    """
+    """Return how many recorded voters provably lost their data, and the total. The pods in `apart` are not counted."""
     if observed.record is None:
         return 0, 0
     empty = {pod.name for pod in observed.pods if pod.sign is DataFault.EMPTY}
     voters = {pod: recorded for pod, recorded in observed.record.volumes.items() if recorded.voter and pod not in apart}
     lost = voters.keys() & lost_voters(observed)
-    # Who finds no data where it should be, or was never seen with any, may have been a voter or not: that it was none
-    # is the case in which the others are the likeliest to decide still.
+    # An empty pod that is not known to be a lost voter counts as a non-voter, which errs against declaring a loss.
     kept = voters.keys() - lost - empty
-    # A member whose volume was never seen may be a voter, and have its data.
+    # A member whose volume was never observed may be a voter that has its data.
     known = observed.record.volumes.keys() | empty
-    unseen = sum(pod_of_url(url) not in known for _, url in observed.record.initial_cluster)
-    return len(lost), len(lost) + len(kept) + unseen
+    unrecorded = sum(pod_of_url(url) not in known for _, url in observed.record.initial_cluster)
+    return len(lost), len(lost) + len(kept) + unrecorded
 
 
 def quorum_is_lost(observed: Observation) -> bool:
-    """By the record so many voters have lost their data that the others cannot decide.
+    """Whether, according to the record, too few voters still have their data to form a quorum.
 
-    Where that rests on a vote that was promised, and maybe never given, all others have to answer first: they would
-    have a leader if it was not. And whoever answers must see it in the same way: who is there and does not tell the
-    operator how it is may well have a quorum.
+    If that depends on an unconfirmed promotion or removal, all other voters must respond first: they would have a
+    leader if the record were wrong. Members that deny the operator access may also have a quorum.
     """
     if observed.denying or survivors_have_quorum(observed):
         return False
@@ -44,10 +39,9 @@ def quorum_is_lost(observed: Observation) -> bool:
 
 
 def survivors_have_quorum(observed: Observation) -> bool:
-    """By the member list that the best survivor has, enough of those that vote still have their data.
+    """Whether a majority of the voters in the most up-to-date survivor's member list still have their data.
 
-    The record may lag behind the list: a member that was taken out, or came back under its ID, before that could be
-    written down would be counted among the lost.
+    The record can lag behind that list, and would then count a member that was removed or has returned as lost.
     """
     best = max(observed.restores.survivors, key=lambda s: s.raft_index, default=None)
     if best is None or not best.voters:
@@ -57,29 +51,31 @@ def survivors_have_quorum(observed: Observation) -> bool:
 
 
 def loss_is_certain(observed: Observation) -> bool:
-    """Also without the votes that were only promised the others could not decide."""
+    """Whether quorum is lost even if the uncertain votes are not counted."""
     recorded = observed.record.volumes if observed.record is not None else {}
-    promised = [pod for pod, entry in recorded.items() if entry.vote_uncertain]
-    return not promised or _lacks_majority(*count_lost_voters(observed, promised))
+    uncertain = [pod for pod, entry in recorded.items() if entry.vote_uncertain]
+    return not uncertain or _lacks_majority(*count_lost_voters(observed, uncertain))
 
 
 def unresponsive_voters(observed: Observation) -> list[str]:
-    """Voters whose data is not known to be gone, and that do not answer under their IDs."""
+    """Return the voters that may still have their data but do not respond under their member IDs."""
     answering = {s.pod: s.id for s in observed.restores.survivors}
     return sorted(pod for pod, id_ in remaining_voters(observed).items() if answering.get(pod) != id_)
 
 
 def remaining_voters(observed: Observation) -> dict[str, int]:
-    """IDs of the voters whose data is not known to be gone, by their pods.
+    """Return the IDs of the voters that may still have their data, by pod.
 
-    One that was out of our reach from its first moment was never seen with its volume; the member list tells its ID,
-    and who answers under that has the data that goes with it.
+    A member that was never reachable has no recorded volume, so its ID comes from the member list.
     """
     record = observed.record or ClusterRecord(())
-    unseen = {pod: id_ for pod, id_ in record.joined_members().items() if pod not in record.volumes}
+    unrecorded = {pod: id_ for pod, id_ in record.joined_members().items() if pod not in record.volumes}
     lost = lost_voters(observed)
     kept = {pod: entry for pod, entry in record.volumes.items() if entry.voter and pod not in lost}
-    return {**unseen, **{pod: entry.id or record.joined_members().get(pod, entry.id) for pod, entry in kept.items()}}
+    return {
+        **unrecorded,
+        **{pod: entry.id or record.joined_members().get(pod, entry.id) for pod, entry in kept.items()},
+    }
 
 
 def _lacks_majority(lost: int, voters: int) -> bool:

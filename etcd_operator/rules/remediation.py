@@ -15,19 +15,17 @@ from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, 
 from etcd_operator.rules.state import save_state_after
 
 MIN_VOLUME_TO_DB_RATIO = 2
-"""A full volume is worth clearing where it holds this many times the database: what fills it is not data."""
+"""A full volume is cleared only if it is this many times the database size, so that data is not what fills it."""
 UNSTARTED_TIMEOUT_SECONDS = 900.0
-"""Seconds after which a member that somebody added and that never started is believed to be a mistake."""
+"""How long an unmanaged member may stay unstarted before it is removed."""
 
 
 def replace_corrupt_member(observed: Observation) -> Plan | None:
-    """A member whose data is corrupt, or whose volume cannot be used, never gets well by itself.
+    """Remove one member whose data is corrupt or whose volume is unusable, so that it can rejoin as a learner.
 
-    While etcd knows of corruption it serves nobody, so the member is taken out first and the alarm cleared right after;
-    it comes back later as a learner on a cleared volume. One at a time, never the majority, and only while the others
-    that are sound can decide without it: the data that is right must be with them. That it was tried is noted: should
-    it happen again to the same pod, add_member waits longer each time, since then it is the disk.
-    Source: etcd, "Data corruption": replace the member, then disarm; etcd-io/etcd-operator #333.
+    A CORRUPT alarm blocks all requests, so it is disarmed right after the removal. The healthy members must have a
+    quorum on their own. The attempt is recorded so that add_member backs off if the same disk keeps failing. Source:
+    etcd, "Data corruption"; etcd-io/etcd-operator #333.
     """
     corrupt = corrupt_members(observed)
     if not corrupt:
@@ -35,24 +33,25 @@ def replace_corrupt_member(observed: Observation) -> Plan | None:
     member = min(
         (m for m in observed.members if m.id in corrupt), key=lambda m: (not m.learner, m.alive, m.leader, m.id)
     )
-    message = f"{member.pod}: {corrupt[member.id]}"
+    message = f"Replacing {member.pod}: {corrupt[member.id]}"
     if not has_healthy_quorum_without(observed, member):
-        return wait("QuorumAtRisk", f"{message}, and the other members that are sound cannot decide without it")
+        message = f"Cannot replace {member.pod} ({corrupt[member.id]}): too few healthy members for a quorum"
+        return wait("QuorumAtRisk", message)
     if observed.must_transfer_leadership(member):
         healthy = [m for m in observed.voters if m.alive and m.id not in corrupt]
         successor = max(healthy, key=lambda m: (m.raft_index, -m.ordinal))
-        return proceed("Replacing", f"{message}; it hands over", MoveLeader(member.id, successor.id, successor.pod))
+        return proceed("Replacing", f"{message}; moving leadership", MoveLeader(member.id, successor.id, successor.pod))
     plan = proceed("Replacing", message, RemoveMember(member.pod, member.id, spoiled=True))
     return save_state_after(observed, plan, observed.notes.with_attempt(member.pod, observed.now))
 
 
 def corrupt_members(observed: Observation) -> Mapping[int, str]:
-    """Members that are to be replaced, by ID, and why."""
+    """Return the reason for each member that must be replaced, by member ID."""
     found = {}
     alarmed = {a.member for a in observed.alarms if a.name == CORRUPT}
     if alarmed:
         diverged = set(observed.outvoted or ()) or alarmed.difference(observed.alike)
-        found = {m.id: "its data differs from the others'" for m in observed.members if m.id in diverged and m.pod}
+        found = {m.id: "its data is inconsistent" for m in observed.members if m.id in diverged and m.pod}
     for member in observed.members:
         pod = observed.pod(member.pod)
         if pod is None or member.alive or pod.terminating:
@@ -65,7 +64,7 @@ def corrupt_members(observed: Observation) -> Mapping[int, str]:
 
 
 def has_healthy_quorum_without(observed: Observation, member: Member) -> bool:
-    """The voters that answer and whose data is right can decide on their own, after this one was taken out."""
+    """Whether the responding voters that are not corrupt have a quorum once this member is removed."""
     if member.learner:
         return True
     corrupt = corrupt_members(observed)
@@ -74,11 +73,11 @@ def has_healthy_quorum_without(observed: Observation, member: Member) -> bool:
 
 
 def warn_volume_full(observed: Observation) -> Reason | None:
-    """Only a larger volume helps where it is the data that fills it."""
+    """Report full volumes."""
     full = [p.name for p in observed.pods if p.sign is DataFault.FULL]
     if not full:
         return None
-    return Reason("VolumeFull", f"the volume of {join_names(full)} is full; raise spec.storage.size")
+    return Reason("VolumeFull", f"The volume of {join_names(full)} is full; increase spec.storage.size")
 
 
 def _volume_fits_database(observed: Observation, member: Member) -> bool:
@@ -88,9 +87,9 @@ def _volume_fits_database(observed: Observation, member: Member) -> bool:
 
 
 def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
-    """What is left of an alarm when its member has gone. (etcd keeps it, and goes on refusing everything.)
+    """Disarm CORRUPT alarms that no longer apply: etcd keeps them after the member is removed.
 
-    Before 3.5.5 it may name another member than it means, whose data is right.
+    Before 3.5.5, an alarm can name a healthy member instead of the corrupt one.
     """
     raised = [a for a in observed.alarms if a.name == CORRUPT]
     if not raised:
@@ -99,28 +98,26 @@ def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
     listed = {NO_MEMBER_ID, *(m.id for m in observed.members)}
     settled = [a for a in raised if a.member in agreed or a.member not in listed]
     if settled:
-        return proceed("Replacing", "the members' data agree again", *(Disarm(a) for a in settled))
+        return proceed("Replacing", "Disarming CORRUPT: the data is consistent again", *(Disarm(a) for a in settled))
     return wait(
         "CorruptionUnclear",
-        "members' data differ and no majority has the same; find the member that is right (etcdctl endpoint hashkv), "
-        "or restore a snapshot",
+        "The members' data differs and no majority agrees. Find the correct member (etcdctl endpoint hashkv) or "
+        "restore a snapshot",
     )
 
 
 def replace_lost_member(observed: Observation) -> Plan | None:
-    """A member whose volume is gone can never come back under its old ID: it would have forgotten what it voted for.
+    """Remove a member whose data is gone, or that never joined after a restore, so that it can rejoin as a learner.
 
-    It is taken out of the list first and added again as a learner at a later look: so quorum is counted without it
-    meanwhile. Not while the others could not decide without it; then only a person may.
-    A member that missed a restore and has not joined the restored cluster is replaced too: it has none of its data.
-    Source: etcd, "Runtime reconfiguration: replace a failed machine"; coreos/etcd-operator #1972.
+    It must not restart under its old ID, because it has forgotten its votes. Source: etcd, "Runtime reconfiguration:
+    replace a failed machine"; coreos/etcd-operator #1972.
     """
     lost = next((m for m in observed.members if is_lost(m)), None)
     if lost is None:
         return None
-    message = f"{lost.pod} lost its volume" + "; its node has gone for good" * (lost.volume is VolumeState.STRANDED)
+    message = f"{lost.pod} lost its volume" + "; its node no longer exists" * (lost.volume is VolumeState.STRANDED)
     if not lost.learner and not observed.has_quorum_without(lost):
-        return wait("QuorumAtRisk", f"{message}, and the other members cannot decide without it")
+        return wait("QuorumAtRisk", f"{message}. Cannot replace it: the remaining members have no quorum")
     plan = proceed("Replacing", message, RemoveMember(lost.pod, lost.id, lost=True))
     return (
         save_state_after(observed, plan, observed.notes.with_attempt(lost.pod, observed.now))
@@ -130,7 +127,7 @@ def replace_lost_member(observed: Observation) -> Plan | None:
 
 
 def is_lost(member: Member) -> bool:
-    """It does not answer, and its data is gone for good; or etcd reports that it never joined after a restore."""
+    """Whether the member is down and its data is permanently gone, or it never joined after a restore."""
     if not member.pod or member.alive:
         return False
     if member.volume is VolumeState.UNKNOWN:
@@ -139,7 +136,7 @@ def is_lost(member: Member) -> bool:
 
 
 def track_unmanaged_members(observed: Observation) -> Plan | None:
-    """Write down since when they have not started: etcd's list does not say."""
+    """Record when each unmanaged member was first observed unstarted, which etcd does not report."""
     ids = {_hex_id(m) for m in _unmanaged_members(observed) if not m.started}
     known = {i: at for i, at in observed.notes.unstarted.items() if i in ids}
     if not observed.has_quorum or ids == observed.notes.unstarted.keys():
@@ -149,34 +146,32 @@ def track_unmanaged_members(observed: Observation) -> Plan | None:
 
 
 def remove_unstarted_unmanaged_member(observed: Observation) -> Plan | None:
-    """One that was added and never started raises the quorum and votes for nobody, and no other member can join.
+    """Remove an unmanaged member that has not started in time: it raises the quorum and blocks other joins.
 
-    Data it has none, so it is taken out after a while. One that has started is never touched: it may hold what its
-    owner needs, and only a person knows. (coreos/etcd-operator took out every member without a pod of its own at once,
-    and stopped at names that were not its own, #567.)
+    It has no data. One that has started may, so it is never removed (compare coreos/etcd-operator #567).
     """
     for member in _unmanaged_members(observed):
         since = observed.notes.unstarted.get(_hex_id(member))
         if member.started or since is None or observed.now - since < UNSTARTED_TIMEOUT_SECONDS:
             continue
         if member.learner or observed.has_quorum_without(member):
-            message = f"member {_hex_id(member)} ({member.url}) was added by somebody else and never started"
+            message = f"Removing unmanaged member {_hex_id(member)} ({member.url}): it never started"
             return proceed("Replacing", message, RemoveMember(member.url, member.id, unstarted=True))
     return None
 
 
 def warn_unmanaged_members(observed: Observation) -> Reason | None:
-    """Told for as long as they are there."""
+    """Report members that the operator did not add."""
     message = [_describe_unmanaged(observed, m) for m in _unmanaged_members(observed)]
     return Reason("ForeignMember", "; ".join(message)) if message else None
 
 
 def _describe_unmanaged(observed: Observation, member: Member) -> str:
-    who = f"member {_hex_id(member)} ({member.url}) was added by somebody else"
+    who = f"Member {_hex_id(member)} ({member.url}) was not added by the operator"
     if member.started:
-        return f"{who} and is left alone; if it is not wanted, take it out (etcdctl member remove {_hex_id(member)})"
+        return f"{who} and is not managed; if it is not needed, run etcdctl member remove {_hex_id(member)}"
     ends = timestamp(observed.notes.unstarted.get(_hex_id(member), observed.now) + UNSTARTED_TIMEOUT_SECONDS)
-    return f"{who} and has not started: no other can join meanwhile; it is taken out at {ends}"
+    return f"{who} and has not started, so no other member can join; it will be removed at {ends}"
 
 
 def _unmanaged_members(observed: Observation) -> list[Member]:

@@ -18,20 +18,19 @@ from etcd_operator.rules.quorum import quorum_is_lost
 from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
 
 UNKNOWN_MEMBER_ID = 0
-"""Stands for the member on a volume that may hold anything: nothing may be started on it."""
+"""Marks a volume with unknown contents, on which no member may start."""
 
 
 def next_record(observed: Observation) -> ClusterRecord:
-    """The record as it should stand after this look."""
+    """Return the record that this reconcile persists."""
     recovery = next_recovery_state(observed, quorum_lost=quorum_is_lost(observed))
     return msgspec.structs.replace(_membership_record(observed), recovery=recovery)
 
 
 def with_pending_promotions(record: ClusterRecord, pods: Iterable[str]) -> ClusterRecord:
-    """As it should stand before these learners get their votes.
+    """Record these learners as uncertain voters before they are promoted.
 
-    Were it written down later only, a look that is cut off in between would leave too few voters in it; and a quorum
-    that rests on the new one would be taken for lost.
+    Otherwise an interrupted reconcile would leave too few voters on record, and quorum could seem lost.
     """
     learners = {pod: record.volumes[pod] for pod in pods if pod in record.volumes and not record.volumes[pod].voter}
     votes = {
@@ -67,18 +66,14 @@ def _membership_record(observed: Observation) -> ClusterRecord:
         return msgspec.structs.replace(observed.record, line=observed.reported_minor, v2_log=last_v2_entry(observed))
     if observed.is_new:
         return ClusterRecord(tuple((observed.pod_name(i), peer_url(observed, i)) for i in range(observed.spec.size)))
-    # Somebody took the ConfigMap away, or volumes of an earlier cluster wait for their members.
+    # The ConfigMap was deleted, or PVCs of an earlier cluster exist.
     return ClusterRecord(
         tuple((f"unknown-{i}", peer_url(observed, i)) for i in range(_previous_replicas(observed))), True
     )
 
 
 def desired_replicas(observed: Observation) -> int:
-    """How many pods the StatefulSet is to have.
-
-    Never a pod less than leads to a member, and one more only when its member was added: the member list leads, the
-    pods follow.
-    """
+    """Return the replica count of the StatefulSet. It follows the member list, and always covers every member."""
     restoring = recovery_replicas(observed)
     if restoring is not None:
         return restoring
@@ -87,21 +82,19 @@ def desired_replicas(observed: Observation) -> int:
         needed = max((m.ordinal for m in observed.members), default=-1) + 1
         return max(needed, min(needed if live is None else live, observed.spec.size), 1)
     if live is not None:
-        return max(
-            live, *_recorded_replicas(observed), 0
-        )  # a late cache may show it as it was before the last one was added
+        return max(live, *_recorded_replicas(observed), 0)  # a stale cache may not show the last scale-up yet
     return _previous_replicas(observed) if observed.bootstrapped else len(next_record(observed).initial_cluster)
 
 
 def replicas_to_confirm(observed: Observation, workload: Manifest) -> int | None:
-    """What `replicas` rests on while no member tells the list, to be confirmed live; else None."""
+    """Return the observed replica count if it must be confirmed live, because no quorum provides the member list."""
     if workload["kind"] != "StatefulSet" or observed.stateful_set is None or observed.has_quorum:
         return None
     return observed.stateful_set.replicas
 
 
 def holds_removed_member_data(observed: Observation, pod: str) -> bool:
-    """The pod's volume holds data of a member that was taken out of the list; nothing may be started on it."""
+    """Whether the pod's volume holds the data of a removed member, on which no member may start."""
     recorded = observed.record.volumes.get(pod) if observed.record is not None else None
     member = observed.member_of(pod)
     if recorded is None or (member is not None and member.id == recorded.id):
@@ -119,10 +112,9 @@ def volume_state(
     alive: bool,
     empty: bool = False,
 ) -> VolumeState:
-    """What became of a member's data. A member that has not joined yet has none to lose.
+    """Return the state of a member's data. Only `empty` proves a loss; see `evidence.volume_is_empty`.
 
-    But one that a restore was over without may have come up on the data from before, and then never joins.
-    Only `empty` proves a loss; see `evidence.volume_is_empty`.
+    An unstarted member has no data to lose, unless it missed a restore: it may then run on old data and never join.
     """
     recorded = record.volumes.get(pod) if record is not None else None
     if alive:
@@ -138,7 +130,7 @@ def volume_state(
 
 
 def _previous_replicas(observed: Observation) -> int:
-    """How many pods the cluster had, by all that is left of it: numbers may be missing in between."""
+    """Infer the previous replica count from the remaining objects, whose ordinals may have gaps."""
     if observed.stateful_set is not None:
         return max(1, observed.stateful_set.replicas)
     return max(
@@ -151,14 +143,14 @@ def _previous_replicas(observed: Observation) -> int:
 
 
 def _recorded_replicas(observed: Observation) -> list[int]:
-    """How many pods each member needs that is written down."""
+    """Return the replica count that each recorded member needs."""
     record = observed.record or ClusterRecord(())
     written = {*record.volumes, *(pod_of_url(url) for _, url in record.initial_cluster)}
     return [i + 1 for i in range(MAX_MEMBERS) if observed.pod_name(i) in written]
 
 
 def _initial_cluster(observed: Observation) -> tuple[tuple[str, str], ...]:
-    """Only who has yet to join stands under its pod's name; see `record`."""
+    """Only a member that has not joined is listed under its pod's name; see `observation.state`."""
     members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
     return tuple((m.pod if not m.started and m.pod else f"member-{m.id:x}", m.url) for m in members)
 
@@ -189,7 +181,7 @@ def _member_volume(
     if member is not None and member.alive and uid:
         return MemberVolume(member.id, uid, not member.learner)
     if before is not None and holds_removed_member_data(observed, pod):
-        # Of a member that was taken out, so it counts for no quorum; of one that may hold anything, the list says.
+        # A removed member does not vote. For a volume with unknown contents, the member list decides.
         return msgspec.structs.replace(before, voter=member is not None and not member.learner, vote_uncertain=False)
     if member is None:
         return None
@@ -200,9 +192,7 @@ def _member_volume(
     if before is None or before.id != member.id:
         return None
     if member.volume is VolumeState.REPLACED and uid and _is_damaged(observed, pod):
-        return MemberVolume(
-            member.id, uid, not member.learner
-        )  # so that the new PVC is cleared if the member is replaced
+        return MemberVolume(member.id, uid, not member.learner)  # so that replacing the member clears the new PVC
     return msgspec.structs.replace(before, voter=not member.learner, vote_uncertain=False)
 
 
@@ -212,25 +202,24 @@ def _is_damaged(observed: Observation, pod: str) -> bool:
 
 
 def _bound_volume_uid(observed: Observation, pod: str, before: MemberVolume | None) -> str:
-    """UID of the volume that the pod is seen to use; empty for a claim that goes, where it was not known before.
+    """Return the UID of the pod's volume, or "" for a terminating PVC that was not recorded before.
 
-    A late cache may still show that one while the pod's member has its data on the next claim of that name, and the
-    volume would then be counted among the lost.
+    A stale cache may show that PVC while the data is on its successor, which would later count as a lost volume.
     """
     uid, pvc = observed.volume_uid(pod), observed.pvc_of(pod)
-    going = pvc is not None and pvc.terminating and (before is None or before.volume != uid)
-    return "" if going else uid
+    terminating = pvc is not None and pvc.terminating and (before is None or before.volume != uid)
+    return "" if terminating else uid
 
 
 def save_state_before(observed: Observation, state: MaintenanceState, plan: Plan) -> Plan:
-    """Note it, then do it: for what must not be tried too often, whatever becomes of it."""
+    """Persist the state before the plan's steps, for attempts that count even if they fail."""
     return msgspec.structs.replace(plan, steps=(_save_state_step(observed, state), *plan.steps))
 
 
 def save_state_after(observed: Observation, plan: Plan, state: MaintenanceState) -> Plan:
-    """Do it, then note it: for what counts only when it was done."""
+    """Persist the state after the plan's steps, for actions that count only if they succeed."""
     return msgspec.structs.replace(plan, steps=(*plan.steps, _save_state_step(observed, state)))
 
 
 def _save_state_step(observed: Observation, state: MaintenanceState) -> Step:
-    return Step(Apply(maintenance_config_map(observed, state)), "noted for later looks", alone=True, quiet=True)
+    return Step(Apply(maintenance_config_map(observed, state)), "Saving maintenance state", alone=True, quiet=True)

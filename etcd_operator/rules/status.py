@@ -1,4 +1,4 @@
-"""Conditions and status: how the cluster is, and what it waits for."""
+"""Builds the conditions and the status of a cluster."""
 
 from __future__ import annotations
 
@@ -41,11 +41,10 @@ _BLOCKED_REASONS = frozenset(
     }
 )
 _NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", *_BLOCKED_REASONS, *_FAILED_REASONS})
-"""Reasons for which nothing is under way."""
 
 
 def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
-    """What is said of every cluster, and what only of those that it concerns."""
+    """Return Available, Progressing and Degraded, and any optional conditions that apply."""
     snapshots = snapshot_condition(observed.snapshots, observed.spec.snapshots, observed.now)
     drills = drill_condition(observed.restores.drills, observed.spec.snapshots)
     optional = tuple(c for c in (snapshots, drills) if c is not None)
@@ -60,9 +59,9 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 
 def _available(observed: Observation, plan: Plan) -> Condition:
     if observed.leader is not None:
-        return Condition("Available", "True", "QuorumAnswers", "a quorum answers")
+        return Condition("Available", "True", "QuorumAnswers", "The cluster has a quorum")
     reason = plan.reasons[0].code if plan.reasons else "NoLeader"
-    message = plan.reasons[0].message if plan.reasons else "no leader answers"
+    message = plan.reasons[0].message if plan.reasons else "No leader is responding"
     return Condition("Available", "Unknown" if observed.denying else "False", reason, message)
 
 
@@ -72,34 +71,34 @@ def _progressing(plan: Plan) -> Condition:
         return Condition("Progressing", "True", busy.code, busy.message)
     if plan.reasons:
         return Condition("Progressing", "False", plan.reasons[0].code, plan.reasons[0].message)
-    return Condition("Progressing", "False", "Settled", "all is as wanted")
+    return Condition("Progressing", "False", "Settled", "The cluster matches its spec")
 
 
 def _degraded(observed: Observation, plan: Plan) -> Condition:
-    """Whether something is wrong. The reason is Healthy only if a quorum answers and no member is down."""
+    """The reason is Healthy only if the cluster has a quorum and no member is down."""
     for reason in plan.reasons:
         if reason.code in {"QuorumAtRisk", "RestartWouldLoseData", *_BLOCKED_REASONS, *_FAILED_REASONS}:
             return Condition("Degraded", "True", reason.code, reason.message)
     if observed.alarms:
         names = ", ".join(_alarm_names(observed))
-        return Condition("Degraded", "True", "Alarm", f"etcd raised the alarm {names}; it takes no writes")
+        return Condition("Degraded", "True", "Alarm", f"etcd raised alarm {names} and rejects writes")
     if observed.foreign:
         return Condition(
-            "Degraded", "True", "ForeignData", f"{', '.join(observed.foreign)} holds the data of another cluster"
+            "Degraded", "True", "ForeignData", f"{', '.join(observed.foreign)} holds another cluster's data"
         )
     return _member_health(observed) if observed.has_quorum else _outage(observed)
 
 
 def _member_health(observed: Observation) -> Condition:
     if down := [m.pod for m in observed.members if m.pod and _is_down(m)]:
-        return Condition("Degraded", "True", "MembersDown", f"no answer from {', '.join(down)}")
+        return Condition("Degraded", "True", "MembersDown", f"No response from {', '.join(down)}")
     if observed.was_short_of_members and len(observed.voters) < observed.spec.size:
         return Condition(
             "Degraded", "True", "MembersDown", f"Only {len(observed.voters)} of {observed.spec.size} members vote"
         )
     if starting := [m.pod for m in observed.voters if m.pod and not m.alive]:
-        return Condition("Degraded", "Unknown", "MembersStarting", f"No answer yet from {', '.join(starting)}")
-    return Condition("Degraded", "False", "Healthy", "no member is down")
+        return Condition("Degraded", "Unknown", "MembersStarting", f"No response yet from {', '.join(starting)}")
+    return Condition("Degraded", "False", "Healthy", "No member is down")
 
 
 def _outage(observed: Observation) -> Condition:
@@ -115,7 +114,7 @@ def _alarm_names(observed: Observation) -> list[str]:
 
 
 def _is_down(member: Member) -> bool:
-    """It answered once, or should have long since. One that starts for the first time is no news for the night."""
+    """Whether the member has responded before, or is overdue. A first start does not count as down."""
     first_start = member.volume is VolumeState.UNKNOWN and not member.unresponsive
     return not member.alive and member.started and not first_start
 
@@ -127,9 +126,7 @@ def _warnings(observed: Observation, plan: Plan) -> list[Condition]:
         found.append(Condition("AtRisk", "True", risks[0][0], "; ".join(message for _, message in risks)))
     ignored = (*observed.not_acted_on, *_immutable_field_changes(observed), *_unsupported_settings(observed))
     if ignored:
-        found.append(
-            Condition("FieldsNotActedOn", "True", "NotSupportedYet", f"nothing is done about {', '.join(ignored)}")
-        )
+        found.append(Condition("FieldsNotActedOn", "True", "NotSupportedYet", f"Ignoring {', '.join(ignored)}"))
     return found
 
 
@@ -138,10 +135,8 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
     if observed.ephemeral:
-        risks.append(
-            ("EphemeralStorage", "the data is in emptyDirs: a member loses its data with its pod, and all data is lost "
-             "when a majority of the pods goes at once; ask for volumes to keep it")
-        )  # fmt: skip
+        message = "Data in emptyDirs is lost when a majority of the pods is deleted at once; use persistent volumes"
+        risks.append(("EphemeralStorage", message))
     if observed.spec.size % 2 == 0:
         risks.append(
             ("EvenSize", f"{observed.spec.size} members tolerate no more failures than {observed.spec.size - 1}")
@@ -151,21 +146,16 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     settled = present and bool(observed.pods) and not any(p.outdated or not p.ready for p in observed.pods)
     others = sorted({v for v in observed.versions() if v != deployed}) if settled and deployed is not None else []
     if others:
-        risks.append(("VersionDiffers", f"the image of {deployed} runs {others[0]}; let spec.version say what it is"))
+        risks.append(("VersionDiffers", f"The {deployed} image runs etcd {others[0]}; set spec.version to match"))
     version = parse_version(observed.spec.version)
     if version is not None and version.line > NEWEST_KNOWN_MINOR:
         risks.append(("UnknownVersion", f"{version} is newer than any version this operator was tested with"))
     runs = min(observed.versions(), default=version)
     if runs is not None and may_lose_data(runs):
-        message = f"{runs} can lose or garble data when a member is killed; ask for {safe_release(runs.line)}"
+        message = f"{runs} can lose or corrupt data when a member is killed; upgrade to {safe_release(runs.line)}"
         risks.append(("DataAtRisk", message))
     if observed.tls.expires_soon(observed.now):
-        risks.append(
-            (
-                "CertificateExpires",
-                f"the first of the certificates expires at {timestamp(observed.tls.expires)}; renew it",
-            )
-        )
+        risks.append(("CertificateExpires", f"Renew the certificate that expires at {timestamp(observed.tls.expires)}"))
     return risks
 
 
@@ -176,7 +166,7 @@ def _endangered_pvcs(observed: Observation) -> list[str]:
 
 
 def _immutable_field_changes(observed: Observation) -> list[str]:
-    """Fields that were changed after the volumes were made, and take no effect any more."""
+    """Return the edited fields that cannot take effect in an existing cluster."""
     deployed = observed.stateful_set
     refused = tls_change_blocker(
         observed.spec.tls, desired_tls_config(observed.key.name, observed.spec.tls), observed.tls.config
@@ -187,14 +177,14 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
 
 
 def _ignored_restore_from(observed: Observation) -> str:
-    """Who makes a broken cluster anew to have a snapshot back gets its old volumes, unless those were deleted too."""
+    """Report an ignored `restoreFrom`: a recreated cluster uses its old PVCs unless they were deleted too."""
     requested, known = observed.spec.restore_from, observed.recovery_state
     if requested is None or not observed.has_quorum or known.in_progress or len(known.finished) >= MAX_HISTORY:
         return ""
     if known.is_finished(restore_from_id(observed.meta.uid, requested)):
         return ""
     field = "spec.restore" if observed.key.kind == coreos_v1beta1.KIND.key else "spec.restoreFrom"
-    return f"{field} (it counts for a new cluster only, and this one had data; an EtcdRestore puts a snapshot into it)"
+    return f"{field} (it applies only to a new cluster, and this one had data; use an EtcdRestore instead)"
 
 
 def _immutable_storage_changes(observed: Observation, deployed: ObservedStatefulSet | None) -> list[str]:
@@ -202,26 +192,26 @@ def _immutable_storage_changes(observed: Observation, deployed: ObservedStateful
         return []
     desired = observed.spec.storage
     if desired.ephemeral != (deployed.claim_spec is None):
-        return ["spec.storage (it cannot change between emptyDirs and volumes)"]
+        return ["spec.storage (cannot switch between emptyDir and persistent volumes)"]
     if deployed.claim_spec is None:
         return []
     changed = []
     if desired.storage_class_name not in (None, deployed.claim_spec.get("storageClassName")):
-        changed.append("spec.storage.storageClassName (the volumes were made with another class)")
+        changed.append("spec.storage.storageClassName (the existing PVCs use another StorageClass)")
     return changed
 
 
 def _unsupported_settings(observed: Observation) -> list[str]:
-    """What the version that members run or get does not have."""
+    """Return the settings that the desired version does not support."""
     version = parse_version(observed.spec.version)
     if version is None:
         return []
     unknown = unsupported_settings(version, observed.spec.etcd, etcd_env(observed.spec.pod_template))
-    return [f"{name} ({version} does not know it)" for name in unknown]
+    return [f"{name} (not supported by etcd {version})" for name in unknown]
 
 
 def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
-    """The status in v1's words."""
+    """Return the status in the v1 format."""
     oldest = min(observed.versions(), default=None)
     desired = parse_version(observed.spec.version)
     return {
@@ -245,7 +235,7 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
 
 
 def _recovery_status(observed: Observation) -> dict[str, Any]:
-    """The last restore or rebuild."""
+    """Describe the last restore or rebuild."""
     done = next(reversed(observed.recovery_state.finished), None)
     if done is None:
         return {}
@@ -278,6 +268,6 @@ def _member_status(member: Member) -> dict[str, Any]:
 
 
 def _round_size(size: int) -> int:
-    """Two digits of it. The exact one changes with every write, and each change would be a write of the status."""
+    """Round down to two significant digits, so that not every etcd write causes a status update."""
     coarse: int = 10 ** max(0, len(str(size)) - 2)
     return size // coarse * coarse

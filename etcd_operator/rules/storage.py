@@ -21,7 +21,7 @@ from etcd_operator.rules.state import desired_replicas, next_record
 from etcd_operator.rules.upgrade import UPGRADE_REFUSED, target_release
 from etcd_operator.rules.validation import requested_bytes
 
-_RECREATE_PVCS_MESSAGE = "no member ever had a volume: they are asked for anew, as the resource says now"
+_RECREATE_PVCS_MESSAGE = "Recreating the PVCs from the current spec: none was ever bound"
 
 
 def expand_pvcs(observed: Observation) -> Plan | None:
@@ -39,19 +39,17 @@ def expand_pvcs(observed: Observation) -> Plan | None:
 
 
 def warn_expansion_unsupported(observed: Observation) -> Reason | None:
-    """Their StorageClass does not allow it: only the person who made that can."""
+    """Report PVCs that are too small and whose StorageClass does not allow expansion."""
     desired = requested_bytes(observed)
     small = [c for c in observed.claims if desired is not None and c.requested < desired]
     return expansion_unsupported("spec.storage.size", small[0]) if small and observed.expandable is False else None
 
 
 def recreate_stateful_set(observed: Observation) -> Plan | None:
-    """Some fields of a StatefulSet can never be changed: it is deleted without its pods, and made anew.
+    """Recreate the StatefulSet to change an immutable field. Its pods keep running and are adopted (orphan deletion).
 
-    Only for a claim template that still asks for the size before (or a new member would start on a small volume), and
-    for what an older release had set otherwise; never otherwise. The pods run on and are adopted by the new one. Not
-    while anything else is under way: meanwhile nobody would make a pod anew, and what the template said is forgotten.
-    Source: Kubernetes, "Delete a StatefulSet": --cascade=orphan.
+    This is only done for fields that an older release set differently, and for a PVC template with the old size. The
+    latter waits for a stable cluster: during the gap no pod is recreated, and the pod template is lost.
     """
     stateful_set = observed.stateful_set
     if stateful_set is None:
@@ -67,7 +65,7 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
 
 
 def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> Delete:
-    """Take the StatefulSet away, if the API server would take the one that comes then."""
+    """Delete the StatefulSet but not its pods, provided that the API server would accept its replacement."""
     after, release = msgspec.structs.replace(observed, stateful_set=None), target_release(observed)
     objects = ClusterObjects(after, next_record(after), desired_replicas(after), release.version, release.image)
     key, successor = observed.key, objects.stateful_set()
@@ -75,7 +73,7 @@ def orphan_delete(observed: Observation, stateful_set: ObservedStatefulSet) -> D
 
 
 def immutable_fields_differ(observed: Observation) -> bool:
-    """The API server would refuse every change of it until it is made anew."""
+    """Whether the API server would reject every update of the StatefulSet until it is recreated."""
     stateful_set = observed.stateful_set
     return stateful_set is not None and (
         stateful_set.service_name not in ("", observed.key.name) or stateful_set.pod_management not in ("", "Parallel")
@@ -83,7 +81,7 @@ def immutable_fields_differ(observed: Observation) -> bool:
 
 
 def _pvc_template_is_smaller(observed: Observation) -> bool:
-    """Its claims are for the size before, and all that were made ask for the present one."""
+    """Whether the PVC template has the old size although all existing PVCs request the new one."""
     stateful_set, desired = observed.stateful_set, requested_bytes(observed)
     if stateful_set is None or stateful_set.claim_spec is None or desired is None or observed.spec.storage.ephemeral:
         return False
@@ -92,9 +90,9 @@ def _pvc_template_is_smaller(observed: Observation) -> bool:
 
 
 def _is_stable(observed: Observation) -> bool:
-    """Nothing else is under way, and its template says what is asked for, or what stays while that is refused.
+    """Whether nothing else is in progress, and the template has the target version.
 
-    A refusal lasts until somebody edits the resource, and what the template says is written down in the record as well.
+    A refused upgrade does not count: it lasts until the spec is edited, and the record keeps the current version.
     """
     stateful_set, release = observed.stateful_set, target_release(observed)
     if stateful_set is None or not stateful_set.settled or release.version != stateful_set.version:
@@ -107,13 +105,11 @@ def _is_stable(observed: Observation) -> bool:
 
 
 def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
-    """Ask for other volumes than a class that nobody knows, or a size that nobody gives.
+    """Recreate PVCs that were never bound, after their StorageClass or size was corrected.
 
-    Neither a claim that waits can be changed nor the StatefulSet's claim template, so both are made anew. First that
-    one goes, which would make the claims again as they were; then the pods that wait for them, and the claims. Each
-    goes only as it was seen, without a volume: one that has or ever had one is left alone, whatever is on it.
-    Such claims, left by a deleted resource of this name, are no earlier cluster either.
-    Source: Kubernetes, "Persistent Volumes": of a claim only the size can change, and only once it is bound.
+    Unbound PVCs and the PVC template are immutable, so the StatefulSet is deleted first, then the pods and PVCs. Each
+    is deleted only if unchanged, so a PVC that ever had a volume stays. Unbound PVCs that a deleted resource left
+    behind are removed too.
     """
     if not observed.never_had_volumes:
         return None
@@ -140,7 +136,7 @@ def recreate_unbound_pvcs(observed: Observation) -> Plan | None:
 
 
 def _pvc_spec_changed(observed: Observation, stateful_set: ObservedStatefulSet) -> bool:
-    """What was asked for then is compared, not what became of it: a webhook may have the last word on that."""
+    """Compare with the original request, not with the live template, which a webhook may have changed."""
     if stateful_set.claim_spec is None or stateful_set.asked is None:
         return False
     if observed.spec.storage.ephemeral:

@@ -1,9 +1,7 @@
 """Validates `spec.tls`, issues and renews certificates, and rotates the CA.
 
-The certificates of a cluster in mode Own: made, renewed in time, their authority changed without a failed request. What
-is done when stands in common/certificates. etcd reads certificates anew at each handshake, but those whom it trusts
-only when it starts: so a change of trust restarts the members, one by one, and a renewed certificate nobody. Source:
-etcd, "Transport security model"; seen with 3.4.23, 3.5.35 and 3.7.3.
+etcd reloads certificates on each handshake but reads its trusted CAs only at startup, so a CA change needs a rolling
+restart and a renewal does not. Source: etcd, "Transport security model"; verified with 3.4.23, 3.5.35 and 3.7.3.
 """
 
 from __future__ import annotations
@@ -22,69 +20,65 @@ from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
 from etcd_operator.observation.cluster import Observation
 
 MIN_VALIDITY_SECONDS = 3600.0
-"""Seconds; what cert-manager asks for as well. A shorter life leaves no time to notice that renewing fails."""
+"""Also cert-manager's minimum. A shorter validity leaves no time to notice a failing renewal."""
 MANAGED_MODES = ("Own", "CertManager")
 
 
 def validate_peer_names(observed: Observation) -> None:
-    """Members are known for good by the names they were added with; a certificate for others would part them."""
+    """Reject a cluster domain that does not cover the existing peer URLs: the members could no longer connect."""
     if observed.tls.config.mode not in MANAGED_MODES or not observed.tls.config.peer or observed.record is None:
         return
-    certified = tls_objects.peer_names(observed.key, observed.spec)
+    peer_names = tls_objects.peer_names(observed.key, observed.spec)
     for _, url in observed.record.initial_cluster:
         host = url.partition("://")[2].rpartition(":")[0]
-        if f".{tls_objects.headless_service_host(observed.key)}" in host and not matches_hostname(host, certified):
+        if f".{tls_objects.headless_service_host(observed.key)}" in host and not matches_hostname(host, peer_names):
             domain = host.partition(f".{tls_objects.headless_service_host(observed.key)}")[2].strip(".")
-            message = f"set it back to {domain}" if domain else "take it out"
-            raise Refused(
-                "InvalidSpec", f"spec.clusterDomain: members know each other by names such as {host}; {message}"
-            )
+            message = f"set it back to {domain}" if domain else "remove it"
+            raise Refused("InvalidSpec", f"spec.clusterDomain: members have peer names such as {host}; {message}")
 
 
 def validate_tls_spec(observed: Observation) -> None:
-    """A wish that contradicts itself, or that lacks something."""
+    """Reject an inconsistent or incomplete `spec.tls`."""
     tls, tls_config = observed.spec.tls, observed.tls.config
     if tls.mode == "Secrets" and not (tls.peer_secret or tls.server_secret):
-        raise Refused("InvalidSpec", "spec.tls: mode Secrets needs peerSecret, or serverSecret and clientSecret")
+        raise Refused("InvalidSpec", "spec.tls: mode Secrets requires peerSecret, or serverSecret and clientSecret")
     if tls.mode == "Secrets" and tls.server_secret and tls.client_authentication and not tls.client_secret:
-        raise Refused(
-            "InvalidSpec", "spec.tls.clientSecret: members ask for a certificate, and the operator has none to show"
-        )
+        raise Refused("InvalidSpec", "spec.tls.clientSecret is required when members verify client certificates")
     if tls.mode == "CertManager" and tls.issuer_ref is None:
-        raise Refused("InvalidSpec", "spec.tls.issuerRef: mode CertManager needs the issuer's name")
+        raise Refused("InvalidSpec", "spec.tls.issuerRef is required in mode CertManager")
     for name in tls.names:
         if not is_ip_address(name) and not re.match(SUBDOMAIN_PATTERN, name.removeprefix("*.")):
-            raise Refused("InvalidSpec", f"spec.tls.names: {name!r} is no name or address that a client connects by")
+            raise Refused("InvalidSpec", f"spec.tls.names: {name!r} is not a DNS name (db.example) or an IP address")
     if milliseconds(tls.validity) < MIN_VALIDITY_SECONDS * 1000:
-        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is less than 1h; ask for more")
+        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is too short; use at least 1h")
     validate_peer_names(observed)
     version = parse_version(observed.spec.version)
     if tls_config.mode in MANAGED_MODES and version is not None and version < tls_objects.ALLOWED_HOSTNAME_SINCE:
         raise Refused(
             "InvalidSpec",
-            f"spec.tls.mode: {tls_config.mode} needs etcd 3.4 or later, since before that a client could pass "
-            "for a member; ask for another version, or for mode Secrets or Off",
+            f"spec.tls.mode: {tls_config.mode} requires etcd 3.4 or later, because older versions let a client "
+            "impersonate a member; use a newer version, or mode Secrets or Off",
         )
 
 
 def validate_tls_variables(observed: Observation) -> None:
-    """etcd ends at once where a setting is given both as a flag and as a variable."""
+    """Reject variables that duplicate the TLS flags: etcd exits if a setting is given both ways."""
     version = parse_version(observed.spec.version)
-    assert version is not None  # noqa: S101 - refuse_version came first
+    assert version is not None  # noqa: S101 - checked by validate_version
     flags = tls_objects.tls_flags(observed.tls.config, version, observed.key, observed.spec)
     ours = {env_var_name(flag.removeprefix("--").partition("=")[0]) for flag in flags}
     taken = [name for name in etcd_env(observed.spec.pod_template) if name in ours]
     if taken:
-        raise Refused("ReservedVariable", f"the environment variable {taken[0]} is set by the operator; take it out")
+        raise Refused("ReservedVariable", f"Environment variable {taken[0]} is reserved by the operator; remove it")
 
 
 def validate_certificates(observed: Observation) -> None:
-    """Secrets that are not there, not usable, or somebody else's. Members would wait for them, or for each other."""
+    """Reject certificate Secrets that are missing, unusable or not owned by the operator."""
     if observed.tls.taken:
         raise Refused(
             "SecretTaken",
-            f"the Secret {observed.tls.taken[0]} is needed for certificates and not the operator's; delete or "
-            "rename it, or use spec.tls.mode Secrets",
+            f"Secret {observed.tls.taken[0]} is needed for certificates but is not managed by the operator; "
+            "delete or rename it, or use spec.tls.mode Secrets",
         )
     if observed.tls.problems:
         raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
@@ -93,34 +87,31 @@ def validate_certificates(observed: Observation) -> None:
         and observed.tls.config.mode == "CertManager"
         and observed.stateful_set is None
     ):
-        raise Refused(
-            "CertManagerMissing",
-            "spec.tls.mode: cert-manager.io's type Certificate is not served; install cert-manager, or use mode Own",
-        )
+        raise Refused("CertManagerMissing", "spec.tls.mode: no Certificate CRD; install cert-manager or use mode Own")
 
 
 def validate_retained_pvc_tls(observed: Observation) -> None:
-    """Members on the volumes of an earlier cluster would look for each other by another scheme, for ever."""
+    """Reject plaintext peers on PVCs of an earlier TLS cluster, whose members could never reach each other."""
     if observed.stateful_set is None and not observed.tls.config.peer and any(c.peers_by_tls for c in observed.claims):
         raise Refused(
             "VolumesWithTLS",
-            "volumes of an earlier cluster of this name were found, whose members speak TLS with each other; "
-            "set spec.tls.mode as it was, or delete them to start anew",
+            "Found PVCs of an earlier cluster with this name that used peer TLS. Set spec.tls.mode to its "
+            "previous value, or delete the PVCs to start empty",
         )
 
 
 def await_certificates(observed: Observation) -> Plan | None:
-    """cert-manager makes Secrets in its own time, and pods without them would wait without a word."""
+    """Wait for cert-manager to issue the Secrets, for which the pods would otherwise wait silently."""
     if not observed.tls.pending or observed.stateful_set is not None:
         return None
-    return wait("WaitingForCertificates", f"cert-manager has yet to make the Secret {join_names(observed.tls.pending)}")
+    return wait("WaitingForCertificates", f"Waiting for cert-manager to issue {join_names(observed.tls.pending)}")
 
 
 TLS_VALIDATIONS = (validate_tls_spec, validate_tls_variables, validate_certificates, validate_retained_pvc_tls)
 
 
 def certificate_steps(observed: Observation) -> tuple[Step, ...]:
-    """What has to be done about the authority and the three certificates now."""
+    """Return the steps that are due for the CA and the peer, server and client certificates."""
     if observed.tls.config.mode != "Own":
         return ()
     return rules.certificate_steps(
@@ -129,10 +120,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
-    """The same for a resource with a mistake in it; None where that is what they are made of, or there are none.
-
-    After some weeks members would no longer let each other in.
-    """
+    """Keep renewing certificates while the spec is rejected, unless the TLS settings themselves are invalid."""
     if observed.stateful_set is None or observed.tls.config.mode != "Own":
         return None
     try:
@@ -144,18 +132,18 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
-    """One authority takes over from another, and members have yet to follow."""
+    """Wait for the members to follow a CA rotation."""
     if not observed.tls.rotating:
         return None
     if not all_members_trust_ca(observed):
-        return wait("RotatingAuthority", "every member must have restarted to trust the new authority")
+        return wait("RotatingAuthority", "Waiting for every member to restart and trust the new CA")
     if observed.tls.stale:
-        return wait("RotatingAuthority", f"{join_names(observed.tls.stale)} has yet to show its new certificate")
+        return wait("RotatingAuthority", f"Waiting for {join_names(observed.tls.stale)} to serve a new certificate")
     return None
 
 
 def all_members_trust_ca(observed: Observation) -> bool:
-    """Every member was started with all the authorities that are trusted now; who does not answer may not be."""
+    """Whether every member responds and was started with the current CA bundle."""
     stateful_set = observed.stateful_set
     if stateful_set is None or not observed.has_quorum:
         return False
@@ -168,7 +156,7 @@ def all_members_trust_ca(observed: Observation) -> bool:
 
 
 def can_drop_previous_ca(observed: Observation) -> bool:
-    """Nobody needs the former authority any more, as far as the members themselves say."""
+    """Whether no member needs the previous CA any more."""
     return rules.may_remove_previous_ca(
         tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
     )

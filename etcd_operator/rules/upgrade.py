@@ -1,4 +1,4 @@
-"""Which version the members' pods are made with, and what has to come before another one."""
+"""Selects the version for the pod template, and carries out upgrades and downgrades."""
 
 from __future__ import annotations
 
@@ -13,8 +13,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.rules import upgrade_checks
 
 DOWNGRADE_CLOSE_TIMEOUT_SECONDS = 60.0
-"""Age in seconds of the youngest pod at which a downgrade that all members have behind them should be closed. The
-leader looks every five (--experimental-downgrade-check-time)."""
+"""The age of the youngest pod by which etcd should have closed a finished downgrade. The leader checks every 5s."""
 UPGRADE_REFUSED = "UpgradeRefused"
 
 
@@ -22,35 +21,35 @@ Prerequisite = EnableDowngrade | CancelDowngrade | TurnLog | Apply
 
 
 class TargetRelease(Struct, frozen=True, kw_only=True):
-    """What the template of the members' pods is to say now."""
+    """The version and image that the pod template must have now."""
 
     version: Version
     image: str
     why: str = ""
-    """Why it changes, where it does."""
+    """The message for a version change, if there is one."""
     blocked_by: Reason | None = None
-    """Why it is not what is asked for, or not yet."""
+    """Why this is not the desired version."""
     prerequisite: Prerequisite | None = None
-    """What comes before, when nothing else is to be done."""
+    """The action that must come first, once nothing more urgent is left."""
 
 
 def target_release(observed: Observation) -> TargetRelease:
-    """The version that is asked for, or the present one while that may not be had (yet).
+    """Return the desired version, or the current one while the change is blocked.
 
-    Another patch release at once: it may be what heals the cluster. Another minor only from a cluster that is well, by
-    the way that etcd knows for it. Whatever is held back here, healing and resizing go on.
+    A patch release applies at once, because it may fix the cluster. A new minor version requires a healthy cluster and
+    a supported path. Remediation and scaling continue while it is blocked.
     """
     desired = parse_version(observed.spec.version)
-    assert desired is not None  # noqa: S101 - refuse_version came first
+    assert desired is not None  # noqa: S101 - checked by validate_version
     target = TargetRelease(version=desired, image=image_for_version(observed.spec, desired))
     current = _current_release(observed, target)
     if current is None or not (observed.bootstrapped or _is_below_cluster_version(observed, desired)):
         return target
     running = (current.version, *observed.versions())
     if (job := _downgrade_to_cancel(observed, current.version.line, desired.line)) is not None:
-        return _blocked(current, "Upgrading", "the downgrade is cancelled", CancelDowngrade(*job))
+        return _blocked(current, "Upgrading", "Cancelling the downgrade", CancelDowngrade(*job))
     if newer := _newer_running_version(observed, desired):
-        message = f"spec.version: the image {target.image} is not {desired}, but runs {newer}; let spec.version say so"
+        message = f"spec.version: image {target.image} runs {newer}, not {desired}; set spec.version to match"
         return _blocked(target, UPGRADE_REFUSED, message)
     if desired.line < max(v.line for v in running):
         return _plan_downgrade(observed, current, target, max(running))
@@ -60,11 +59,10 @@ def target_release(observed: Observation) -> TargetRelease:
 
 
 def _current_release(observed: Observation, target: TargetRelease) -> TargetRelease | None:
-    """What the template says; where that was taken away, what was written down, or what the members run.
+    """Return the release in the template or, without one, the recorded or running release.
 
-    A template that was turned back while no quorum told that the members had agreed on the newer minor already makes
-    pods that cannot join: it says again what runs. Where nothing runs, since all members ended for it, it says what
-    their data asks for.
+    A template that was reverted below the cluster version creates pods that cannot join. It returns to the running
+    version or, if all members have exited, to the version that their data requires.
     """
     runs = observed.versions()
     if observed.template_too_old and observed.cluster_minor is not None:
@@ -74,7 +72,7 @@ def _current_release(observed: Observation, target: TargetRelease) -> TargetRele
             if target.version.line == observed.cluster_minor
             else known_release(observed.cluster_minor),
         )
-        message = "" if runs else f"the members' data asks for {newest.major}.{newest.minor} or later"
+        message = "" if runs else f"The members' data requires etcd {newest.major}.{newest.minor} or later"
         return TargetRelease(version=newest, image=image_for_version(observed.spec, newest), why=message)
     if observed.template_release is not None:
         return TargetRelease(version=observed.template_release[0], image=observed.template_release[1])
@@ -84,7 +82,7 @@ def _current_release(observed: Observation, target: TargetRelease) -> TargetRele
 
 
 def _newer_running_version(observed: Observation, desired: Version) -> Version | None:
-    """What pods of the present template run, where that says an older minor: no restart would take them there."""
+    """Return the version that up-to-date pods run if its minor is newer than desired: no restart would change it."""
     stateful_set = observed.stateful_set
     if (
         stateful_set is None
@@ -99,7 +97,7 @@ def _newer_running_version(observed: Observation, desired: Version) -> Version |
 
 
 def _is_below_cluster_version(observed: Observation, desired: Version) -> bool:
-    """Members that have yet to be seen have agreed on more: in a first start that was given a lower minor meanwhile."""
+    """Whether the cluster version is already newer, as when spec.version is lowered during bootstrap."""
     return observed.cluster_minor is not None and desired.line < observed.cluster_minor
 
 
@@ -122,24 +120,24 @@ def _plan_upgrade(
 def _plan_downgrade(
     observed: Observation, current: TargetRelease, target: TargetRelease, newest: Version
 ) -> TargetRelease:
-    """As long as the members have not agreed on the newer minor, each may simply go back. Then only by a downgrade."""
+    """Roll back directly while the cluster version is still the older one, and otherwise use the Downgrade API."""
     desired, cluster_minor = target.version, observed.cluster_minor
     if cluster_minor is not None and cluster_minor <= desired.line:
         newer = sorted(m.pod for m in observed.members if m.storage is not None and m.storage.line > desired.line)
         if newer:
-            return _blocked(current, "Downgrading", f"{', '.join(newer)} brings its data into the form of {desired}")
+            return _blocked(current, "Downgrading", f"Waiting for {', '.join(newer)} to convert its data for {desired}")
         return _with_change_message(target, current)
     blocker = version_change_blocker(newest, newest, desired)
     if not blocker and observed.ephemeral:
-        blocker = "members in emptyDirs come back as new ones, and none can join while a downgrade is under way"
+        blocker = "cannot downgrade with emptyDir storage: restarted members must rejoin, which a downgrade prevents"
     if blocker:
         return _blocked(current, UPGRADE_REFUSED, f"spec.version: {blocker}")
     if observed.protocol.downgrade_to is not None:
-        return _blocked(current, "Downgrading", f"the members agree on {desired.major}.{desired.minor}")
+        return _blocked(current, "Downgrading", f"Waiting for cluster version {desired.major}.{desired.minor}")
     ready = _await_readiness(observed, current, target)
     if ready is not None:
         return ready
-    begins = f"the downgrade from {current.version} to {desired} begins{upgrade_checks.no_snapshot_warning(observed)}"
+    begins = f"Starting downgrade from {current.version} to {desired}{upgrade_checks.no_snapshot_warning(observed)}"
     return _blocked(current, "Downgrading", begins, EnableDowngrade(*desired.line))
 
 
@@ -148,30 +146,30 @@ def _await_readiness(observed: Observation, current: TargetRelease, target: Targ
     if blocker := upgrade_checks.health_blocker(observed) or upgrade_checks.empty_keyspace_blocker(
         observed, oldest, target.version
     ):
-        return _blocked(current, "UpgradeWaits", f"before {target.version} comes, {blocker}")
+        return _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {blocker}")
     if until := upgrade_checks.required_raft_index(observed, oldest, target.version):
-        message = f"before {target.version} comes, the log with requests of the v2 API is left behind"
+        message = f"Waiting to move to {target.version}: advancing the raft log past its v2 API requests"
         return _blocked(current, "UpgradeWaits", message, TurnLog(until))
     missing = upgrade_checks.await_pre_upgrade_snapshot(observed, target.version)
     if missing is None:
         return None
     job = None if missing.job is None else Apply(missing.job)
-    return _blocked(current, "UpgradeWaits", f"before {target.version} comes, {missing.why}", job)
+    return _blocked(current, "UpgradeWaits", f"Waiting to move to {target.version}: {missing.why}", job)
 
 
 def _downgrade_to_cancel(observed: Observation, current: MinorVersion, desired: MinorVersion) -> MinorVersion | None:
-    """The downgrade that nobody asks for (any more), or that etcd should have closed by itself.
+    """Return the target of a downgrade that is no longer desired, or that etcd failed to close.
 
-    One that leads to less than what is asked for; or to more, when what is asked for is out of its reach and no member
-    was to go yet: it would stay open for ever, and no member could join.
+    That includes one that stops short of the desired version before any member has changed: it would stay open forever
+    and keep members from joining.
     """
     job = observed.protocol.downgrade_to
     if job is None or observed.leader is None:
         return None
     finished = all(m.alive and m.version is not None and m.version.line == job for m in observed.members)
     youngest = min((m.pod_seconds for m in observed.members), default=0.0)
-    unwanted = job < desired or desired < job < current
-    return job if unwanted or (finished and youngest >= DOWNGRADE_CLOSE_TIMEOUT_SECONDS) else None
+    obsolete = job < desired or desired < job < current
+    return job if obsolete or (finished and youngest >= DOWNGRADE_CLOSE_TIMEOUT_SECONDS) else None
 
 
 def _blocked(current: TargetRelease, code: str, message: str, first: Prerequisite | None = None) -> TargetRelease:
@@ -190,14 +188,13 @@ def _with_change_message(target: TargetRelease, current: TargetRelease, note: st
     return TargetRelease(
         version=target.version,
         image=target.image,
-        why=f"the members go from {current.version} to {target.version}{note}",
+        why=f"Updating the members from {current.version} to {target.version}{note}",
     )
 
 
 def cancel_downgrade(observed: Observation) -> Plan | None:
-    """A downgrade that is no longer wanted is cancelled before any further member goes.
-
-    Source: etcd, "Downgrade etcd from v3.6 to v3.5": while one member still has the newer minor.
+    """Cancel a downgrade that is no longer desired before another member restarts: etcd needs one
+    on the newer minor.
     """
     release = target_release(observed)
     if not isinstance(release.prerequisite, CancelDowngrade) or release.blocked_by is None:
@@ -206,7 +203,7 @@ def cancel_downgrade(observed: Observation) -> Plan | None:
 
 
 def change_minor_version(observed: Observation) -> Plan | None:
-    """Take the snapshot, open the downgrade, look again at what else is waited for, and see it through to the end."""
+    """Run the prerequisite of a minor version change, or wait until the change can start or has finished."""
     release = target_release(observed)
     if release.blocked_by is None:
         return _await_cluster_version(observed, release.version)
@@ -221,11 +218,11 @@ def change_minor_version(observed: Observation) -> Plan | None:
 
 
 def _await_cluster_version(observed: Observation, version: Version) -> Plan | None:
-    """All members run it; within seconds they speak its minor, and no downgrade is under way any more."""
+    """Once all members run the version, wait for the cluster version to follow and for any downgrade to close."""
     if any(v.line != version.line for v in observed.versions()) or observed.leader is None:
         return None
     if observed.protocol.downgrade_to is not None:
-        return wait("Downgrading", "etcd closes the downgrade", REQUEUE_SOON_SECONDS)
+        return wait("Downgrading", "Waiting for etcd to finish the downgrade", REQUEUE_SOON_SECONDS)
     if observed.protocol.line is not None and observed.protocol.line < version.line:
-        return wait("Upgrading", f"the members agree on {version.major}.{version.minor}", REQUEUE_SOON_SECONDS)
+        return wait("Upgrading", f"Waiting for cluster version {version.major}.{version.minor}", REQUEUE_SOON_SECONDS)
     return None

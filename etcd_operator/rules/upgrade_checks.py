@@ -23,61 +23,53 @@ _V2_API_VARIABLES = ("ETCD_ENABLE_V2", "ETCD_EXPERIMENTAL_ENABLE_V2V3")
 
 
 def health_blocker(observed: Observation) -> str:
-    """For whom a change of the minor has to wait; empty where it may begin.
-
-    Mixed members are the time to lose nobody: no member may be down, behind or joining, and no alarm raised.
-    Source: etcd, "Upgrading etcd clusters": the running cluster must be healthy; all at one version.
+    """Return why the cluster is not healthy enough to mix minor versions, or "". See etcd,
+    "Upgrading etcd clusters".
     """
     down = [m.pod or m.url for m in observed.members if not m.alive]
     if down or observed.leader is None:
-        return f"{join_names(down) or 'a leader'} does not answer{observed.pod_problems}"
+        return f"{join_names(down) or 'the leader'} is not responding{observed.pod_problems}"
     joining = [m.pod for m in observed.members if m.learner]
     if joining or len(observed.members) != observed.spec.size:
-        return f"{join_names(joining) or 'the resizing'} must be done first"
+        return f"{join_names(joining)} is still joining" if joining else "scaling is in progress"
     behind = [m.pod for m in observed.members if not is_caught_up(observed, m)]
     if behind:
-        return f"{join_names(behind)} has to catch up"
+        return f"{join_names(behind)} has not caught up"
     unready = [p.name for p in observed.pods if not p.ready or p.outdated]
     if unready:
         return f"{join_names(unready)} is not ready{observed.pod_problems}"
     if observed.stateful_set is not None and not observed.stateful_set.settled:
-        return "the StatefulSet has to take its template on"
+        return "the StatefulSet has not observed its new template"
     if observed.alarms:
-        return f"the alarm {join_names({a.name for a in observed.alarms})} is raised"
+        return f"alarm {join_names({a.name for a in observed.alarms})} is active"
     return _version_disagreement(observed)
 
 
 def _version_disagreement(observed: Observation) -> str:
-    """A cluster takes four seconds to agree on the minor of its last member; a further one would then be too new."""
+    """The cluster version follows the last member after four seconds. Until then, the next minor would be too new."""
     versions = sorted(set(observed.versions()))
     if len(versions) > 1:
         return f"the members run {' and '.join(map(str, versions))}"
     cluster_minor = observed.protocol.line
     if cluster_minor is not None and cluster_minor != versions[0].line:
-        return f"the members have yet to agree on {versions[0].major}.{versions[0].minor}"
+        return f"the cluster version is not yet {versions[0].major}.{versions[0].minor}"
     return ""
 
 
 def auth_upgrade_blocker(observed: Observation, oldest: Version, desired: Version) -> str:
-    """3.5 logs users and roles in another form: followers of the other minor would apply it wrongly.
-
-    Source: etcd, "Upgrade etcd from 3.4 to 3.5".
-    """
+    """Block 3.4 to 3.5 while authentication is on. Source: etcd, "Upgrade etcd from 3.4 to 3.5"."""
     if not observed.protocol.authenticates or not oldest.line < AUTH_LOG_CHANGED_IN <= desired.line:
         return ""
     ours = observed.spec.auth is not None and observed.spec.auth.enabled
-    way = "spec.auth.enabled: false" if ours else "etcdctl auth disable"
+    advice = "spec.auth.enabled: false" if ours else "etcdctl auth disable"
     return (
-        f"{oldest} and {desired} log users and roles differently, so that members of both cannot be mixed while "
-        f"authentication is on; turn it off ({way}), upgrade, and turn it on again"
+        f"{oldest} and {desired} log users and roles differently and cannot be mixed while authentication is "
+        f"enabled; disable it ({advice}), upgrade, and enable it again"
     )
 
 
 def required_raft_index(observed: Observation, oldest: Version, desired: Version) -> int:
-    """The raft index that the members have to pass before the minor may read their logs; 0 where they have.
-
-    See old_log.
-    """
+    """Return the raft index that all members must reach to leave v2 requests behind, or 0. See `observation.v2_log`."""
     if not any(oldest.line < first <= desired.line for first in (V2_STORE_REMOVED_IN, V2_LOG_UNREADABLE_SINCE)):
         return 0
     until = v2_free_index(observed, oldest)
@@ -85,20 +77,21 @@ def required_raft_index(observed: Observation, oldest: Version, desired: Version
 
 
 def empty_keyspace_blocker(observed: Observation, oldest: Version, desired: Version) -> str:
-    """3.5 takes members for removed ones where it reads its log from the very beginning, as it does when no key was
-    ever written; 3.6 then believes it, and members of a healthy cluster end (seen with 3.4.23 -> 3.5.35 -> 3.6.16).
+    """Block an upgrade to 3.5 until a key has been written.
+
+    Otherwise 3.5 replays its log from the start and marks live members as removed, which makes them exit under 3.6
+    (observed with 3.4.23 -> 3.5.35 -> 3.6.16).
     """
     if not oldest.line < NO_V2_WRITES_SINCE <= desired.line or any(m.revision != 1 for m in observed.members):
         return ""
-    return "a first key has to be written: 3.5 cannot tell members that were removed in a log from before any"
+    return "write at least one key first; with an empty keyspace, etcd 3.5 can mark live members as removed"
 
 
 def v2_api_blocker(observed: Observation, oldest: Version, desired: Version) -> str:
-    """3.6 does not start on data of the v2 API, which is off unless the user turned it on.
+    """Block an upgrade to 3.6 while the v2 API is enabled. Source: etcd, "Upgrade etcd from v3.5 to v3.6".
 
-    What an earlier version may have left there nobody can be asked for over the network: the first member then ends
-    with "disallowed custom content in v2store", the upgrade stalls there, and can be turned round.
-    Source: etcd, "Upgrade etcd from v3.5 to v3.6".
+    Leftover v2 data cannot be detected over the network. The first member then exits with "disallowed custom content in
+    v2store", and the stalled upgrade can be rolled back.
     """
     if not oldest.line < V2_STORE_REMOVED_IN <= desired.line:
         return ""
@@ -110,17 +103,16 @@ def v2_api_blocker(observed: Observation, oldest: Version, desired: Version) -> 
     if not on:
         return ""
     return (
-        f"{on[0]} turns the v2 API on, and {desired} does not start on its data; move what is needed to v3 keys, take "
-        "the variable out, and see with `etcdutl check v2store` that none is left"
+        f"{on[0]} enables the v2 API, and {desired} does not start with v2 data; migrate the data to v3 keys, "
+        "remove the variable, and verify with `etcdutl check v2store`"
     )
 
 
 def await_pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnapshot | None:
-    """Hold a new minor back until a snapshot was taken since it was asked for; None where there is one, or no place.
+    """Require a new snapshot before a minor version change. Return None once it exists, or without a destination.
 
-    What the newer minor has written into its data the older one may not read. The Job is named for the minor and for
-    the edit that asked for it (metadata.generation).
-    Source: etcd, "Upgrade etcd from v3.5 to v3.6" and "Downgrade etcd from v3.6 to v3.5": back up first.
+    The older version may be unable to read what the newer one writes. The Job is named after the minor version and
+    metadata.generation, so that an earlier snapshot does not count.
     """
     if default_destination(observed.spec.snapshots) is None:
         return None
@@ -134,7 +126,7 @@ def await_pre_upgrade_snapshot(observed: Observation, desired: Version) -> Pendi
 
 
 def no_snapshot_warning(observed: Observation) -> str:
-    """To follow the sentence that a new minor comes, where nobody said where a snapshot could go."""
+    """Return a suffix for the version change message if no snapshot destination is configured."""
     if default_destination(observed.spec.snapshots) is not None:
         return ""
-    return "; no snapshot was taken before, since spec.snapshots names no place for one"
+    return "; no snapshot was taken first, because spec.snapshots has no destination"

@@ -1,4 +1,4 @@
-"""Resources that only a person can mend. Nothing of their cluster is changed meanwhile."""
+"""Rejects specs that the user must correct. The cluster is not changed until then."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from etcd_operator.observation.cluster import Observation
 
 
 def validate_name(observed: Observation) -> None:
-    """Its Services and pods could not carry the name."""
+    """Reject a name that is not valid for the cluster's Services and pods."""
     try:
         check_name(observed.key.name)
     except InvalidResource as error:
@@ -22,66 +22,63 @@ def validate_name(observed: Observation) -> None:
 
 
 def validate_service_names(observed: Observation) -> None:
-    """Two clusters would undo each other's Service for ever, and clients of one would write into the other."""
+    """Reject a Service name collision, which would send the clients of one cluster to the other."""
     if observed.rival:
-        message = (
-            f"the older cluster {observed.rival} needs a Service of the same name; create this one under another name"
-        )
+        message = f"Cluster {observed.rival} uses the same Service name; recreate this cluster under another name"
         raise Refused("NameTaken", message)
 
 
 def validate_no_legacy_operator(observed: Observation) -> None:
-    """A new cluster would take over the Services, and all clients would find it empty."""
+    """Reject a cluster that coreos/etcd-operator runs: a new, empty cluster would take over its Services."""
     if observed.has_predecessor:
         name = observed.key.name
         raise Refused(
             "RunByAnotherOperator",
-            "coreos/etcd-operator made this cluster, and it may still run: snapshot it (EtcdBackup with etcdEndpoints) "
-            "and restore that into a cluster of another name; or, to start empty, delete the Services "
-            f"{name} and {name}-client",
+            "coreos/etcd-operator created this cluster, and it may still be running. Take a snapshot (EtcdBackup "
+            "with etcdEndpoints) and restore it into a cluster with another name. To start empty instead, delete "
+            f"the Services {name} and {name}-client",
             requeue_after=60.0,
         )
 
 
 def validate_version(observed: Observation) -> None:
-    """Not a version, or one that this operator cannot run."""
+    """Reject a malformed or unsupported version."""
     version = parse_version(observed.spec.version)
     if version is None:
         raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as 3.6.16")
     if version < OLDEST_SUPPORTED or version.major != OLDEST_SUPPORTED.major:
         raise Refused(
             "UnsupportedVersion",
-            f"spec.version: {version} is not supported; ask for {OLDEST_SUPPORTED.major}.{OLDEST_SUPPORTED.minor} "
-            f"or a later {OLDEST_SUPPORTED.major}.x",
+            f"spec.version: {version} is not supported; use {OLDEST_SUPPORTED} or a later {OLDEST_SUPPORTED.major}.x",
         )
 
 
 def validate_environment(observed: Observation) -> None:
-    """etcd ends at once where a setting is given both as a flag and as a variable."""
+    """Reject variables that duplicate the operator's flags: etcd exits if a setting is given both ways."""
     taken = [name for name in etcd_env(observed.spec.pod_template) if name in RESERVED_VARIABLES]
     if taken:
-        raise Refused("ReservedVariable", f"the environment variable {taken[0]} is set by the operator; take it out")
+        raise Refused("ReservedVariable", f"Environment variable {taken[0]} is reserved by the operator; remove it")
 
 
 def validate_storage_size(observed: Observation) -> None:
-    """No volume can be made smaller. Where there never was any, smaller ones are asked for.
+    """Reject a smaller size, because volumes cannot shrink. PVCs that were never bound are recreated instead.
 
-    A StatefulSet that is gone is made anew first: volumes may have come right when others were to be asked for.
+    A missing StatefulSet is recreated first: the volumes may have been bound just after it was deleted.
     """
     if observed.ephemeral or not observed.claims or observed.stateful_set is None or observed.never_had_volumes:
         return
     desired = requested_bytes(observed)
-    least = min(observed.claims, key=lambda c: c.least)  # larger ones, which somebody else let grow, stay as they are
+    least = min(observed.claims, key=lambda c: c.least)  # PVCs that were expanded manually may stay larger
     if desired is not None and desired < least.least:
         raise Refused(
             "StorageShrinks",
-            f"spec.storage.size: {desired} bytes are less than the {least.least} of {least.name}, "
-            "and volumes cannot be made smaller; ask for at least as much",
+            f"spec.storage.size: volumes cannot shrink to {desired} bytes; request at least the {least.least} "
+            f"bytes of PVC {least.name}",
         )
 
 
 def requested_bytes(observed: Observation) -> int | None:
-    """Bytes that each volume is to have; None where a claim spec does not say."""
+    """Return the desired size of each volume, or None if the PVC spec has none."""
     try:
         return pvc_size(pvc_spec(observed.spec.storage))
     except QuantityError as error:
@@ -89,20 +86,19 @@ def requested_bytes(observed: Observation) -> int | None:
 
 
 def validate_secrets_exist(observed: Observation) -> None:
-    """Pods that name a Secret which is not there would wait for it without a word."""
+    """Reject a pod template that refers to a missing Secret, for which the pods would wait silently."""
     if observed.missing_secrets:
         raise Refused(
-            "SecretMissing",
-            f"the Secret {observed.missing_secrets[0]} is named by the pod template and not there; create it",
+            "SecretMissing", f"Secret {observed.missing_secrets[0]} in the pod template does not exist; create it"
         )
 
 
 def validate_defragmentation_schedule(observed: Observation) -> None:
-    """A schedule of defragmentation that is none, or is missing."""
+    """Reject a missing or malformed defragmentation schedule."""
     policy = observed.spec.maintenance.defragmentation
     where = "spec.maintenance.defragmentation.schedule"
     if policy.mode == "Schedule" and policy.schedule is None:
-        raise Refused("InvalidSpec", f"{where}: mode Schedule needs one, such as @daily")
+        raise Refused("InvalidSpec", f"{where}: mode Schedule requires a schedule, such as @daily")
     if policy.schedule is not None and (wrong := schedule_error(policy.schedule)):
         raise Refused("InvalidSpec", f"{where}: {wrong}")
 

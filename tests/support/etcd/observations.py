@@ -1,4 +1,4 @@
-"""Observations in few words: `cluster("abc", lost="b")` is three members of which the second lost its volume."""
+"""Observation builders: `cluster("abc", lost="b")` is three members, of which the second lost its volume."""
 
 from __future__ import annotations
 
@@ -44,7 +44,7 @@ def spec(**fields: Any) -> EtcdClusterSpec:
 
 
 def new(**fields: Any) -> Observation:
-    """A resource of which nothing is there yet."""
+    """A new resource that has no objects yet."""
     desired = spec(**fields)
     tls = TlsObservation(config=desired_tls_config(KEY.name, desired.tls))
     return Observation(key=KEY, resource=v1.KIND.resource, meta=META, spec=desired, tls=tls)
@@ -58,13 +58,14 @@ def cluster(
     form: str = "", authenticates: bool = False, complaints: Mapping[str, str] | None = None,
     replicas: int | None = None, **fields: Any,
 ) -> Observation:  # fmt: skip
-    """A running cluster; members are letters, a stands for db-0.
+    """A running cluster. Each member is a letter: `a` is db-0.
 
-    `lost` lost their volumes, `down` do not answer, `silent` do not for long, `behind` lack raft entries, `unstarted`
-    have not joined, `unlisted` may not join yet by what was
-    written down; `dirty` are pods without a member on a volume with a former member's data.
-    The template is `made` for a version, which the members run but for those in `runs`; they agreed on the minor
-    `spoken`, keep their data in its `form`, and a downgrade to `job` is under way. `complaints` are the kubelet's.
+    Members in `lost` lost their volumes, `down` do not respond, `silent` have not responded for a long time, `behind`
+    lag in the raft log, `unstarted` have not joined, and `unlisted` are not yet in the recorded member list. `dirty`
+    are pods without a member whose volume holds a removed member's data.
+
+    `made` is the template's version, which every member runs unless `runs` overrides it. `spoken` is the cluster
+    version, `form` the storage version and `job` the downgrade target. `complaints` are the kubelet's errors.
     """
     versions = {m: _version((runs or {}).get(m, made)) for m in members}
     agreed = _version(f"{spoken}.0").line if spoken else min(v.line for v in versions.values())
@@ -173,12 +174,12 @@ def _volume(letter: str, ephemeral: bool) -> str:
 
 
 def non_apply_steps(plan: Plan) -> list[Step]:
-    """The steps beyond the upkeep of objects."""
+    """The steps that do not apply an object."""
     return [s for s in plan.steps if not isinstance(s.action, Apply)]
 
 
 def next_actions(observed: Observation) -> list[str]:
-    """What analyze would do, in words: `RemoveMember db-1`, `Delete Pod db-1`."""
+    """The planned actions as text, such as `RemoveMember db-1` or `Delete Pod db-1`."""
     return [_describe(step) for step in non_apply_steps(analyze(observed))]
 
 
@@ -195,7 +196,7 @@ def _describe(step: Step) -> str:
 
 
 def reasons(observed: Observation) -> list[str]:
-    """The codes of what the cluster waits for."""
+    """The reason codes of the plan."""
     return [r.code for r in analyze(observed).reasons]
 
 

@@ -1,4 +1,4 @@
-"""Resources beside a cluster, and what became of their Jobs, as the API server has them."""
+"""Builders for a cluster's related resources and the results of their Jobs."""
 
 from __future__ import annotations
 
@@ -41,7 +41,7 @@ def failure(reason: str = "BucketMissing") -> str:
 
 
 class Cluster:
-    """An API server's objects, as far as the operator sees them."""
+    """The operator's cached view of the API server's objects."""
 
     def __init__(self) -> None:
         self.world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 1_795_600_000.0)
@@ -56,7 +56,7 @@ class Cluster:
         return Key(kind.key, "default", name)
 
     def ran(self, made: Any, message: str = "", *, over: str = "Complete", name: str = "") -> None:
-        """A Job as it was applied (or as its CronJob makes it), and how it ended."""
+        """Add a Job, as applied or as created by its CronJob, with its result."""
         template = made["spec"].get("jobTemplate", made)
         labels = template["metadata"]["labels"]
         name = name or made["metadata"]["name"]
@@ -82,7 +82,7 @@ class Cluster:
         return await compute_plan(OPERATOR, key, resource, self.world)
 
     async def report(self, key: Key) -> dict[str, Any]:
-        """The status as the next look will find it."""
+        """Plan the resource and store its status for the next reconcile."""
         resource, plan = self.world.resource(key), await self.plan(key)
         assert resource is not None
         conditions = [msgspec.to_builtins(c) for c in plan.conditions]

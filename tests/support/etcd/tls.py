@@ -1,4 +1,4 @@
-"""One cluster's certificates, from decisions to Secrets: real rules and effects before a made-up API server."""
+"""Runs the real TLS rules and the issuer of one cluster against a fake API server."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ DAY = 86400.0
 
 
 class TlsHarness:
-    """A cluster of three members, on terms that its resource asks for."""
+    """A cluster of three members with the TLS configuration of its spec."""
 
     def __init__(self, api: ApiServer, client: Client, resource: CustomResource) -> None:
         self.now = 1_800_000_000.0
@@ -43,7 +43,7 @@ class TlsHarness:
         self.world.secrets = SecretCache(client)
         self.world.store(SECRET).decode = msgspec.json.Decoder(Object).decode
         self.trusts = {"db-0": "", "db-1": "", "db-2": ""}
-        """What each pod was started with."""
+        """The trust bundle that each pod was started with."""
         self.template = ""
         self.stale: tuple[str, ...] = ()
         self.managed = False
@@ -75,7 +75,7 @@ class TlsHarness:
         )
 
     async def turn(self) -> list[str]:
-        """One look, and all that it decides about certificates. Returns the calls and why."""
+        """Run the certificate steps of one reconcile, and return their descriptions."""
         steps = certificate_steps(await self.see())
         for step in steps:
             assert isinstance(step.action, TlsCall)
@@ -84,7 +84,7 @@ class TlsHarness:
         return [_describe(step) for step in steps]
 
     def start(self, *pods: str) -> None:
-        """These pods start from the present template; all if none is named."""
+        """Start these pods, or all of them, from the current template."""
         self.managed = True
         for pod in pods or self.trusts:
             self.trusts[pod] = self.template
@@ -100,7 +100,7 @@ class TlsHarness:
         return found
 
     async def put(self, name: str, data: dict[str, bytes]) -> None:
-        """A Secret that a user makes."""
+        """Create a user-provided Secret."""
         encoded = {k: base64.b64encode(v).decode() for k, v in data.items()}
         manifest = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name, "namespace": KEY.namespace}}
         made = await self.api.put("secrets", {**manifest, "data": encoded})
@@ -114,7 +114,7 @@ class TlsHarness:
 def _describe(step: Step) -> str:
     action: Any = step.action
     parts = getattr(action, "parts", ())
-    by = "" if getattr(action, "by_newest", True) else " by the former"
+    by = "" if getattr(action, "by_newest", True) else " by the previous CA"
     return " ".join((type(action).__name__, *parts)) + by
 
 

@@ -1,4 +1,4 @@
-"""Manifests as users have written them over the years, kept for ever: each is planned from its file alone."""
+"""Golden manifests of every API version, each planned offline from its file alone."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ def planned(path: Path, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     return plan
 
 
-def test_there_are_manifests_of_every_version() -> None:
+def test_every_api_version_has_golden_manifests() -> None:
     assert {p.parent.relative_to(GOLDEN).as_posix() for p in GOOD if p.is_relative_to(GOLDEN)} == {
         k.resource.api_version for k in OPERATOR.kinds
     }
@@ -34,12 +34,12 @@ def test_there_are_manifests_of_every_version() -> None:
 
 
 def scheduled(spec: dict[str, Any]) -> int:
-    """How many schedules a resource names, of any version. Drills wait until there is something to restore."""
+    """Count the schedules of a resource of any version. Drills are not planned until a snapshot exists."""
     return len(spec.get("snapshots", ())) + int(spec.get("backup", {}).get("storageType") == "S3")
 
 
 @pytest.mark.parametrize("path", GOOD, ids=lambda p: f"{p.parent.name}-{p.stem}")
-def test_a_golden_manifest_shows_the_whole_cluster(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_golden_manifest_plans_the_whole_cluster(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(path, capsys)
     wish = next(w for w in yaml.safe_load_all(path.read_text()) if w["kind"] != "Secret")
     objects = [s["object"] for s in plan["steps"] if s["action"] == "apply"]
@@ -54,12 +54,12 @@ def test_a_golden_manifest_shows_the_whole_cluster(path: Path, capsys: pytest.Ca
         assert "finalizers" not in manifest["metadata"]
     for manifest in objects:
         if manifest["kind"] == "StatefulSet":
-            # Nothing starts before the snapshot that it is to start from is chosen.
+            # Nothing starts until the snapshot to restore from has been selected.
             assert manifest["spec"]["replicas"] == (0 if restored else wish["spec"].get("size", 3))
 
 
 @pytest.mark.parametrize("path", HOSTILE, ids=lambda p: p.stem)
-def test_a_hostile_manifest_is_refused_in_one_line(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_manifest_is_rejected_in_one_line(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(OPERATOR, ["plan", "-f", str(path)]) == 1
     said = capsys.readouterr()
     (line,) = said.err.splitlines()
@@ -72,7 +72,7 @@ def conditions(path: str, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     return {c["type"]: c for c in planned(GOLDEN / path, capsys)["status"]["conditions"]}
 
 
-def test_fields_that_nothing_is_done_about_are_named(capsys: pytest.CaptureFixture[str]) -> None:
+def test_ignored_fields_are_reported(capsys: pytest.CaptureFixture[str]) -> None:
     assert "FieldsNotActedOn" not in conditions("etcd.coreos.com/v1beta1/backup-s3-restore.yaml", capsys)
     told = conditions("etcd.coreos.com/v1beta1/backup-pv.yaml", capsys)["FieldsNotActedOn"]["message"]
     assert "spec.backup (PersistentVolume is not supported" in told
@@ -81,6 +81,6 @@ def test_fields_that_nothing_is_done_about_are_named(capsys: pytest.CaptureFixtu
     assert "spec.pod.DNSTimeoutInSecond" in told
 
 
-def test_old_types_without_volumes_are_told_what_that_risks(capsys: pytest.CaptureFixture[str]) -> None:
+def test_legacy_types_without_volumes_report_the_risk(capsys: pytest.CaptureFixture[str]) -> None:
     assert conditions("etcd.coreos.com/v1beta1/seed.yaml", capsys)["AtRisk"]["reason"] == "EphemeralStorage"
     assert "AtRisk" not in conditions("etcd.database.coreos.com/v1beta2/persistent.yaml", capsys)

@@ -83,7 +83,7 @@ async def test_only_a_single_legacy_backup_is_one_shot(policy, final):
     assert (status["succeeded"], one_shot.is_final(coreos_v1beta2_backup.KIND, status)) == (True, final)
 
 
-def test_restore_from_does_not_overwrite_claims_that_arrive_after_the_resource():
+def test_restore_from_does_not_overwrite_pvcs_that_arrive_after_the_resource():
     waiting = replace(new(**FROM), record=next_record(new(**FROM)))
     assert reasons(waiting) == ["Verifying"]
     imported = replace(waiting, claims=cluster("abc").claims)
@@ -98,7 +98,7 @@ def test_new_resource_uid_does_not_change_the_stateful_set():
     assert applied(recreated, "StatefulSet")["spec"] == before["spec"]
 
 
-def test_only_a_new_stateful_set_gets_prune_protection_in_its_claim_template():
+def test_only_a_new_stateful_set_gets_prune_protection_in_its_pvc_template():
     def annotations(observed):
         return applied(observed, "StatefulSet")["spec"]["volumeClaimTemplates"][0]["metadata"].get("annotations")
 
@@ -136,7 +136,7 @@ def test_cluster_that_ran_before_starts_empty_only_after_a_live_read():
     assert unmet_precondition(ConfirmNothingLeft(), replace(new(), claims=cluster("a").claims))
 
 
-def test_pending_claims_of_a_cluster_that_ran_before_are_not_deleted():
+def test_pending_pvcs_of_a_cluster_that_ran_before_are_not_deleted():
     observed = replace(new(), claims=(replace(cluster("a").claims[0], waits=True),))
     assert [action.kind for action in confirmations(analyze(observed))[1:]] == ["PersistentVolumeClaim"]
     assert confirmations(analyze(ran_before(observed))) == []

@@ -1,4 +1,4 @@
-"""Who looks again when a Secret comes, changes or goes."""
+"""Which clusters are reconciled when a Secret is created, changed or deleted."""
 
 from __future__ import annotations
 
@@ -41,19 +41,19 @@ def secret(name: str, namespace: str = "a") -> Object:
     return Object(metadata=ObjectMeta(name=name, namespace=namespace))
 
 
-def test_a_secret_that_pods_wait_for() -> None:
+def test_secret_that_pods_need_triggers_a_reconcile() -> None:
     there = world(podTemplate=ENVIRONMENT)
     assert comes(there, "token") == [KEY]
     assert comes(there, "token", namespace="b") == comes(there, "other") == []
-    assert changes(there, "token") == []  # its values are the pods' own matter
+    assert changes(there, "token") == []  # only the pods read its values
 
 
-def test_a_secret_whose_values_something_follows() -> None:
+def test_secret_whose_values_are_used_triggers_a_reconcile() -> None:
     there = world(tls=GIVEN)
     assert comes(there, "server") == changes(there, "server") == [KEY]
 
 
-def test_an_edit_of_the_cluster_is_followed() -> None:
+def test_secret_references_follow_spec_edits() -> None:
     there = world(tls=GIVEN)
     assert changes(there, "server") == [KEY]
     put(there, 2, tls={**GIVEN, "serverSecret": "newer"})
@@ -61,7 +61,7 @@ def test_an_edit_of_the_cluster_is_followed() -> None:
     assert changes(there, "newer") == [KEY]
 
 
-def test_a_cluster_that_is_gone_names_nothing() -> None:
+def test_deleted_cluster_references_no_secrets() -> None:
     there = world(tls=GIVEN)
     assert changes(there, "server") == [KEY]
     there.custom[v1.KIND.key].discard("a", "db")

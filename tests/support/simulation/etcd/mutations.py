@@ -1,4 +1,4 @@
-"""Each lesson forgotten, one at a time: what the operator would be without it."""
+"""Mutations of the etcd operator. Each removes one safeguard, and the simulation must detect it."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ mutation = MUTATIONS.add
 
 
 def instead_of(stack: ExitStack, rule: Rule, replacement: Rule | None) -> None:
-    """Put another rule in the place of one, or none."""
+    """Replace a rule, or remove it."""
     order = [replacement if r is rule else r for r in analyze.RULES]
     stack.enter_context(patch.object(analyze, "RULES", tuple(r for r in order if r is not None)))
 
@@ -144,7 +144,7 @@ def form_a_new_cluster_where_the_list_was_lost(stack: ExitStack) -> None:
 @mutation
 def delete_pods_that_do_not_answer(stack: ExitStack) -> None:
     def impatient(observed: Observation) -> Plan | None:
-        """As earlier operators did: all members down is a disaster, begin anew."""
+        """Recreate the cluster whenever it has no quorum, as earlier operators did."""
         if observed.has_quorum or not observed.bootstrapped or not observed.pods:
             return None
         claims = [Delete("v1", "PersistentVolumeClaim", observed.key.namespace, c.name, c.uid) for c in observed.claims]
@@ -293,5 +293,5 @@ def _restart_outdated(observed: Observation, at_once: int) -> Plan | None:
 
 
 def _operator(**changes: Any) -> Any:
-    """The operator's wiring with another part."""
+    """Patch fields of the operator definition."""
     return patch.object(world, "OPERATOR", replace(OPERATOR, **changes))

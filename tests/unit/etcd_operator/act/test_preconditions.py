@@ -1,4 +1,4 @@
-"""What is asked anew right before a call: the world may have changed since the plan was made."""
+"""Preconditions that are checked right before a call, because the cluster may have changed since planning."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ RESTART_C = RestartMember("db-2", "pod-c", 0x102)
         (TurnLog(12_000), cluster()),
     ],
 )
-def test_calls_that_may_be_made(call: Call, observed: Observation) -> None:
+def test_call_runs_when_its_preconditions_hold(call: Call, observed: Observation) -> None:
     assert not is_done(call, observed)
     assert unmet_precondition(call, observed) == ""
 
@@ -53,37 +53,37 @@ def test_calls_that_may_be_made(call: Call, observed: Observation) -> None:
 @pytest.mark.parametrize(
     ("call", "observed", "why"),
     [
-        (ADD, cluster("abc", unstarted="c"), "another member joins"),
-        (ADD, cluster("abce", learner="e"), "another member joins"),
-        (ADD, cluster("abc", dirty="d"), "holds data"),
-        (REMOVE_C, cluster("abcde", down="de"), "no majority"),
-        (REMOVE_C, cluster("abc", leader="c"), "leads"),
-        (RemoveMember("db-2", 0x102, lost=True), cluster("abc"), "answers again"),
-        (RemoveMember("db-2", 0x102, lost=True), cluster("abc", down="c"), "the volume of db-2 is there"),
+        (ADD, cluster("abc", unstarted="c"), "another member is joining"),
+        (ADD, cluster("abce", learner="e"), "another member is joining"),
+        (ADD, cluster("abc", dirty="d"), "may hold stale data"),
+        (REMOVE_C, cluster("abcde", down="de"), "quorum would be lost"),
+        (REMOVE_C, cluster("abc", leader="c"), "is the leader"),
+        (RemoveMember("db-2", 0x102, lost=True), cluster("abc"), "responding again"),
+        (RemoveMember("db-2", 0x102, lost=True), cluster("abc", down="c"), "the volume of db-2 is not lost"),
         (PROMOTE_D, cluster("abcd", learner="d", behind="d"), "not caught up"),
         (PROMOTE_D, cluster("abcd", learner="d", down="d"), "not caught up"),
-        (TO_B, cluster("abc", down="b"), "cannot lead"),
-        (RESTART_C, cluster("abc", leader="c"), "leads"),
-        (RESTART_C, cluster("abc", down="b"), "no majority"),
-        (RESTART_C, cluster("abcde", down="bcd"), "no majority"),
+        (TO_B, cluster("abc", down="b"), "cannot be the leader"),
+        (RESTART_C, cluster("abc", leader="c"), "is the leader"),
+        (RESTART_C, cluster("abc", down="b"), "quorum would be lost"),
+        (RESTART_C, cluster("abcde", down="bcd"), "quorum would be lost"),
         (RESTART_C, cluster("abc", down="a"), "no quorum"),
-        (RESTART_C, cluster("abcde", down="b"), "db-1 must be well first"),
-        (RESTART_C, cluster("abc", behind="b"), "db-1 must be well first"),
-        (RESTART_C, cluster(made="3.5.35", runs=dict.fromkeys("abc", "3.6.16")), "agreed on a newer minor"),
-        (DOWN, cluster("abc", down="b"), "db-1 does not answer"),
-        (CANCEL, cluster(job="3.6"), "another downgrade"),
-        (TurnLog(12_000), cluster("abc", down="b"), "db-1 does not answer"),
+        (RESTART_C, cluster("abcde", down="b"), "db-1 must be healthy first"),
+        (RESTART_C, cluster("abc", behind="b"), "db-1 must be healthy first"),
+        (RESTART_C, cluster(made="3.5.35", runs=dict.fromkeys("abc", "3.6.16")), "cluster version is newer"),
+        (DOWN, cluster("abc", down="b"), "db-1 is not responding"),
+        (CANCEL, cluster(job="3.6"), "downgrade target has changed"),
+        (TurnLog(12_000), cluster("abc", down="b"), "db-1 is not responding"),
     ],
 )
-def test_calls_that_must_wait(call: Call, observed: Observation, why: str) -> None:
+def test_call_is_blocked_by_an_unmet_precondition(call: Call, observed: Observation, why: str) -> None:
     assert why in unmet_precondition(call, observed)
 
 
-def test_a_member_that_the_kubelet_finds_well_is_not_restarted_as_if_it_were_down() -> None:
+def test_unreachable_member_with_a_ready_pod_is_not_restarted_as_down() -> None:
     observed = cluster("abcde", down="bc")
     assert unmet_precondition(RESTART_C, observed) == ""
     pods = tuple(msgspec.structs.replace(p, ready=p.ready or p.name == "db-2") for p in observed.pods)
-    assert "db-1 must be well first" in unmet_precondition(RESTART_C, msgspec.structs.replace(observed, pods=pods))
+    assert "db-1 must be healthy first" in unmet_precondition(RESTART_C, msgspec.structs.replace(observed, pods=pods))
 
 
 @pytest.mark.parametrize(
@@ -100,11 +100,11 @@ def test_a_member_that_the_kubelet_finds_well_is_not_restarted_as_if_it_were_dow
         (CANCEL, cluster()),
     ],
 )
-def test_calls_that_were_made_before(call: Call, observed: Observation) -> None:
+def test_completed_call_is_recognized(call: Call, observed: Observation) -> None:
     assert is_done(call, observed)
 
 
-def test_a_volume_that_is_on_its_way_out_is_waited_for() -> None:
+def test_terminating_pvc_blocks_adding_a_learner() -> None:
     observed = cluster("ac", size=3)
     leaving = tuple(msgspec.structs.replace(c, terminating=c.ordinal == 1) for c in observed.claims)
     observed = msgspec.structs.replace(observed, claims=leaving)

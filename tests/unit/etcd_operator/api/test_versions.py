@@ -1,4 +1,4 @@
-"""Which version may follow which, and how versions are written."""
+"""Version parsing, and the allowed upgrade and downgrade paths."""
 
 from __future__ import annotations
 
@@ -35,7 +35,7 @@ def version(text: str) -> Version:
         ("3.6.0-rc.1", "3.6.0"),
     ],
 )
-def test_a_patch_or_one_minor_at_a_time(now: str, wanted: str) -> None:
+def test_patch_or_adjacent_minor_is_allowed(now: str, wanted: str) -> None:
     assert version_change_blocker(version(now), version(now), version(wanted)) == ""
 
 
@@ -47,19 +47,19 @@ def test_a_patch_or_one_minor_at_a_time(now: str, wanted: str) -> None:
         ("3.5.21", "3.7.3", "3.5.21 -> 3.5.35 -> 3.6.16 -> 3.7.3"),
         ("3.8.1", "3.10.0", "3.8.1 -> 3.9.x -> 3.10.0"),
         ("3.7.3", "3.5.35", "3.7.3 -> 3.6.16 -> 3.5.35"),
-        ("3.5.25", "3.6.16", "3.5.26 or later first; the way goes by 3.5.25 -> 3.5.35 -> 3.6.16"),
-        ("3.6.8", "3.7.3", "3.6.11 or later first; the way goes by 3.6.8 -> 3.6.16 -> 3.7.3"),
-        ("3.5.35", "3.4.34", "by hand"),
-        ("3.6.16", "3.4.34", "no API to go back"),
-        ("3.4.27", "3.3.27", "no API to go back"),
-        ("3.6.16", "4.0.0", "no way"),
+        ("3.5.25", "3.6.16", "3.5.26 or later; upgrade one step at a time: 3.5.25 -> 3.5.35 -> 3.6.16"),
+        ("3.6.8", "3.7.3", "3.6.11 or later; upgrade one step at a time: 3.6.8 -> 3.6.16 -> 3.7.3"),
+        ("3.5.35", "3.4.34", "manual downgrade guide"),
+        ("3.6.16", "3.4.34", "Downgrade API starts at"),
+        ("3.4.27", "3.3.27", "Downgrade API starts at"),
+        ("3.6.16", "4.0.0", "no upgrade path"),
     ],
 )
-def test_more_is_refused_with_the_way(now: str, wanted: str, why: str) -> None:
+def test_unsupported_change_is_refused_with_a_path(now: str, wanted: str, why: str) -> None:
     assert why in version_change_blocker(version(now), version(now), version(wanted))
 
 
-def test_of_mixed_members_the_slowest_counts_upwards_and_the_fastest_downwards() -> None:
+def test_oldest_member_limits_upgrades_and_newest_limits_downgrades() -> None:
     slow, fast = version("3.5.35"), version("3.6.16")
     assert "3.6.16 -> 3.7.3" in version_change_blocker(slow, fast, version("3.7.3"))
     assert (
@@ -70,23 +70,23 @@ def test_of_mixed_members_the_slowest_counts_upwards_and_the_fastest_downwards()
     assert "3.4" in version_change_blocker(slow, fast, version("3.4.34"))
 
 
-def test_releases_that_are_named_satisfy_the_gates_themselves() -> None:
+def test_recommended_releases_pass_the_version_checks() -> None:
     for (major, minor), least in MIN_UPGRADE_SOURCE.items():
         assert Version(major, minor - 1, KNOWN_PATCH[major, minor - 1]) >= least
     assert upgrade_path(version("3.1.0"), version("3.7.3")).count("->") == 6
 
 
 @pytest.mark.parametrize(("text", "canonical"), [("3.1.8", "3.1.8"), ("v3.1.8", "3.1.8"), ("3.6.0-rc.1", "3.6.0-rc.1")])
-def test_versions_are_read_with_or_without_a_v(text: str, canonical: str) -> None:
+def test_version_is_parsed_with_or_without_a_v(text: str, canonical: str) -> None:
     assert str(parse_version(text)) == canonical
 
 
 @pytest.mark.parametrize("text", ["", "3", "3.6", "latest", "vv3.6.1", "3.6.1\n", "3.6.1 ", "3.6.٣", "3.6.1;rm"])
-def test_what_is_no_version(text: str) -> None:
+def test_malformed_version_is_not_parsed(text: str) -> None:
     assert parse_version(text) is None
 
 
-def test_a_pre_release_comes_before_its_release() -> None:
+def test_pre_release_sorts_before_its_release() -> None:
     before, after = parse_version("3.6.0-rc.1"), parse_version("3.6.0")
     assert before is not None
     assert after is not None

@@ -1,4 +1,4 @@
-"""When users and roles are made, and when a wish for them is refused."""
+"""When users and roles are reconciled, and when `spec.auth` is rejected."""
 
 from __future__ import annotations
 
@@ -35,30 +35,30 @@ def todo(observed: Observation) -> list[Any]:
     return [] if plan is None else [s.action for s in plan.steps]
 
 
-def test_root_gets_a_password_before_anything_else() -> None:
+def test_root_password_is_generated_first() -> None:
     assert todo(asked({}, AuthObservation(live=LiveAuth(), missing=("db-root",)))) == [MakeRootPassword("db-root")]
 
 
-def test_what_differs_is_changed_in_one_call() -> None:
+def test_all_differences_are_applied_in_one_call() -> None:
     (call,) = todo(asked({"users": [{"name": "app"}]}))
     assert isinstance(call, ChangeAuth)
     assert call.differences == ("AddRole root", "AddUser app", "AddUser root", "GiveRole root root", "Enable")
 
 
-def test_what_etcd_refuses_holds_up_no_healing() -> None:
-    """Such as a range that ends before it begins: the steps after one that fails are not tried."""
+def test_failing_auth_change_does_not_block_remediation() -> None:
+    """Steps after a failed one do not run, and etcd may keep rejecting a change."""
     assert next_actions(asked({}, lost="b"))[-2:] == ["RemoveMember db-1", "ChangeAuth"]
 
 
-def test_no_user_waits_for_volumes_that_a_quota_does_not_let_grow() -> None:
+def test_auth_changes_do_not_wait_for_pvc_expansion() -> None:
     observed = asked({}, storage={"size": "16Gi"})
     claims = tuple(msgspec.structs.replace(c, capacity=8 << 30) for c in observed.claims)
     assert next_actions(msgspec.structs.replace(observed, claims=claims))[-2:] == ["ChangeAuth", "GrowClaim"]
 
 
 @pytest.mark.parametrize("permission", [{"key": "b", "rangeEnd": "a"}, {"key": "a", "rangeEnd": "a"}, {"key": ""}])
-def test_a_range_that_etcd_refuses_is_told(permission: dict[str, Any]) -> None:
-    """Otherwise nobody would know why users are never made, and who is asking never checked."""
+def test_invalid_key_range_is_reported(permission: dict[str, Any]) -> None:
+    """Otherwise users would never be created and authentication never enabled, with no explanation."""
     plan = sync_auth(asked({"roles": [{"name": "ops", "permissions": [permission]}]}))
     assert plan is not None
     assert ([r.code for r in plan.reasons], plan.steps) == (["InvalidPermission"], ())
@@ -66,29 +66,29 @@ def test_a_range_that_etcd_refuses_is_told(permission: dict[str, Any]) -> None:
 
 
 @pytest.mark.parametrize("permission", [{"key": "a", "rangeEnd": "b"}, {"key": "a"}, {"key": "", "prefix": True}])
-def test_a_range_that_etcd_takes_is_made(permission: dict[str, Any]) -> None:
+def test_valid_key_range_is_applied(permission: dict[str, Any]) -> None:
     assert len(todo(asked({"roles": [{"name": "ops", "permissions": [permission]}]}))) == 1
 
 
-def test_where_all_is_settled_nothing_is_done() -> None:
+def test_settled_auth_needs_no_call() -> None:
     assert todo(asked({}, AuthObservation(live=LiveAuth(enabled=True), settled=True))) == []
 
 
-def test_the_operator_is_not_locked_out_by_an_edit() -> None:
-    """It is root by its certificate. The first member that asked for none knew it no more: the roll stopped there."""
+def test_edit_that_would_lock_the_operator_out_is_rejected() -> None:
+    """The operator is root by its certificate, so a rollout would stall at the first member that ignores it."""
     there = AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True), settled=True)
     open_to_all = {"mode": "Own", "clientAuthentication": False}
-    with pytest.raises(Refused, match="connects as root by its own"):
+    with pytest.raises(Refused, match="uses one to authenticate as root"):
         validate_auth(asked({}, there, tls=open_to_all))
     validate_auth(asked({}, there))
 
 
-def test_without_a_quorum_nothing_is_done() -> None:
+def test_auth_is_not_changed_without_quorum() -> None:
     assert todo(msgspec.structs.replace(asked({}), members=())) == []
     assert todo(asked({}, AuthObservation(live=None))) == []
 
 
-def test_taken_out_of_the_resource_it_is_turned_off_where_the_operator_turned_it_on() -> None:
+def test_removing_spec_auth_disables_it_only_if_the_operator_enabled_it() -> None:
     observed = asked({}, AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True)))
     spec = msgspec.structs.replace(observed.spec, auth=None)
     assert todo(msgspec.structs.replace(observed, spec=spec)) == [ChangeAuth(("Disable",))]
@@ -96,7 +96,7 @@ def test_taken_out_of_the_resource_it_is_turned_off_where_the_operator_turned_it
     assert todo(msgspec.structs.replace(observed, spec=spec, auth=by_hand)) == []
 
 
-def test_a_password_that_is_not_there_is_told() -> None:
+def test_missing_password_is_reported() -> None:
     plan = sync_auth(asked({}, AuthObservation(live=LiveAuth(), unusable=("the Secret s has no password",))))
     assert plan is not None
     assert (plan.reasons[0].code, plan.steps) == ("PasswordMissing", ())
@@ -106,44 +106,44 @@ def test_a_password_that_is_not_there_is_told() -> None:
     ("auth", "said"),
     [
         ({"users": [{"name": "root"}]}, "rootPasswordSecret"),
-        ({"roles": [{"name": "root"}]}, "take it out"),
-        ({"users": [{"name": "app", "roles": ["other"]}]}, "no role other"),
+        ({"roles": [{"name": "root"}]}, "remove it"),
+        ({"users": [{"name": "app", "roles": ["other"]}]}, "role other is not in"),
         ({"roles": [{"name": "r", "permissions": [{"key": "a", "rangeEnd": "b", "prefix": True}]}]}, "not both"),
     ],
 )
-def test_a_wish_that_contradicts_itself_is_refused(auth: dict[str, Any], said: str) -> None:
+def test_inconsistent_auth_spec_is_rejected(auth: dict[str, Any], said: str) -> None:
     with pytest.raises(Refused, match=said):
         validate_auth(asked(auth))
 
 
-def test_a_missing_secret_is_named_but_not_the_one_that_the_operator_makes() -> None:
+def test_missing_secret_is_reported_unless_the_operator_generates_it() -> None:
     validate_auth(asked({}, AuthObservation(missing=("db-root",))))
-    with pytest.raises(Refused, match="the Secret s is named by"):
+    with pytest.raises(Refused, match="spec.auth refers to Secret s,"):
         validate_auth(asked({}, AuthObservation(missing=("s",))))
 
 
 @pytest.mark.parametrize(
     ("fields", "said"),
     [
-        ({"tls": {"mode": "Off"}}, "it needs TLS"),
-        ({"tls": {"mode": "Own", "clientAuthentication": False}}, "certificates of clients"),
+        ({"tls": {"mode": "Off"}}, "requires TLS"),
+        ({"tls": {"mode": "Own", "clientAuthentication": False}}, "client certificates"),
         ({"tls": OWN, "version": "3.4.23"}, r"3\.5 or later"),
     ],
 )
-def test_where_it_cannot_be_a_new_cluster_is_refused(fields: dict[str, Any], said: str) -> None:
+def test_new_cluster_is_rejected_if_auth_is_impossible(fields: dict[str, Any], said: str) -> None:
     with pytest.raises(Refused, match=said):
         validate_auth(new(auth={}, **fields))
 
 
-def test_where_it_cannot_be_a_running_cluster_is_told_and_goes_on() -> None:
+def test_running_cluster_reports_impossible_auth_and_continues() -> None:
     observed = asked({}, tls={"mode": "Off"})
     validate_auth(observed)
     assert todo(observed) == []
     told = next(c for c in build_conditions(observed, steady_state(observed)) if c.type == "FieldsNotActedOn")
-    assert "spec.auth (it needs TLS" in told.message
+    assert "spec.auth (requires TLS" in told.message
 
 
-def test_a_certificate_of_another_name_would_lock_the_operator_out() -> None:
+def test_operator_certificate_must_have_the_common_name_root() -> None:
     observed = asked({}, tls={"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"})
     other = msgspec.structs.replace(observed.tls, leaves={"client": ObservedCertificate(common_name="operator")})
     assert "common name root" in auth_blocker(msgspec.structs.replace(observed, tls=other))
@@ -151,8 +151,8 @@ def test_a_certificate_of_another_name_would_lock_the_operator_out() -> None:
     assert auth_blocker(msgspec.structs.replace(observed, tls=root)) == ""
 
 
-def test_members_that_tell_only_root_how_they_are_are_not_taken_for_lost() -> None:
-    """By the record all volumes are others: a person replaced the members, one by one, while none could be asked."""
+def test_members_that_deny_access_are_not_considered_lost() -> None:
+    """No volume matches the record, because the members were replaced manually while they denied access."""
     schedule = {"name": "h", "schedule": "@hourly", "destination": {"bucket": "backups"}}
     observed = cluster("abc", lost="abc", known=False, recovery={"quorumLoss": "Rebuild"}, snapshots=[schedule])
     assert observed.record is not None

@@ -1,4 +1,4 @@
-"""Differences of users and roles, by example and by property: whatever there is, the changes make it as wanted."""
+"""Example and property tests: from any state, the computed changes produce the desired users and roles."""
 
 from __future__ import annotations
 
@@ -41,8 +41,8 @@ from etcd_operator.rules.auth import describe_change, diff_auth
 ROOT_ONLY = LiveAuth(enabled=True, users={"root": frozenset({"root"})}, roles={"root": frozenset()})
 
 
-def played(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C901 - one case a change
-    """etcd, as far as users and roles go."""
+def played(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C901 - one case per change
+    """Apply the changes to a model of etcd's users and roles."""
     users, roles, enabled = dict(live.users), dict(live.roles), live.enabled
     for change in todo:
         match change:
@@ -82,8 +82,8 @@ def played(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C
     ("asked", "access"),
     [(["Read", "Write"], "READWRITE"), (["Write", "ReadWrite"], "READWRITE"), (["Read", "Read"], "READ")],
 )
-def test_what_is_allowed_twice_for_one_range_adds_up(asked: list[Any], access: str) -> None:
-    """etcd keeps one access for each range, the last one: to read and to write would be to write only."""
+def test_permissions_for_the_same_range_are_merged(asked: list[Any], access: str) -> None:
+    """etcd keeps only the last grant for a range, so read followed by write would be write only."""
     role = EtcdRole(name="ops", permissions=[Permission(access=one, key="/a", prefix=True) for one in asked])
     assert [one.access for one in desired_auth("db", Auth(roles=[role])).roles["ops"]] == [access]
 
@@ -113,7 +113,7 @@ def wishes(draw: st.DrawFn) -> Auth:
 
 
 @given(wishes(), wishes())
-def test_from_any_wish_to_any_other_and_then_nothing(before: Auth, after: Auth) -> None:
+def test_changes_converge_from_any_spec_to_any_other(before: Auth, after: Auth) -> None:
     live, managed = LiveAuth(), ManagedAuth()
     for auth in (before, after):
         wish = desired_auth("db", auth)
@@ -130,7 +130,7 @@ def test_from_any_wish_to_any_other_and_then_nothing(before: Auth, after: Auth) 
 
 
 @given(wishes(), st.integers(0, 40))
-def test_cut_off_anywhere_it_goes_on(auth: Auth, at: int) -> None:
+def test_interrupted_changes_converge(auth: Auth, at: int) -> None:
     wish = desired_auth("db", auth)
     secrets = {name: "uid/1" for name, user in wish.users.items() if user.password is not None}
     todo = diff_auth(wish, LiveAuth(), ManagedAuth(), secrets, enabled=auth.enabled)
@@ -140,7 +140,7 @@ def test_cut_off_anywhere_it_goes_on(auth: Auth, at: int) -> None:
     assert whole.users == {name: user.roles for name, user in wish.users.items()}
 
 
-def test_who_is_asking_is_checked_only_when_root_is_there() -> None:
+def test_auth_is_enabled_only_after_root_exists() -> None:
     auth = Auth(users=[EtcdUser(name="app", roles=["app"])], roles=[EtcdRole(name="app")])
     words = [
         describe_change(c) for c in diff_auth(desired_auth("db", auth), LiveAuth(), ManagedAuth(), {}, enabled=True)
@@ -150,7 +150,7 @@ def test_who_is_asking_is_checked_only_when_root_is_there() -> None:
     assert "GiveRole root root" in words
 
 
-def test_only_those_that_the_operator_made_are_taken_away() -> None:
+def test_only_managed_users_and_roles_are_deleted() -> None:
     live = msgspec.structs.replace(
         ROOT_ONLY, users={**ROOT_ONLY.users, "mine": frozenset(), "theirs": frozenset()},
         roles={**ROOT_ONLY.roles, "mine": frozenset(), "theirs": frozenset()},
@@ -162,8 +162,8 @@ def test_only_those_that_the_operator_made_are_taken_away() -> None:
     )
 
 
-def test_who_was_deleted_since_a_snapshot_is_deleted_again_after_its_restore() -> None:
-    """Otherwise somebody who was to be kept out could come in again, by the password of then."""
+def test_user_deleted_after_a_snapshot_is_deleted_again_after_a_restore() -> None:
+    """Otherwise a revoked user could log in again with the old password."""
     wish = desired_auth("db", Auth())
     then = msgspec.structs.replace(ROOT_ONLY, users={**ROOT_ONLY.users, "gone": frozenset()})
     managed = ManagedAuth(users=frozenset({"gone", "root"}), roles=frozenset({"root"}), enabled=True)
@@ -171,10 +171,10 @@ def test_who_was_deleted_since_a_snapshot_is_deleted_again_after_its_restore() -
     restored = managed_auth_after_restore(decode_managed_auth(encode_managed_auth(managed, "")))
     assert diff_auth(wish, then, refresh_managed_users(restored, then), {}, enabled=True) == (DeleteUser("gone"),)
     anothers = refresh_managed_users(refresh_managed_users(restored, ROOT_ONLY), then)
-    assert diff_auth(wish, then, anothers, {}, enabled=True) == (), "made by hand, after it was seen to be gone"
+    assert diff_auth(wish, then, anothers, {}, enabled=True) == (), "created manually after its deletion was observed"
 
 
-def test_authentication_that_was_turned_off_since_a_snapshot_is_turned_off_again_after_its_restore() -> None:
+def test_auth_disabled_after_a_snapshot_is_disabled_again_after_a_restore() -> None:
     wish, managed = desired_auth("db", Auth(enabled=False)), ManagedAuth(users=frozenset({"root"}), enabled=True)
     todo = diff_auth(wish, ROOT_ONLY, managed, {}, enabled=False)
     restored = managed_auth_after_restore(
@@ -183,7 +183,7 @@ def test_authentication_that_was_turned_off_since_a_snapshot_is_turned_off_again
     assert diff_auth(wish, ROOT_ONLY, restored, {}, enabled=False) == (Disable(),)
 
 
-def test_a_password_is_set_again_when_its_secret_changed() -> None:
+def test_password_is_updated_when_its_secret_changes() -> None:
     auth = Auth(users=[EtcdUser(name="app", password_secret=PasswordSource(name="s"))])
     live = msgspec.structs.replace(ROOT_ONLY, users={**ROOT_ONLY.users, "app": frozenset()})
     managed = ManagedAuth(users=frozenset({"app"}), passwords={"app": "uid/1"}, enabled=True)
@@ -191,7 +191,7 @@ def test_a_password_is_set_again_when_its_secret_changed() -> None:
     assert diff_auth(desired_auth("db", auth), live, managed, {"app": "uid/2"}, enabled=True) == (SetPassword("app"),)
 
 
-def test_one_made_without_a_password_is_made_anew_with_one() -> None:
+def test_passwordless_user_is_recreated_to_add_a_password() -> None:
     auth = Auth(users=[EtcdUser(name="app", password_secret=PasswordSource(name="s"))])
     live = msgspec.structs.replace(ROOT_ONLY, users={**ROOT_ONLY.users, "app": frozenset()})
     managed = ManagedAuth(users=frozenset({"app"}), enabled=True)
@@ -199,20 +199,20 @@ def test_one_made_without_a_password_is_made_anew_with_one() -> None:
     assert todo == (DeleteUser("app"), AddUser("app"))
 
 
-def test_who_is_asking_is_no_longer_checked_only_where_the_operator_turned_it_on() -> None:
+def test_auth_is_disabled_only_if_the_operator_enabled_it() -> None:
     wish = desired_auth("db", Auth(enabled=False))
     assert Disable() in diff_auth(wish, ROOT_ONLY, ManagedAuth(enabled=True), {}, enabled=False)
     assert Disable() not in diff_auth(wish, ROOT_ONLY, ManagedAuth(), {}, enabled=False)
 
 
-def test_ranges_are_written_as_etcd_does() -> None:
+def test_key_ranges_are_encoded_as_in_etcd() -> None:
     assert to_grant(Permission(key="/app/", prefix=True, access="Read")) == Grant(b"/app/", b"/app0", "READ")
     assert to_grant(Permission(key="", prefix=True)) == Grant(b"\0", b"\0", "READWRITE")
     assert to_grant(Permission(key="a", range_end="c", access="Write")) == Grant(b"a", b"c", "WRITE")
     assert to_grant(Permission(key="ä", prefix=True)).end == "å".encode()
 
 
-def test_what_is_written_down_is_read_back() -> None:
+def test_managed_auth_state_round_trips() -> None:
     managed = ManagedAuth(
         users=frozenset({"a b", "c"}), roles=frozenset({"r"}), passwords={"a b": "uid/7"}, enabled=True
     )

@@ -1,4 +1,4 @@
-"""From nothing to a cluster."""
+"""Bootstrapping a new cluster."""
 
 from __future__ import annotations
 
@@ -14,12 +14,12 @@ from tests.support.etcd.observations import applied, cluster, new, next_actions,
 ALL = "db-0=http://db-0.db.default.svc:2380,db-1=http://db-1.db.default.svc:2380,db-2=http://db-2.db.default.svc:2380"
 
 
-def test_everything_is_created_in_one_look_the_member_list_before_all_else() -> None:
+def test_one_reconcile_creates_everything_with_the_member_list_first() -> None:
     plan = analyze(new())
     kinds = [s.action.object["kind"] for s in plan.steps if isinstance(s.action, Apply)]
     assert kinds == ["ConfigMap", "Service", "Service", "PodDisruptionBudget", "StatefulSet"]
     assert [s.alone for s in plan.steps] == [True, False, False, False, False]
-    assert plan.requeue_after == NO_PODS_REQUEUE_SECONDS  # pods' own events bring the next look, where there are any
+    assert plan.requeue_after == NO_PODS_REQUEUE_SECONDS  # pod events trigger the next reconcile
 
 
 def test_all_members_start_at_once_with_the_same_list() -> None:
@@ -33,7 +33,7 @@ def test_all_members_start_at_once_with_the_same_list() -> None:
     )
 
 
-def test_the_list_of_the_first_start_stands_until_there_is_a_cluster() -> None:
+def test_initial_member_list_stays_until_the_cluster_is_formed() -> None:
     first = decode_record(applied(new(size=3), "ConfigMap")["data"])
     observed = msgspec.structs.replace(new(size=5), record=first, pods=(ObservedPod(name="db-0", ordinal=0, uid="p"),))
     assert applied(observed, "ConfigMap")["data"]["ETCD_INITIAL_CLUSTER"] == ALL
@@ -41,7 +41,7 @@ def test_the_list_of_the_first_start_stands_until_there_is_a_cluster() -> None:
     assert reasons(observed) == ["Creating"]
 
 
-def test_once_formed_no_started_member_stands_under_its_pods_name() -> None:
+def test_started_member_is_not_listed_under_its_pod_name() -> None:
     data = applied(cluster("abc"), "ConfigMap")["data"]
     names = [pair.partition("=")[0] for pair in data["ETCD_INITIAL_CLUSTER"].split(",")]
     assert names == ["member-100", "member-101", "member-102"]
@@ -49,13 +49,13 @@ def test_once_formed_no_started_member_stands_under_its_pods_name() -> None:
     assert data["members"].splitlines()[0] == "db-0 100 claim-a voter"
 
 
-def test_a_straggler_of_the_first_start_may_still_join() -> None:
+def test_late_initial_member_can_still_join() -> None:
     data = applied(cluster("abc", unstarted="c"), "ConfigMap")["data"]
     assert "db-2=http://db-2" in data["ETCD_INITIAL_CLUSTER"]
     assert "db-1=http://db-1" not in data["ETCD_INITIAL_CLUSTER"]
 
 
-def test_volumes_of_an_earlier_cluster_are_never_covered_by_a_new_one() -> None:
+def test_new_cluster_is_never_formed_over_existing_pvcs() -> None:
     claims = tuple(
         ObservedPvc(name=f"data-db-{i}", pod=f"db-{i}", ordinal=i, uid=f"c{i}", requested=8 << 30) for i in range(5)
     )
@@ -67,33 +67,33 @@ def test_volumes_of_an_earlier_cluster_are_never_covered_by_a_new_one() -> None:
     assert reasons(observed) == ["WaitingForMembers"]
 
 
-def test_a_lost_stateful_set_comes_back_with_every_pod_although_a_number_is_missing() -> None:
+def test_recreated_stateful_set_covers_all_pods_despite_an_ordinal_gap() -> None:
     observed = msgspec.structs.replace(cluster("ace", size=5, ephemeral=True, known=False), stateful_set=None, pods=())
     assert applied(observed, "StatefulSet")["spec"]["replicas"] == 5
 
 
-def test_a_late_cache_of_the_stateful_set_takes_no_pod_away() -> None:
+def test_stale_stateful_set_cache_removes_no_pod() -> None:
     observed = cluster("abc", known=False, down="abc")
     assert observed.stateful_set is not None
     late = msgspec.structs.replace(observed, stateful_set=msgspec.structs.replace(observed.stateful_set, replicas=2))
     assert applied(late, "StatefulSet")["spec"]["replicas"] == 3
 
 
-def test_a_lost_config_map_is_written_anew_without_letting_anybody_start_empty() -> None:
+def test_recreated_config_map_lets_no_member_start_empty() -> None:
     observed = msgspec.structs.replace(cluster("abc", known=False, down="abc"), record=None)
     data = applied(observed, "ConfigMap")["data"]
     assert data["ETCD_INITIAL_CLUSTER_STATE"] == "existing"
     assert not any(decode_record(data).may_start_empty(f"db-{i}") for i in range(3))
 
 
-def test_what_cannot_be_read_in_the_config_map_errs_on_the_side_of_the_data() -> None:
+def test_unreadable_config_map_is_decoded_conservatively() -> None:
     assert decode_record({}) == ClusterRecord((), True)
     assert decode_record(
         {"members": "rubbish\ndb-0 zz uid voter\ndb-1 1f uid voter", "cluster-id": "?"}
     ).volumes.keys() == {"db-1"}
 
 
-def test_a_pod_that_cannot_start_from_an_old_template_is_made_anew() -> None:
+def test_stuck_pod_with_an_outdated_template_is_recreated() -> None:
     stuck = ObservedPod(name="db-0", ordinal=0, uid="p", outdated=True, complaint="ImagePullBackOff")
     fine = ObservedPod(name="db-1", ordinal=1, uid="q", outdated=True)
     observed = msgspec.structs.replace(
@@ -102,14 +102,14 @@ def test_a_pod_that_cannot_start_from_an_old_template_is_made_anew() -> None:
     assert next_actions(observed) == ["Delete Pod db-0"]
 
 
-def test_no_pod_with_an_empty_dir_is_deleted_once_it_may_hold_data() -> None:
+def test_pod_whose_empty_dir_may_hold_data_is_not_deleted() -> None:
     observed = cluster("abc", ephemeral=True, known=False, outdated="abc", down="abc")
     pods = tuple(msgspec.structs.replace(p, complaint="CrashLoopBackOff") for p in observed.pods)
     assert next_actions(msgspec.structs.replace(observed, pods=pods)) == []
 
 
 @pytest.mark.parametrize(("silent_seconds", "degraded"), [(4.0, "Unknown"), (1000.0, "True")])
-def test_a_member_that_starts_for_the_first_time_is_not_reported_as_down(silent_seconds: float, degraded: str) -> None:
+def test_first_start_is_not_reported_as_down(silent_seconds: float, degraded: str) -> None:
     observed = cluster("abc", silent="c")
     members = tuple(
         msgspec.structs.replace(m, pod_seconds=silent_seconds) if not m.alive else m for m in observed.members

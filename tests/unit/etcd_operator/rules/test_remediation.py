@@ -1,5 +1,7 @@
-"""Members whose data or volume cannot be used, by example. The last words are those of real members whose files were
-broken on purpose (3.5.35, 3.6.16, 3.7.3), as the kubelet keeps them."""
+"""Replacing members with corrupt data or unusable volumes.
+
+The termination messages come from real members (3.5.35, 3.6.16, 3.7.3) whose files were damaged deliberately.
+"""
 
 from __future__ import annotations
 
@@ -25,13 +27,13 @@ MIB = 1 << 20
 
 
 def corrupt(*named: int, outvoted: tuple[int, ...] | None = None, members: str = "abc", **rest: Any) -> Observation:
-    """A cluster in which etcd found that data differ."""
+    """A cluster with a CORRUPT alarm."""
     alarms = tuple(Alarm(i, CORRUPT) for i in named)
     return msgspec.structs.replace(cluster(members, **rest), alarms=alarms, outvoted=outvoted, now=NOW)
 
 
 def ending(signs: dict[str, DataFault], members: str = "abc", db_size: int = 0, **rest: Any) -> Observation:
-    """A cluster in which members end again and again."""
+    """A cluster with crash-looping members."""
     observed = cluster(members, down="".join(signs), **rest)
     by_pod = {f"db-{ord(m) - ord('a')}": sign for m, sign in signs.items()}
     pods = tuple(msgspec.structs.replace(p, sign=by_pod.get(p.name, DataFault.NONE)) for p in observed.pods)
@@ -39,18 +41,18 @@ def ending(signs: dict[str, DataFault], members: str = "abc", db_size: int = 0, 
     return msgspec.structs.replace(observed, pods=pods, members=sized, now=NOW)
 
 
-def test_the_member_that_an_alarm_names_is_replaced() -> None:
+def test_member_named_by_the_alarm_is_replaced() -> None:
     (step,) = non_apply_steps(analyze(corrupt(0x101)))
     assert step.action == RemoveMember("db-1", 0x101, spoiled=True)
 
 
-def test_the_members_own_vote_counts_more_than_the_name_in_the_alarm() -> None:
+def test_hash_majority_overrides_the_member_named_by_the_alarm() -> None:
     assert next_actions(corrupt(0x101, outvoted=(0x102,))) == ["RemoveMember db-2"]
     assert next_actions(corrupt(0, outvoted=(0x102,))) == ["RemoveMember db-2"]
 
 
-def test_a_member_that_was_blamed_wrongly_stays_when_the_corrupt_one_has_gone() -> None:
-    """Before 3.5.5 the alarm names another. Of three copies one was left."""
+def test_wrongly_named_member_stays_after_the_corrupt_one_is_removed() -> None:
+    """Before 3.5.5 the alarm can name a healthy member. Removing it too would leave one copy of three."""
     observed = corrupt(0x101, outvoted=(), members="bc", leader="c")
     (step,) = non_apply_steps(analyze(msgspec.structs.replace(observed, alike=(0x101, 0x102))))
     assert step.action == Disarm(Alarm(0x101, CORRUPT))
@@ -59,7 +61,7 @@ def test_a_member_that_was_blamed_wrongly_stays_when_the_corrupt_one_has_gone() 
     ]
 
 
-def test_a_corrupt_leader_hands_over_to_a_member_that_is_sound() -> None:
+def test_corrupt_leader_transfers_leadership_to_a_healthy_member() -> None:
     observed = corrupt(0x100, 0x101, members="abcde")
     assert next_actions(observed) == ["RemoveMember db-1"]
     (step,) = non_apply_steps(analyze(corrupt(0x100, members="abc", behind="b")))
@@ -75,17 +77,17 @@ def test_a_corrupt_leader_hands_over_to_a_member_that_is_sound() -> None:
         corrupt(0x100, members="a"),
     ],
 )
-def test_never_the_majority_nor_while_the_sound_ones_could_not_decide(observed: Observation) -> None:
+def test_corrupt_member_is_not_removed_without_a_healthy_quorum(observed: Observation) -> None:
     assert next_actions(observed) == []
     assert reasons(observed)[0] == "QuorumAtRisk"
 
 
-def test_the_alarm_of_a_member_that_has_gone_is_cleared_at_once() -> None:
+def test_alarm_of_a_removed_member_is_disarmed_immediately() -> None:
     observed = corrupt(0x999)
     assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x999, CORRUPT))]
 
 
-def test_an_alarm_that_names_nobody_is_cleared_only_when_a_majority_agrees_and_nobody_differs() -> None:
+def test_alarm_without_a_member_is_disarmed_only_if_the_hashes_agree() -> None:
     assert [s.action for s in non_apply_steps(analyze(corrupt(0, outvoted=())))] == [Disarm(Alarm(0, CORRUPT))]
     unclear = corrupt(0, outvoted=None)
     assert next_actions(unclear) == []
@@ -93,24 +95,24 @@ def test_an_alarm_that_names_nobody_is_cleared_only_when_a_majority_agrees_and_n
 
 
 @pytest.mark.parametrize("sign", [DataFault.BROKEN, DataFault.UNUSABLE])
-def test_a_member_that_ends_over_its_data_is_replaced(sign: DataFault) -> None:
+def test_member_that_crashes_on_its_data_is_replaced(sign: DataFault) -> None:
     assert next_actions(ending({"b": sign})) == ["RemoveMember db-1"]
 
 
-def test_a_full_volume_is_cleared_where_it_is_not_the_data_that_fills_it() -> None:
+def test_full_volume_is_cleared_unless_the_database_fills_it() -> None:
     assert next_actions(ending({"b": DataFault.FULL}, db_size=100 * MIB)) == ["RemoveMember db-1"]
     data = ending({"b": DataFault.FULL}, db_size=5000 * MIB)
     assert next_actions(data) == []
     assert "VolumeFull" in reasons(data)
 
 
-def test_a_member_that_answers_is_not_replaced_for_what_it_said_before() -> None:
+def test_responding_member_is_not_replaced_for_an_earlier_crash() -> None:
     observed = ending({"b": DataFault.BROKEN})
     alive = tuple(msgspec.structs.replace(m, alive=True) for m in observed.members)
     assert next_actions(msgspec.structs.replace(observed, members=alive)) == []
 
 
-def test_that_a_member_was_replaced_is_noted_and_the_next_times_wait_longer() -> None:
+def test_repeated_replacements_are_recorded_and_back_off() -> None:
     plan = analyze(ending({"b": DataFault.BROKEN}))
     assert '"db-1":{"count":1,"last":1000000.0}' in str(plan.steps[-1].action)
     once = msgspec.structs.replace(
@@ -123,10 +125,10 @@ def test_that_a_member_was_replaced_is_noted_and_the_next_times_wait_longer() ->
     assert next_actions(msgspec.structs.replace(twice, now=NOW + 2)) == ["AddLearner db-1"]
 
 
-def test_what_a_replacement_rests_on_is_looked_at_again() -> None:
+def test_replacement_preconditions_are_checked_live() -> None:
     call = RemoveMember("db-1", 0x101, spoiled=True)
     assert unmet_precondition(call, corrupt(0x101)) == ""
-    assert "well again" in unmet_precondition(call, cluster("abc"))
+    assert "no longer corrupt" in unmet_precondition(call, cluster("abc"))
     assert "sound" in unmet_precondition(call, corrupt(0x101, down="c"))
     assert "leads" in unmet_precondition(call, corrupt(0x101, leader="b"))
 
@@ -136,14 +138,14 @@ def test_what_a_replacement_rests_on_is_looked_at_again() -> None:
     [
         ({1: (7, 5), 2: (7, 5), 3: (8, 5)}, 3, (3,)),
         ({1: (7, 5), 2: (7, 5), 3: (7, 5)}, 3, ()),
-        ({1: (7, 5), 2: (7, 5), 3: (8, 4)}, 3, ()),  # compacted elsewhere: it cannot be compared
+        ({1: (7, 5), 2: (7, 5), 3: (8, 4)}, 3, ()),  # different compaction revision, so not comparable
         ({1: (7, 5), 2: (8, 5)}, 3, None),
         ({1: (7, 5), 2: (7, 5)}, 5, None),
         ({1: (7, 5)}, 1, ()),
         ({}, 3, None),
     ],
 )
-def test_whose_data_differs_is_a_vote(
+def test_hash_majority_identifies_the_diverged_member(
     hashes: dict[int, tuple[int, int]], voters: int, odd: tuple[int, ...] | None
 ) -> None:
     assert diverged_members(hashes, voters) == odd
@@ -151,12 +153,12 @@ def test_whose_data_differs_is_a_vote(
 
 
 def said(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> DataFault:
-    """The sign of a pod whose container ended with these words."""
+    """The data fault of a pod whose container exited with this message."""
     return data_fault(ended(message, exit_code, restarts, running=running))
 
 
 def ended(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> Pod:
-    """A pod whose container ended with these words."""
+    """A pod whose container exited with this message."""
     last = ContainerState(message=message, exit_code=exit_code)
     state = ContainerStates(running=ContainerState()) if running else ContainerStates(waiting=ContainerState())
     etcd = ContainerStatus("etcd", restart_count=restarts, state=state, last_state=ContainerStates(terminated=last))
@@ -186,7 +188,7 @@ def ended(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool 
         ("", 0, DataFault.NONE),
     ],
 )  # fmt: skip
-def test_what_a_members_last_words_mean(message: str, exit_code: int, sign: DataFault) -> None:
+def test_termination_message_is_classified(message: str, exit_code: int, sign: DataFault) -> None:
     assert said(message, exit_code) is sign
 
 
@@ -202,14 +204,12 @@ def test_what_a_members_last_words_mean(message: str, exit_code: int, sign: Data
         ('"msg":"set initial cluster version","cluster-version":"3.6"', None),
     ],
 )  # fmt: skip
-def test_a_member_that_is_older_than_its_data_says_which_minor_that_asks_for(
-    message: str, line: tuple[int, int] | None
-) -> None:
+def test_member_older_than_its_data_reports_the_required_minor(message: str, line: tuple[int, int] | None) -> None:
     assert required_minor(ended(message)) == line
     assert required_minor(ended(message, running=True)) is None
 
 
-def test_a_member_that_finds_no_data_has_lost_it_whatever_is_written_down() -> None:
+def test_member_that_finds_no_data_is_lost_regardless_of_the_record() -> None:
     kept = ClusterRecord((), True, 7, {"db-1": MemberVolume(0x101, "claim-b")})
     assert volume_state(kept, "db-1", 0x101, "claim-b", started=True, alive=False) is VolumeState.THERE
     assert volume_state(kept, "db-1", 0x101, "claim-b", started=True, alive=False, empty=True) is VolumeState.GONE
@@ -217,6 +217,6 @@ def test_a_member_that_finds_no_data_has_lost_it_whatever_is_written_down() -> N
     assert volume_state(None, "db-1", 0x101, "claim-b", started=False, alive=False, empty=True) is VolumeState.THERE
 
 
-def test_one_end_is_no_sign_yet_and_neither_is_one_of_long_ago() -> None:
+def test_single_or_old_crash_is_not_a_data_fault() -> None:
     assert said("walpb: crc mismatch", restarts=1) is DataFault.NONE
     assert said("walpb: crc mismatch", running=True) is DataFault.NONE

@@ -1,4 +1,4 @@
-"""Members that somebody else added or took out, and learners that never become voters."""
+"""Members that were added or removed manually, and learners that never become voters."""
 
 from __future__ import annotations
 
@@ -22,7 +22,7 @@ URL = "http://elsewhere:2380"
 
 
 def with_stranger(*, started: bool, learner: bool = False, since: float | None = None, **rest: Any) -> Observation:
-    """A cluster to which somebody added a member of his own."""
+    """A cluster with a member that the operator did not add."""
     observed = cluster("abc", **rest)
     stranger = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
     notes = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
@@ -39,21 +39,21 @@ def said(observed: Observation) -> str:
     return next(r.message for r in analyze(observed).reasons if r.code == "ForeignMember")
 
 
-def test_a_stranger_that_has_started_is_told_of_and_never_touched() -> None:
+def test_started_unmanaged_member_is_reported_and_never_removed() -> None:
     observed = with_stranger(started=True)
     assert next_actions(observed) == []
-    assert "left alone" in said(observed)
+    assert "is not managed" in said(observed)
     assert "etcdctl member remove 1f" in said(observed)
     degraded = next(c for c in analyze(observed).conditions if c.type == "Degraded")
     assert degraded.reason == "ForeignMember"
 
 
-def test_since_when_a_stranger_has_not_started_is_noted_once() -> None:
+def test_unstarted_unmanaged_member_is_recorded_once() -> None:
     assert noted(with_stranger(started=False)) == MaintenanceState(unstarted={"1f": NOW})
     assert noted(with_stranger(started=False, since=5)) is None
 
 
-def test_a_note_of_a_stranger_that_started_or_left_goes() -> None:
+def test_record_is_dropped_when_an_unmanaged_member_starts_or_leaves() -> None:
     assert noted(with_stranger(started=True, since=5)) == MaintenanceState()
     assert (
         noted(msgspec.structs.replace(cluster("abc"), notes=MaintenanceState(unstarted={"1f": 1.0})))
@@ -63,35 +63,35 @@ def test_a_note_of_a_stranger_that_started_or_left_goes() -> None:
     assert noted(unknown) is None
 
 
-def test_a_stranger_that_never_started_is_taken_out_after_a_while() -> None:
+def test_unstarted_unmanaged_member_is_removed_after_a_timeout() -> None:
     assert next_actions(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS - 1)) == []
     (step,) = non_apply_steps(analyze(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS)))
     assert step.action == RemoveMember(URL, 0x1F, unstarted=True)
     assert non_apply_steps(analyze(with_stranger(started=False, learner=True, since=UNSTARTED_TIMEOUT_SECONDS)))
-    assert next_actions(with_stranger(started=True, since=UNSTARTED_TIMEOUT_SECONDS)) == []  # it came after all
+    assert next_actions(with_stranger(started=True, since=UNSTARTED_TIMEOUT_SECONDS)) == []  # it has started since
 
 
-def test_not_while_the_others_could_not_decide_and_never_when_it_has_started_meanwhile() -> None:
+def test_unmanaged_member_is_not_removed_without_quorum_or_once_started() -> None:
     call = RemoveMember(URL, 0x1F, unstarted=True)
     assert unmet_precondition(call, with_stranger(started=False)) == ""
     assert "has started" in unmet_precondition(call, with_stranger(started=True))
     risky = with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS, down="bc")
     assert next_actions(risky) == []
-    assert "no majority" in unmet_precondition(call, risky)
+    assert "quorum would be lost" in unmet_precondition(call, risky)
 
 
-def test_a_strange_learner_holds_the_only_place_and_is_not_promoted() -> None:
+def test_unmanaged_learner_blocks_joins_and_is_not_promoted() -> None:
     observed = with_stranger(started=True, learner=True, size=5)
     assert next_actions(observed) == []
     assert {"Joining", "ForeignMember"} <= set(reasons(observed))
     assert URL in next(r.message for r in analyze(observed).reasons if r.code == "Joining")
 
 
-def test_a_changed_template_rolls_on_beside_a_stranger() -> None:
+def test_rollout_continues_with_an_unmanaged_member() -> None:
     assert next_actions(with_stranger(started=True, outdated="c")) == ["RestartMember db-2"]
 
 
-def test_a_member_taken_out_by_hand_comes_back_as_a_learner_on_a_cleared_volume() -> None:
+def test_manually_removed_member_rejoins_as_a_learner_on_a_cleared_volume() -> None:
     assert next_actions(cluster("ac", size=3, dirty="b")) == [
         "Delete PersistentVolumeClaim data-db-1",
         "Delete Pod db-1",
@@ -100,7 +100,7 @@ def test_a_member_taken_out_by_hand_comes_back_as_a_learner_on_a_cleared_volume(
 
 
 def lagging(seconds: float, db_size: int = 0) -> Observation:
-    """A learner that answers, and lacks much."""
+    """A learner that responds but lags far behind."""
     observed = cluster("abcd", learner="d", behind="d")
     aged = tuple(
         msgspec.structs.replace(m, pod_seconds=seconds if m.learner else 9e9, db_size=db_size) for m in observed.members
@@ -108,7 +108,7 @@ def lagging(seconds: float, db_size: int = 0) -> Observation:
     return msgspec.structs.replace(observed, members=aged, now=NOW)
 
 
-def test_a_learner_that_never_catches_up_is_tried_again() -> None:
+def test_learner_that_never_catches_up_is_retried() -> None:
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS - 1)) == []
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS)) == ["RemoveMember db-3"]
     notes = noted(lagging(CATCH_UP_BASE_SECONDS))
@@ -116,14 +116,14 @@ def test_a_learner_that_never_catches_up_is_tried_again() -> None:
     assert notes.tries == {"db-3": Attempts(1, NOW)}
 
 
-def test_a_large_database_is_given_longer() -> None:
+def test_large_database_gets_a_longer_timeout() -> None:
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS + 99, db_size=100 * MIN_SYNC_BYTES_PER_SECOND)) == []
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS + 100, db_size=100 * MIN_SYNC_BYTES_PER_SECOND)) == [
         "RemoveMember db-3"
     ]
 
 
-def test_that_a_learner_does_not_start_is_noted() -> None:
+def test_failed_learner_start_is_recorded() -> None:
     observed = msgspec.structs.replace(cluster("abcd", learner="d", silent="d"), now=NOW)
     notes = noted(observed)
     assert notes is not None

@@ -56,7 +56,7 @@ def test_rejected_spec_still_gets_a_current_status(invalid):
     assert plan.requeue_after
 
 
-def test_terminating_claim_is_a_risk_unless_its_member_was_removed():
+def test_terminating_pvc_is_a_risk_unless_its_member_was_removed():
     at_risk = condition(terminating(cluster("abc"), "b"), "AtRisk")
     assert (at_risk.reason, "data-db-1" in at_risk.message) == ("PVCTerminating", True)
     assert condition(terminating(cluster("ac", size=3, dirty="b"), "b"), "AtRisk") is None
@@ -72,7 +72,7 @@ def test_legacy_cluster_that_awaits_an_import_has_not_failed():
     assert coreos_v1beta2.shape_status({"conditions": []})["phase"] == "Creating"
 
 
-def test_spec_is_validated_while_the_objects_of_a_deleted_resource_go():
+def test_spec_is_validated_while_waiting_for_garbage_collection():
     """Otherwise an invalid spec would be recorded as the last accepted one."""
     with pytest.raises(Refused, match="ETCD_NAME"):
         analyze(replace(new(podTemplate=RESERVED), former=("db",)))

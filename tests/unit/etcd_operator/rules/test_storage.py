@@ -1,4 +1,4 @@
-"""Volumes that are to be larger, and a StatefulSet that is made anew without its pods."""
+"""Expanding PVCs, and recreating the StatefulSet while its pods keep running."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ GI = 1 << 30
 
 
 def growing(asked: int, *sizes: tuple[int, int], expandable: bool | None = True, **rest: Any) -> Observation:
-    """A cluster of which so many Gi are asked for; each claim's request and capacity in Gi."""
+    """A cluster with this desired size, and each PVC's request and capacity, all in Gi."""
     observed = cluster("abc", storage={"size": f"{asked}Gi"}, **rest)
     claims = tuple(
         msgspec.structs.replace(c, requested=r * GI, capacity=has * GI, storage_class="fast")
@@ -36,7 +36,7 @@ def growing(asked: int, *sizes: tuple[int, int], expandable: bool | None = True,
 
 
 def template_of(observed: Observation, **fields: Any) -> Observation:
-    """With these fields of its StatefulSet."""
+    """Override fields of the cluster's StatefulSet."""
     assert observed.stateful_set is not None
     return msgspec.structs.replace(observed, stateful_set=msgspec.structs.replace(observed.stateful_set, **fields))
 
@@ -44,7 +44,7 @@ def template_of(observed: Observation, **fields: Any) -> Observation:
 GROWN = growing(16, (16, 16), (16, 16), (16, 16))
 
 
-def test_claims_grow_one_after_the_other() -> None:
+def test_pvcs_are_expanded_one_at_a_time() -> None:
     (step,) = non_apply_steps(analyze(growing(16, (8, 8), (8, 8), (8, 8))))
     assert step.action == GrowClaim("data-db-0", "claim-a", "16Gi")
     assert next_actions(growing(16, (16, 16), (8, 8), (8, 8))) == ["GrowClaim"]
@@ -53,44 +53,46 @@ def test_claims_grow_one_after_the_other() -> None:
     assert reasons(waiting) == ["GrowingVolumes"]
 
 
-def test_a_stateful_set_that_somebody_deleted_finds_its_volumes_again_whatever_is_wished_since() -> None:
-    """It was told that emptyDirs cannot be had; in those its data would be taken for lost."""
+def test_recreated_stateful_set_keeps_its_pvcs_whatever_the_spec_says() -> None:
+    """A switch to emptyDirs is ignored. Applying it now would make the data appear lost."""
     observed = cluster("abc", known=False, storage={"ephemeral": True})
     observed = msgspec.structs.replace(observed, stateful_set=None, pods=())
     assert applied(observed, "StatefulSet")["spec"]["volumeClaimTemplates"]
     assert reasons(observed) == ["WaitingForMembers"]
 
 
-def test_what_the_claim_says_of_its_growing_is_told() -> None:
+def test_pvc_resize_condition_is_reported() -> None:
     observed = growing(16, (16, 8), (8, 8), (8, 8))
     said = tuple(msgspec.structs.replace(c, complaint="FileSystemResizePending wait") for c in observed.claims)
     (reason,) = analyze(msgspec.structs.replace(observed, claims=said)).reasons
     assert "data-db-0: FileSystemResizePending wait" in reason.message
 
 
-def test_a_size_that_nobody_gives_is_corrected_by_an_edit() -> None:
-    """The claim that asked for it may do so for ever: no other would ever have grown again."""
+def test_unsatisfiable_size_can_be_corrected() -> None:
+    """Its PVC may stay pending forever, and must not block the expansion of the others."""
     mistyped = ((800, 8), (8, 8), (8, 8))
     assert reasons(growing(800, *mistyped)) == ["GrowingVolumes"]
     corrected = growing(16, *mistyped)
     (step,) = non_apply_steps(analyze(corrected))
     assert step.action == GrowClaim("data-db-1", "claim-b", "16Gi")
     assert unmet_precondition(step.action, corrected) == ""
-    validate_storage_size(growing(8, (800, 8), (800, 8), (800, 8)))  # nothing shrinks: none has more
+    validate_storage_size(
+        growing(8, (800, 8), (800, 8), (800, 8))
+    )  # no capacity exceeds the new size, so nothing shrinks
     with pytest.raises(Refused):
         validate_storage_size(growing(7, (800, 8), (800, 8), (800, 8)))
 
 
-def test_a_full_volume_grows_while_no_quorum_answers() -> None:
+def test_full_volume_is_expanded_without_quorum() -> None:
     assert next_actions(growing(16, (8, 8), (8, 8), (8, 8), known=False, down="abc")) == ["GrowClaim"]
 
 
-def test_growing_holds_up_no_healing() -> None:
-    """It comes after: where the API server says no, what is left of the steps is not tried."""
+def test_expansion_does_not_block_remediation() -> None:
+    """Expansion comes last, because steps after a rejected one do not run."""
     assert next_actions(growing(16, (8, 8), (8, 8), (8, 8), lost="b")) == ["RemoveMember db-1", "GrowClaim"]
 
 
-def test_a_class_that_does_not_let_volumes_grow_is_told_and_nothing_is_tried() -> None:
+def test_storage_class_without_expansion_is_reported_and_not_tried() -> None:
     observed = growing(16, (8, 8), (8, 8), (8, 8), expandable=False)
     assert next_actions(observed) == []
     assert reasons(observed) == ["VolumesCannotGrow"]
@@ -98,17 +100,17 @@ def test_a_class_that_does_not_let_volumes_grow_is_told_and_nothing_is_tried() -
     assert "allowVolumeExpansion" in degraded.message
 
 
-def test_a_claim_without_a_volume_is_not_asked_to_grow() -> None:
+def test_unbound_pvc_is_not_expanded() -> None:
     assert next_actions(growing(16, (8, 0), (8, 8), (16, 16))) == ["GrowClaim"]
     assert next_actions(growing(16, (8, 0), (16, 16), (16, 16))) == []
 
 
-def test_until_then_the_stateful_set_keeps_its_claim_template() -> None:
+def test_stateful_set_keeps_its_pvc_template_during_expansion() -> None:
     claim = applied(GROWN, "StatefulSet")["spec"]["volumeClaimTemplates"][0]["spec"]
     assert claim["resources"]["requests"]["storage"] == "8Gi"
 
 
-def test_when_all_claims_have_it_the_stateful_set_is_deleted_without_its_pods() -> None:
+def test_stateful_set_is_orphan_deleted_once_all_pvcs_are_expanded() -> None:
     (step,) = non_apply_steps(analyze(template_of(GROWN, resource_version="41")))
     assert isinstance(step.action, Delete)
     successor = step.action.successor
@@ -119,7 +121,7 @@ def test_when_all_claims_have_it_the_stateful_set_is_deleted_without_its_pods() 
     assert next_actions(growing(16, (16, 16), (16, 16), (8, 8))) == ["GrowClaim"]
 
 
-def test_it_is_not_deleted_twice_and_made_anew_when_it_has_gone() -> None:
+def test_stateful_set_is_deleted_once_and_then_recreated() -> None:
     assert next_actions(template_of(GROWN, terminating=True)) == []
     assert reasons(template_of(GROWN, terminating=True)) == ["RenewingStatefulSet"]
     gone = msgspec.structs.replace(GROWN, stateful_set=None)
@@ -129,7 +131,7 @@ def test_it_is_not_deleted_twice_and_made_anew_when_it_has_gone() -> None:
     assert next_actions(gone) == []
 
 
-def test_a_version_that_is_refused_is_not_let_in_by_a_stateful_set_that_has_gone() -> None:
+def test_recreating_the_stateful_set_does_not_apply_a_refused_version() -> None:
     gone = msgspec.structs.replace(cluster("abc", version="3.9.1"), stateful_set=None)
     container = applied(gone, "StatefulSet")["spec"]["template"]["spec"]["containers"][0]
     assert container["image"] == "quay.io/coreos/etcd:v3.6.16"
@@ -147,11 +149,11 @@ def test_a_version_that_is_refused_is_not_let_in_by_a_stateful_set_that_has_gone
         {"known": False},
     ],
 )
-def test_nothing_is_made_anew_while_anything_else_is_under_way(busy: dict[str, Any]) -> None:
+def test_stateful_set_is_not_recreated_during_another_operation(busy: dict[str, Any]) -> None:
     assert "Delete StatefulSet db" not in next_actions(growing(16, (16, 16), (16, 16), (16, 16), **busy))
 
 
-def test_a_version_that_is_refused_does_not_keep_the_next_volumes_small_for_as_long() -> None:
+def test_refused_version_does_not_block_updating_the_pvc_template() -> None:
     refused = growing(16, (16, 16), (16, 16), (16, 16), version="3.9.1")
     assert "UpgradeRefused" in reasons(refused)
     assert next_actions(refused) == ["Delete StatefulSet db"]
@@ -160,7 +162,7 @@ def test_a_version_that_is_refused_does_not_keep_the_next_volumes_small_for_as_l
     assert applied(gone, "StatefulSet")["spec"]["template"]["spec"]["containers"][0]["image"].endswith(":v3.6.16")
 
 
-def test_what_another_release_set_otherwise_is_made_anew_and_not_applied_before() -> None:
+def test_stateful_set_with_other_immutable_fields_is_recreated_not_applied() -> None:
     observed = template_of(cluster("abc", outdated="b"), service_name="db-peers", resource_version="7")
     plan = analyze(observed)
     assert [type(s.action).__name__ for s in non_apply_steps(plan)] == ["Delete"]
@@ -169,21 +171,23 @@ def test_what_another_release_set_otherwise_is_made_anew_and_not_applied_before(
     assert next_actions(template_of(cluster("abc"), pod_management="OrderedReady")) == ["Delete StatefulSet db"]
 
 
-def test_what_growing_rests_on_is_looked_at_again() -> None:
+def test_expansion_preconditions_are_checked_live() -> None:
     call = GrowClaim("data-db-0", "claim-a", "16Gi")
     before = growing(16, (8, 8), (8, 8), (8, 8), known=False)
     assert not is_done(call, before)
     assert unmet_precondition(call, before) == ""
     assert is_done(call, GROWN)
-    assert "data-db-1 has yet to show" in unmet_precondition(call, growing(16, (8, 8), (16, 8), (8, 8), known=False))
+    assert ("data-db-1 is still being expanded") in unmet_precondition(
+        call, growing(16, (8, 8), (16, 8), (8, 8), known=False)
+    )
     assert unmet_precondition(call, growing(24, (16, 8), (8, 8), (8, 8), known=False)) == ""
     another = GrowClaim("data-db-0", "claim-that-was", "16Gi")
     assert not is_done(another, GROWN)
-    assert "another one" in unmet_precondition(another, GROWN)
+    assert "deleted or recreated" in unmet_precondition(another, GROWN)
 
 
 class Classes:
-    """A Lookup that knows one StorageClass, or may not read any."""
+    """A Lookup that has one StorageClass, or is forbidden to read any."""
 
     def __init__(self, found: StorageClass | None, *, allowed: bool = True) -> None:
         self.found, self.allowed, self.asked = found, allowed, 0
@@ -212,11 +216,11 @@ def storage_class(*, grows: bool) -> StorageClass:
         (Classes(None, allowed=False), None),
     ],
 )
-async def test_the_class_is_asked_whether_its_volumes_grow(classes: Classes, says: bool | None) -> None:
+async def test_storage_class_is_checked_for_expansion_support(classes: Classes, says: bool | None) -> None:
     assert await allows_expansion([CLAIM], Storage(size="16Gi"), classes) is says
 
 
-async def test_no_class_is_asked_while_all_volumes_are_large_enough() -> None:
+async def test_storage_class_is_not_read_while_all_volumes_are_large_enough() -> None:
     classes = Classes(storage_class(grows=True))
     assert await allows_expansion([CLAIM], Storage(size="8Gi"), classes) is None
     assert (
@@ -226,7 +230,7 @@ async def test_no_class_is_asked_while_all_volumes_are_large_enough() -> None:
     assert classes.asked == 0
 
 
-def test_versions_of_members_stand_in_for_those_of_a_template_that_has_gone() -> None:
+def test_member_versions_are_used_when_the_template_is_missing() -> None:
     gone = msgspec.structs.replace(cluster("abc", version="3.6.17"), stateful_set=None)
     assert all(m.version == parse_version("3.6.16") for m in gone.members)
     container = applied(gone, "StatefulSet")["spec"]["template"]["spec"]["containers"][0]

@@ -1,4 +1,4 @@
-"""A first size or class that was mistyped: nothing was ever written, so all is asked for anew."""
+"""Recreating PVCs that were never bound, after a mistyped size or StorageClass is corrected."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ MISTYPED = {"storageClassName": "fats"}
 
 
 def waiting(storage: dict[str, Any], **first: Any) -> Observation:
-    """Three members that wait for their first volumes, and a resource that asks for these by now."""
+    """Three members with unbound PVCs, and a spec that now has this storage."""
     before = new(storage=first or MISTYPED)
     template = pvc_spec(before.spec.storage)
     made = ObservedStatefulSet(
@@ -59,7 +59,7 @@ def without_stateful_set(observed: Observation) -> Observation:
 @pytest.mark.parametrize(
     "mended", [{"storageClassName": "fast"}, {}, {"size": "4Gi", "storageClassName": "fats"}, {"ephemeral": True}]
 )
-def test_the_stateful_set_goes_first_which_would_make_the_claims_as_they_were(mended: dict[str, Any]) -> None:
+def test_stateful_set_is_deleted_first(mended: dict[str, Any]) -> None:
     confirm, gone = (s.action for s in non_apply_steps(analyze(waiting(mended))))
     assert confirm == ConfirmNoVolume("sts")
     assert isinstance(gone, Delete)
@@ -69,7 +69,7 @@ def test_the_stateful_set_goes_first_which_would_make_the_claims_as_they_were(me
     assert [t["spec"] for t in templates] == ([] if "ephemeral" in mended else [pvc_spec(spec(storage=mended).storage)])
 
 
-def test_then_pods_and_claims_go_each_only_as_it_was_seen_and_all_is_made_anew() -> None:
+def test_unchanged_pods_and_pvcs_are_deleted_and_then_recreated() -> None:
     observed = without_stateful_set(waiting({"storageClassName": "fast"}))
     confirm, *gone = (s.action for s in non_apply_steps(analyze(observed)))
     assert confirm == ConfirmNoVolume("")
@@ -86,7 +86,7 @@ def test_then_pods_and_claims_go_each_only_as_it_was_seen_and_all_is_made_anew()
     assert made["spec"]["replicas"] == 3
 
 
-def test_what_is_as_it_was_asked_for_is_left_alone_whatever_a_webhook_made_of_it() -> None:
+def test_pvc_changed_only_by_a_webhook_is_kept() -> None:
     assert next_actions(waiting(MISTYPED)) == []
     observed = waiting({"size": "8192Mi"}, size="8Gi")
     assert observed.stateful_set is not None
@@ -94,7 +94,7 @@ def test_what_is_as_it_was_asked_for_is_left_alone_whatever_a_webhook_made_of_it
     assert next_actions(msgspec.structs.replace(observed, stateful_set=changed)) == []
 
 
-def test_no_volume_that_came_is_ever_given_up() -> None:
+def test_bound_pvc_is_never_deleted() -> None:
     observed = waiting({"storageClassName": "fast"})
     assert observed.record is not None
     bound = (msgspec.structs.replace(observed.claims[0], waits=False), *observed.claims[1:])
@@ -111,18 +111,18 @@ def test_no_volume_that_came_is_ever_given_up() -> None:
     assert unmet_precondition(ConfirmNoVolume(""), observed)
     shrunk = analyze(cluster("abc", storage={"size": "4Gi"}))
     assert (shrunk.rejects_spec, shrunk.steps) == (True, ())
-    assert "cannot be made smaller" in shrunk.reasons[0].message
+    assert "volumes cannot shrink" in shrunk.reasons[0].message
 
 
-def test_volumes_that_came_when_the_stateful_set_had_gone_get_it_back() -> None:
-    """Refused before it was there again, a smaller size left the pods without anybody who makes them anew."""
+def test_stateful_set_is_recreated_if_volumes_were_bound_after_its_deletion() -> None:
+    """Rejecting the smaller size first would leave the pods without a controller."""
     observed = without_stateful_set(waiting({"size": "4Gi"}, size="8Gi"))
     came = tuple(msgspec.structs.replace(c, waits=False, capacity=8 << 30) for c in observed.claims)
     assert applied(msgspec.structs.replace(observed, claims=came), "StatefulSet")["spec"]["replicas"] == 3
 
 
-def test_claims_of_a_deleted_resource_that_never_had_volumes_are_no_earlier_cluster() -> None:
-    """Whoever corrected a class by deleting the resource and making it anew waited for members that never were."""
+def test_unbound_pvcs_of_a_deleted_resource_are_not_an_earlier_cluster() -> None:
+    """A resource that is recreated with another StorageClass must not wait for members that never existed."""
     observed = msgspec.structs.replace(new(), claims=waiting({}).claims)
     assert next_actions(observed)[1:] == [f"Delete PersistentVolumeClaim data-db-{i}" for i in range(3)]
 
@@ -138,7 +138,7 @@ def test_claims_of_a_deleted_resource_that_never_had_volumes_are_no_earlier_clus
         ({"spec": {"dataSourceRef": {"apiGroup": None, "name": "c"}}, "status": {"phase": "Pending"}}, False),
     ],
 )
-def test_a_claim_tells_whether_it_ever_had_a_volume(claim: dict[str, Any], waits: bool) -> None:
-    """One that is to be a copy of a snapshot brings an earlier cluster back, and many classes wait for its pod."""
+def test_pvc_shows_whether_it_ever_had_a_volume(claim: dict[str, Any], waits: bool) -> None:
+    """A PVC cloned from a snapshot holds an earlier cluster, even while its StorageClass waits for a pod."""
     found = msgspec.convert({"metadata": {"name": "data-db-0"}, **claim}, PersistentVolumeClaim)
     assert observe_pvc(found).waits is waits

@@ -1,4 +1,4 @@
-"""Mode Own: what is made when, and that nobody is ever shown a certificate that he does not trust."""
+"""Mode Own: when certificates are issued, and that no member ever serves one that is not yet trusted."""
 
 from __future__ import annotations
 
@@ -28,7 +28,7 @@ async def trusted(play: TlsHarness, name: str) -> set[str]:
     return {fact.key_id for fact in parse_chain((await play.secret(name)).data["ca.crt"])}
 
 
-async def test_at_first_all_is_made_in_one_look_and_nothing_at_the_second() -> None:
+async def test_first_reconcile_issues_everything_and_the_second_nothing() -> None:
     async with tls_harness(mode="Own") as play:
         assert await play.turn() == ["MakeAuthority", "Certify peer server client"]
         play.start()
@@ -45,19 +45,19 @@ async def test_at_first_all_is_made_in_one_look_and_nothing_at_the_second() -> N
         assert credentials.server_name == "db-client.default.svc"
 
 
-async def test_made_again_it_changes_nothing() -> None:
+async def test_repeated_calls_change_nothing() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         before = await fingerprints(play)
-        for name in ("db-ca", *ALL):  # the caches know of none yet
+        for name in ("db-ca", *ALL):  # the caches do not show the Secrets yet
             play.world.store(SECRET).discard("default", name)
         with pytest.raises(Conflict):
             await play.turn()
         assert await fingerprints(play) == before
 
 
-async def test_a_certificate_is_renewed_also_while_a_mistake_keeps_the_resource_from_being_acted_on() -> None:
-    """It may stay there for months: the cluster serves, until its members no longer let each other in."""
+async def test_certificate_is_renewed_while_the_spec_is_rejected() -> None:
+    """An invalid spec may stay for months, and expired certificates would disconnect the members."""
     async with tls_harness(mode="Own", validity="2160h") as play:
         await play.turn()
         play.start()
@@ -70,7 +70,7 @@ async def test_a_certificate_is_renewed_also_while_a_mistake_keeps_the_resource_
             assert plan.requeue_after
 
 
-async def test_a_certificate_is_renewed_after_two_thirds_and_no_pod_restarts_for_it() -> None:
+async def test_certificate_is_renewed_after_two_thirds_without_a_restart() -> None:
     async with tls_harness(mode="Own", validity="2160h") as play:
         await play.turn()
         play.start()
@@ -84,7 +84,7 @@ async def test_a_certificate_is_renewed_after_two_thirds_and_no_pod_restarts_for
         assert await play.turn() == []
 
 
-async def test_further_names_make_a_new_certificate_for_clients_alone() -> None:
+async def test_extra_names_reissue_only_the_server_certificate() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -94,7 +94,7 @@ async def test_further_names_make_a_new_certificate_for_clients_alone() -> None:
         assert "etcd.example.com" in parse_certificate((await play.secret("db-server-tls")).data["tls.crt"]).names
 
 
-async def test_a_lost_certificate_is_made_again() -> None:
+async def test_deleted_certificate_is_reissued() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -102,7 +102,7 @@ async def test_a_lost_certificate_is_made_again() -> None:
         assert await play.turn() == ["Certify client"]
 
 
-async def test_trust_comes_first_and_goes_last_when_an_authority_is_changed() -> None:
+async def test_ca_rotation_adds_trust_first_and_removes_it_last() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -116,7 +116,7 @@ async def test_trust_comes_first_and_goes_last_when_an_authority_is_changed() ->
         assert new != old
         for name in ALL:
             assert await trusted(play, name) == {old, new}
-        assert await fingerprints(play) == first, "nobody may show a new certificate before all trust it"
+        assert await fingerprints(play) == first, "no new certificate may be served until all members trust its CA"
         assert await_ca_rotation(await play.see())
 
         play.start("db-0", "db-1")
@@ -128,7 +128,7 @@ async def test_trust_comes_first_and_goes_last_when_an_authority_is_changed() ->
 
         play.annotate(rotate_authority="once", drop_former_authority="once")
         play.stale = ("db-1",)
-        assert await play.turn() == [], "db-1 still shows a certificate of the former authority"
+        assert await play.turn() == [], "db-1 still serves a certificate of the previous CA"
         play.stale = ()
         assert can_drop_previous_ca(await play.see())
         assert await play.turn() == ["DropAuthority"]
@@ -141,7 +141,7 @@ async def test_trust_comes_first_and_goes_last_when_an_authority_is_changed() ->
 
 
 async def rotate(play: TlsHarness) -> None:
-    """Until all members trust the new authority and show its certificates."""
+    """Reconcile until all members trust the new CA and serve its certificates."""
     await play.turn()
     play.start()
     play.annotate(rotate_authority="once")
@@ -150,7 +150,7 @@ async def rotate(play: TlsHarness) -> None:
         play.start()
 
 
-async def test_the_former_authority_is_trusted_for_a_day_where_nobody_says_otherwise() -> None:
+async def test_previous_ca_is_trusted_for_a_day_by_default() -> None:
     async with tls_harness(mode="Own") as play:
         await rotate(play)
         assert await play.turn() == []
@@ -160,8 +160,8 @@ async def test_the_former_authority_is_trusted_for_a_day_where_nobody_says_other
         assert await play.turn() == ["DropAuthority"]
 
 
-async def test_no_authority_is_dropped_while_no_quorum_answers() -> None:
-    """It would be refused, and all that comes after it with it: nothing could bring the quorum back."""
+async def test_previous_ca_is_not_removed_without_quorum() -> None:
+    """The call would fail and block the steps after it, including those that restore the quorum."""
     async with tls_harness(mode="Own") as play:
         await rotate(play)
         play.now += CA_OVERLAP_SECONDS
@@ -176,7 +176,7 @@ async def test_no_authority_is_dropped_while_no_quorum_answers() -> None:
             assert certificate_steps(msgspec.structs.replace(silent, pods=(), stateful_set=there)) == ()
 
 
-async def test_a_certificate_that_is_needed_meanwhile_is_the_former_authoritys() -> None:
+async def test_certificate_needed_during_rotation_is_issued_by_the_previous_ca() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -184,11 +184,11 @@ async def test_a_certificate_that_is_needed_meanwhile_is_the_former_authoritys()
         play.annotate(rotate_authority="once")
         await play.turn()
         await play.lose("db-server-tls")
-        assert await play.turn() == ["Certify server by the former", "Trust peer client"]
+        assert await play.turn() == ["Certify server by the previous CA", "Trust peer client"]
         assert parse_certificate((await play.secret("db-server-tls")).data["tls.crt"]).issuer_key_id == old
 
 
-async def test_an_authority_is_changed_by_itself_long_before_it_ends() -> None:
+async def test_ca_is_rotated_automatically_long_before_it_expires() -> None:
     async with tls_harness(mode="Own", validity="60000h") as play:
         await play.turn()
         play.start()
@@ -199,7 +199,7 @@ async def test_an_authority_is_changed_by_itself_long_before_it_ends() -> None:
         assert "RotateAuthority" in await play.turn()
 
 
-async def test_while_members_are_down_no_authority_is_changed() -> None:
+async def test_ca_is_not_rotated_while_members_are_down() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -209,7 +209,7 @@ async def test_while_members_are_down_no_authority_is_changed() -> None:
         assert await play.turn() == []
 
 
-async def test_a_deleted_authority_is_taken_over_from() -> None:
+async def test_deleted_ca_is_replaced() -> None:
     async with tls_harness(mode="Own") as play:
         await play.turn()
         play.start()
@@ -224,10 +224,10 @@ async def test_a_deleted_authority_is_taken_over_from() -> None:
         assert await play.turn() == ["Certify peer server client"]
 
 
-async def test_a_secret_of_somebody_else_is_not_touched() -> None:
+async def test_unmanaged_secret_is_not_modified() -> None:
     async with tls_harness(mode="Own") as play:
         await play.put("db-ca", {"tls.crt": b"mine"})
         observed = await play.see()
         assert observed.tls.taken == ("db-ca",)
-        with pytest.raises(Refused, match="db-ca is needed for certificates and not the operator's"):
+        with pytest.raises(Refused, match="db-ca is needed for certificates but is not managed by the operator"):
             validate_certificates(observed)

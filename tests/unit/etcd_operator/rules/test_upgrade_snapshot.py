@@ -1,4 +1,4 @@
-"""A snapshot before each minor, where the resource names a place for it."""
+"""The snapshot before a minor version change, if the spec has a destination."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ def jobs(observed: Observation) -> list[str]:
 FIRST = "db-before-3-6-4-1"
 
 
-def test_where_there_is_a_place_for_it_a_snapshot_comes_before_the_minor() -> None:
+def test_snapshot_precedes_a_minor_upgrade_if_there_is_a_destination() -> None:
     observed = with_runs()
     assert (jobs(observed), image(observed)) == ([FIRST], "3.5.35")
     assert f"{FIRST} takes a snapshot" in said(observed, "UpgradeWaits")
@@ -50,7 +50,7 @@ def test_an_earlier_snapshot_does_not_count() -> None:
     assert (jobs(observed), image(observed)) == ([FIRST], "3.5.35")
 
 
-def test_a_snapshot_that_failed_holds_the_minor_back_and_is_tried_again_after_a_while() -> None:
+def test_failed_snapshot_blocks_the_upgrade_and_is_retried() -> None:
     failed = ObservedSnapshotJob(
         name=FIRST, started=1.0, ended=100.0, reason="BucketMissing", message="there is no backups"
     )
@@ -62,7 +62,7 @@ def test_a_snapshot_that_failed_holds_the_minor_back_and_is_tried_again_after_a_
     assert image(with_runs(failed, second, now=600.0)) == "3.6.16"
 
 
-def test_no_snapshot_is_taken_of_a_cluster_that_is_not_well_nor_for_a_patch_nor_to_turn_back() -> None:
+def test_no_snapshot_for_an_unhealthy_cluster_a_patch_or_a_rollback() -> None:
     assert jobs(with_runs(down="b")) == []
     patch = with_runs(version="3.5.36")
     assert (jobs(patch), image(patch)) == ([], "3.5.36")

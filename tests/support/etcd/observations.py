@@ -90,7 +90,7 @@ def cluster(
         for m in members
     ]
     letters = [chr(ord("a") + i) for i in range(pods)]
-    held = {
+    volumes = {
         _pod(m): MemberVolume(
             _id(m) + (900 if m in dirty else 0), _volume(m, ephemeral) if m not in lost else "old", m not in learner
         )
@@ -112,7 +112,7 @@ def cluster(
             if ephemeral
             else {"resources": {"requests": {"storage": "8Gi"}}, "accessModes": ["ReadWriteOnce"]},
         ),
-        record=ClusterRecord(tuple((_listed(m, unlisted), m.url) for m in observed), True, 7, held),
+        record=ClusterRecord(tuple((_listed(m, unlisted), m.url) for m in observed), True, 7, volumes),
         pods=tuple(
             ObservedPod(
                 name=_pod(m),

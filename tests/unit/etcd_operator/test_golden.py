@@ -20,9 +20,9 @@ COMPLETE = ["ConfigMap", "Service", "Service", "PodDisruptionBudget", "StatefulS
 
 def planned(path: Path, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     assert main(OPERATOR, ["plan", "-f", str(path)]) == 0
-    said = capsys.readouterr()
-    assert said.err == ""
-    plan: dict[str, Any] = yaml.safe_load(said.out)
+    output = capsys.readouterr()
+    assert output.err == ""
+    plan: dict[str, Any] = yaml.safe_load(output.out)
     return plan
 
 
@@ -41,31 +41,31 @@ def scheduled(spec: dict[str, Any]) -> int:
 @pytest.mark.parametrize("path", GOOD, ids=lambda p: f"{p.parent.name}-{p.stem}")
 def test_golden_manifest_plans_the_whole_cluster(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(path, capsys)
-    wish = next(w for w in yaml.safe_load_all(path.read_text()) if w["kind"] != "Secret")
+    resource = next(w for w in yaml.safe_load_all(path.read_text()) if w["kind"] != "Secret")
     objects = [s["object"] for s in plan["steps"] if s["action"] == "apply"]
     assert "PRIVATE KEY" not in yaml.dump(plan)
-    restored = "restore" in wish["spec"]
-    jobs = ["Job"] * restored + ["CronJob"] * scheduled(wish["spec"])
-    assert [o["kind"] for o in objects] == ([] if wish["spec"].get("paused") else COMPLETE + jobs)
+    restored = "restore" in resource["spec"]
+    jobs = ["Job"] * restored + ["CronJob"] * scheduled(resource["spec"])
+    assert [o["kind"] for o in objects] == ([] if resource["spec"].get("paused") else COMPLETE + jobs)
     for manifest in objects:
-        assert manifest["metadata"]["labels"]["app.kubernetes.io/instance"] == wish["metadata"]["name"]
+        assert manifest["metadata"]["labels"]["app.kubernetes.io/instance"] == resource["metadata"]["name"]
         (owner,) = manifest["metadata"]["ownerReferences"]
-        assert (owner["apiVersion"], owner["kind"]) == (wish["apiVersion"], wish["kind"])
+        assert (owner["apiVersion"], owner["kind"]) == (resource["apiVersion"], resource["kind"])
         assert "finalizers" not in manifest["metadata"]
     for manifest in objects:
         if manifest["kind"] == "StatefulSet":
             # Nothing starts until the snapshot to restore from has been selected.
-            assert manifest["spec"]["replicas"] == (0 if restored else wish["spec"].get("size", 3))
+            assert manifest["spec"]["replicas"] == (0 if restored else resource["spec"].get("size", 3))
 
 
 @pytest.mark.parametrize("path", HOSTILE, ids=lambda p: p.stem)
 def test_invalid_manifest_is_rejected_in_one_line(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(OPERATOR, ["plan", "-f", str(path)]) == 1
-    said = capsys.readouterr()
-    (line,) = said.err.splitlines()
+    output = capsys.readouterr()
+    (line,) = output.err.splitlines()
     assert line.startswith("etcd-operator: ")
     assert line.isprintable()
-    assert "kind: StatefulSet" not in said.out
+    assert "kind: StatefulSet" not in output.out
 
 
 def conditions(path: str, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
@@ -74,11 +74,11 @@ def conditions(path: str, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
 
 def test_ignored_fields_are_reported(capsys: pytest.CaptureFixture[str]) -> None:
     assert "FieldsNotActedOn" not in conditions("etcd.coreos.com/v1beta1/backup-s3-restore.yaml", capsys)
-    told = conditions("etcd.coreos.com/v1beta1/backup-pv.yaml", capsys)["FieldsNotActedOn"]["message"]
-    assert "spec.backup (PersistentVolume is not supported" in told
-    told = conditions("etcd.database.coreos.com/v1beta2/pod-policy.yaml", capsys)["FieldsNotActedOn"]["message"]
-    assert "spec.pod.busyboxImage" in told
-    assert "spec.pod.DNSTimeoutInSecond" in told
+    message = conditions("etcd.coreos.com/v1beta1/backup-pv.yaml", capsys)["FieldsNotActedOn"]["message"]
+    assert "spec.backup (PersistentVolume is not supported" in message
+    message = conditions("etcd.database.coreos.com/v1beta2/pod-policy.yaml", capsys)["FieldsNotActedOn"]["message"]
+    assert "spec.pod.busyboxImage" in message
+    assert "spec.pod.DNSTimeoutInSecond" in message
 
 
 def test_legacy_types_without_volumes_report_the_risk(capsys: pytest.CaptureFixture[str]) -> None:

@@ -167,15 +167,15 @@ def keep_a_learner_that_never_starts(stack: ExitStack) -> None:
 @mutation
 def rebuild_a_quorum_that_is_only_silent(stack: ExitStack) -> None:
     def impatient(observed: Observation) -> Plan | None:
-        held = observed.record.volumes if observed.record is not None else {}
+        volumes = observed.record.volumes if observed.record is not None else {}
         if (
             observed.has_quorum
             or observed.recovery_state.rebuild is not None
-            or not held
+            or not volumes
             or observed.spec.recovery.quorum_loss != "Rebuild"
         ):
             return recovery.recover_quorum(observed)
-        pod, kept = next(iter(held.items()))
+        pod, kept = next(iter(volumes.items()))
         one = ActiveRebuild(
             id="x", stage="Stopping", survivor=pod, member=kept.id, volume=kept.volume, before=0, lost=()
         )

@@ -21,7 +21,7 @@ def version(text: str) -> Version:
 
 
 @pytest.mark.parametrize(
-    ("now", "wanted"),
+    ("now", "desired"),
     [
         ("3.5.35", "3.5.36"),
         ("3.5.35", "3.5.1"),
@@ -35,12 +35,12 @@ def version(text: str) -> Version:
         ("3.6.0-rc.1", "3.6.0"),
     ],
 )
-def test_patch_or_adjacent_minor_is_allowed(now: str, wanted: str) -> None:
-    assert version_change_blocker(version(now), version(now), version(wanted)) == ""
+def test_patch_or_adjacent_minor_is_allowed(now: str, desired: str) -> None:
+    assert version_change_blocker(version(now), version(now), version(desired)) == ""
 
 
 @pytest.mark.parametrize(
-    ("now", "wanted", "why"),
+    ("now", "desired", "why"),
     [
         ("3.4.27", "3.6.16", "3.4.27 -> 3.5.35 -> 3.6.16"),
         ("3.4.23", "3.7.3", "3.4.23 -> 3.5.35 -> 3.6.16 -> 3.7.3"),
@@ -55,8 +55,8 @@ def test_patch_or_adjacent_minor_is_allowed(now: str, wanted: str) -> None:
         ("3.6.16", "4.0.0", "no upgrade path"),
     ],
 )
-def test_unsupported_change_is_refused_with_a_path(now: str, wanted: str, why: str) -> None:
-    assert why in version_change_blocker(version(now), version(now), version(wanted))
+def test_unsupported_change_is_refused_with_a_path(now: str, desired: str, why: str) -> None:
+    assert why in version_change_blocker(version(now), version(now), version(desired))
 
 
 def test_oldest_member_limits_upgrades_and_newest_limits_downgrades() -> None:

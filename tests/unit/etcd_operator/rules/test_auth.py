@@ -24,7 +24,7 @@ from tests.support.etcd.observations import cluster, new, next_actions
 OWN = {"mode": "Own"}
 
 
-def asked(auth: dict[str, Any], there: AuthObservation | None = None, **fields: Any) -> Observation:
+def with_auth(auth: dict[str, Any], there: AuthObservation | None = None, **fields: Any) -> Observation:
     observed = cluster("abc", auth=auth, tls=fields.pop("tls", OWN), **fields)
     tls = TlsObservation(config=desired_tls_config("db", observed.spec.tls))
     return msgspec.structs.replace(observed, tls=tls, auth=there or AuthObservation(live=LiveAuth()))
@@ -36,22 +36,22 @@ def todo(observed: Observation) -> list[Any]:
 
 
 def test_root_password_is_generated_first() -> None:
-    assert todo(asked({}, AuthObservation(live=LiveAuth(), missing=("db-root",)))) == [MakeRootPassword("db-root")]
+    assert todo(with_auth({}, AuthObservation(live=LiveAuth(), missing=("db-root",)))) == [MakeRootPassword("db-root")]
 
 
 def test_all_differences_are_applied_in_one_call() -> None:
-    (call,) = todo(asked({"users": [{"name": "app"}]}))
+    (call,) = todo(with_auth({"users": [{"name": "app"}]}))
     assert isinstance(call, ChangeAuth)
     assert call.differences == ("AddRole root", "AddUser app", "AddUser root", "GiveRole root root", "Enable")
 
 
 def test_failing_auth_change_does_not_block_remediation() -> None:
     """Steps after a failed one do not run, and etcd may keep rejecting a change."""
-    assert next_actions(asked({}, lost="b"))[-2:] == ["RemoveMember db-1", "ChangeAuth"]
+    assert next_actions(with_auth({}, lost="b"))[-2:] == ["RemoveMember db-1", "ChangeAuth"]
 
 
 def test_auth_changes_do_not_wait_for_pvc_expansion() -> None:
-    observed = asked({}, storage={"size": "16Gi"})
+    observed = with_auth({}, storage={"size": "16Gi"})
     claims = tuple(msgspec.structs.replace(c, capacity=8 << 30) for c in observed.claims)
     assert next_actions(msgspec.structs.replace(observed, claims=claims))[-2:] == ["ChangeAuth", "GrowClaim"]
 
@@ -59,7 +59,7 @@ def test_auth_changes_do_not_wait_for_pvc_expansion() -> None:
 @pytest.mark.parametrize("permission", [{"key": "b", "rangeEnd": "a"}, {"key": "a", "rangeEnd": "a"}, {"key": ""}])
 def test_invalid_key_range_is_reported(permission: dict[str, Any]) -> None:
     """Otherwise users would never be created and authentication never enabled, with no explanation."""
-    plan = sync_auth(asked({"roles": [{"name": "ops", "permissions": [permission]}]}))
+    plan = sync_auth(with_auth({"roles": [{"name": "ops", "permissions": [permission]}]}))
     assert plan is not None
     assert ([r.code for r in plan.reasons], plan.steps) == (["InvalidPermission"], ())
     assert "spec.auth.roles ops" in plan.reasons[0].message
@@ -67,11 +67,11 @@ def test_invalid_key_range_is_reported(permission: dict[str, Any]) -> None:
 
 @pytest.mark.parametrize("permission", [{"key": "a", "rangeEnd": "b"}, {"key": "a"}, {"key": "", "prefix": True}])
 def test_valid_key_range_is_applied(permission: dict[str, Any]) -> None:
-    assert len(todo(asked({"roles": [{"name": "ops", "permissions": [permission]}]}))) == 1
+    assert len(todo(with_auth({"roles": [{"name": "ops", "permissions": [permission]}]}))) == 1
 
 
 def test_settled_auth_needs_no_call() -> None:
-    assert todo(asked({}, AuthObservation(live=LiveAuth(enabled=True), settled=True))) == []
+    assert todo(with_auth({}, AuthObservation(live=LiveAuth(enabled=True), settled=True))) == []
 
 
 def test_edit_that_would_lock_the_operator_out_is_rejected() -> None:
@@ -79,17 +79,17 @@ def test_edit_that_would_lock_the_operator_out_is_rejected() -> None:
     there = AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True), settled=True)
     open_to_all = {"mode": "Own", "clientAuthentication": False}
     with pytest.raises(Refused, match="uses one to authenticate as root"):
-        validate_auth(asked({}, there, tls=open_to_all))
-    validate_auth(asked({}, there))
+        validate_auth(with_auth({}, there, tls=open_to_all))
+    validate_auth(with_auth({}, there))
 
 
 def test_auth_is_not_changed_without_quorum() -> None:
-    assert todo(msgspec.structs.replace(asked({}), members=())) == []
-    assert todo(asked({}, AuthObservation(live=None))) == []
+    assert todo(msgspec.structs.replace(with_auth({}), members=())) == []
+    assert todo(with_auth({}, AuthObservation(live=None))) == []
 
 
 def test_removing_spec_auth_disables_it_only_if_the_operator_enabled_it() -> None:
-    observed = asked({}, AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True)))
+    observed = with_auth({}, AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True)))
     spec = msgspec.structs.replace(observed.spec, auth=None)
     assert todo(msgspec.structs.replace(observed, spec=spec)) == [ChangeAuth(("Disable",))]
     by_hand = AuthObservation(live=LiveAuth(enabled=True))
@@ -97,13 +97,13 @@ def test_removing_spec_auth_disables_it_only_if_the_operator_enabled_it() -> Non
 
 
 def test_missing_password_is_reported() -> None:
-    plan = sync_auth(asked({}, AuthObservation(live=LiveAuth(), unusable=("the Secret s has no password",))))
+    plan = sync_auth(with_auth({}, AuthObservation(live=LiveAuth(), unusable=("the Secret s has no password",))))
     assert plan is not None
     assert (plan.reasons[0].code, plan.steps) == ("PasswordMissing", ())
 
 
 @pytest.mark.parametrize(
-    ("auth", "said"),
+    ("auth", "message"),
     [
         ({"users": [{"name": "root"}]}, "rootPasswordSecret"),
         ({"roles": [{"name": "root"}]}, "remove it"),
@@ -111,40 +111,40 @@ def test_missing_password_is_reported() -> None:
         ({"roles": [{"name": "r", "permissions": [{"key": "a", "rangeEnd": "b", "prefix": True}]}]}, "not both"),
     ],
 )
-def test_inconsistent_auth_spec_is_rejected(auth: dict[str, Any], said: str) -> None:
-    with pytest.raises(Refused, match=said):
-        validate_auth(asked(auth))
+def test_inconsistent_auth_spec_is_rejected(auth: dict[str, Any], message: str) -> None:
+    with pytest.raises(Refused, match=message):
+        validate_auth(with_auth(auth))
 
 
 def test_missing_secret_is_reported_unless_the_operator_generates_it() -> None:
-    validate_auth(asked({}, AuthObservation(missing=("db-root",))))
-    with pytest.raises(Refused, match="spec.auth refers to Secret s,"):
-        validate_auth(asked({}, AuthObservation(missing=("s",))))
+    validate_auth(with_auth({}, AuthObservation(missing=("db-root",))))
+    with pytest.raises(Refused, match=r"spec\.auth refers to Secret s,"):
+        validate_auth(with_auth({}, AuthObservation(missing=("s",))))
 
 
 @pytest.mark.parametrize(
-    ("fields", "said"),
+    ("fields", "message"),
     [
         ({"tls": {"mode": "Off"}}, "requires TLS"),
         ({"tls": {"mode": "Own", "clientAuthentication": False}}, "client certificates"),
         ({"tls": OWN, "version": "3.4.23"}, r"3\.5 or later"),
     ],
 )
-def test_new_cluster_is_rejected_if_auth_is_impossible(fields: dict[str, Any], said: str) -> None:
-    with pytest.raises(Refused, match=said):
+def test_new_cluster_is_rejected_if_auth_is_impossible(fields: dict[str, Any], message: str) -> None:
+    with pytest.raises(Refused, match=message):
         validate_auth(new(auth={}, **fields))
 
 
 def test_running_cluster_reports_impossible_auth_and_continues() -> None:
-    observed = asked({}, tls={"mode": "Off"})
+    observed = with_auth({}, tls={"mode": "Off"})
     validate_auth(observed)
     assert todo(observed) == []
-    told = next(c for c in build_conditions(observed, steady_state(observed)) if c.type == "FieldsNotActedOn")
-    assert "spec.auth (requires TLS" in told.message
+    ignored = next(c for c in build_conditions(observed, steady_state(observed)) if c.type == "FieldsNotActedOn")
+    assert "spec.auth (requires TLS" in ignored.message
 
 
 def test_operator_certificate_must_have_the_common_name_root() -> None:
-    observed = asked({}, tls={"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"})
+    observed = with_auth({}, tls={"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"})
     other = msgspec.structs.replace(observed.tls, leaves={"client": ObservedCertificate(common_name="operator")})
     assert "common name root" in auth_blocker(msgspec.structs.replace(observed, tls=other))
     root = msgspec.structs.replace(observed.tls, leaves={"client": ObservedCertificate(common_name="root")})

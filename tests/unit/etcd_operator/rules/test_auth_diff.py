@@ -41,7 +41,7 @@ from etcd_operator.rules.auth import describe_change, diff_auth
 ROOT_ONLY = LiveAuth(enabled=True, users={"root": frozenset({"root"})}, roles={"root": frozenset()})
 
 
-def played(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C901 - one case per change
+def apply_changes(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C901 - one case per change
     """Apply the changes to a model of etcd's users and roles."""
     users, roles, enabled = dict(live.users), dict(live.roles), live.enabled
     for change in todo:
@@ -79,12 +79,12 @@ def played(live: LiveAuth, todo: tuple[AuthChange, ...]) -> LiveAuth:  # noqa: C
 
 
 @pytest.mark.parametrize(
-    ("asked", "access"),
+    ("permissions", "access"),
     [(["Read", "Write"], "READWRITE"), (["Write", "ReadWrite"], "READWRITE"), (["Read", "Read"], "READ")],
 )
-def test_permissions_for_the_same_range_are_merged(asked: list[Any], access: str) -> None:
+def test_permissions_for_the_same_range_are_merged(permissions: list[Any], access: str) -> None:
     """etcd keeps only the last grant for a range, so read followed by write would be write only."""
-    role = EtcdRole(name="ops", permissions=[Permission(access=one, key="/a", prefix=True) for one in asked])
+    role = EtcdRole(name="ops", permissions=[Permission(access=one, key="/a", prefix=True) for one in permissions])
     assert [one.access for one in desired_auth("db", Auth(roles=[role])).roles["ops"]] == [access]
 
 
@@ -98,7 +98,7 @@ GRANTS = st.builds(
 
 
 @st.composite
-def wishes(draw: st.DrawFn) -> Auth:
+def auth_specs(draw: st.DrawFn) -> Auth:
     roles = draw(st.dictionaries(NAMES, st.lists(GRANTS, max_size=3, unique_by=lambda p: (p.key, p.prefix))))
     users = draw(st.dictionaries(NAMES, st.sets(st.sampled_from(sorted(roles))) if roles else st.just(set())))
     password = PasswordSource(name="s")
@@ -112,32 +112,32 @@ def wishes(draw: st.DrawFn) -> Auth:
     )
 
 
-@given(wishes(), wishes())
+@given(auth_specs(), auth_specs())
 def test_changes_converge_from_any_spec_to_any_other(before: Auth, after: Auth) -> None:
     live, managed = LiveAuth(), ManagedAuth()
     for auth in (before, after):
-        wish = desired_auth("db", auth)
-        secrets = {name: "uid/1" for name, user in wish.users.items() if user.password is not None}
-        todo = diff_auth(wish, live, managed, secrets, enabled=auth.enabled)
-        live = played(live, todo)
+        desired = desired_auth("db", auth)
+        secrets = {name: "uid/1" for name, user in desired.users.items() if user.password is not None}
+        todo = diff_auth(desired, live, managed, secrets, enabled=auth.enabled)
+        live = apply_changes(live, todo)
         managed = ManagedAuth(
             users=frozenset(live.users), roles=frozenset(live.roles), passwords=secrets, enabled=live.enabled
         )
         assert live.enabled == auth.enabled
-        assert live.users == {name: user.roles for name, user in wish.users.items()}
-        assert live.roles == dict(wish.roles)
-        assert diff_auth(wish, live, managed, secrets, enabled=auth.enabled) == ()
+        assert live.users == {name: user.roles for name, user in desired.users.items()}
+        assert live.roles == dict(desired.roles)
+        assert diff_auth(desired, live, managed, secrets, enabled=auth.enabled) == ()
 
 
-@given(wishes(), st.integers(0, 40))
+@given(auth_specs(), st.integers(0, 40))
 def test_interrupted_changes_converge(auth: Auth, at: int) -> None:
-    wish = desired_auth("db", auth)
-    secrets = {name: "uid/1" for name, user in wish.users.items() if user.password is not None}
-    todo = diff_auth(wish, LiveAuth(), ManagedAuth(), secrets, enabled=auth.enabled)
-    managed = ManagedAuth(users=frozenset(wish.users), roles=frozenset(wish.roles))
-    half = played(LiveAuth(), todo[:at])
-    whole = played(half, diff_auth(wish, half, managed, secrets, enabled=auth.enabled))
-    assert whole.users == {name: user.roles for name, user in wish.users.items()}
+    desired = desired_auth("db", auth)
+    secrets = {name: "uid/1" for name, user in desired.users.items() if user.password is not None}
+    todo = diff_auth(desired, LiveAuth(), ManagedAuth(), secrets, enabled=auth.enabled)
+    managed = ManagedAuth(users=frozenset(desired.users), roles=frozenset(desired.roles))
+    half = apply_changes(LiveAuth(), todo[:at])
+    whole = apply_changes(half, diff_auth(desired, half, managed, secrets, enabled=auth.enabled))
+    assert whole.users == {name: user.roles for name, user in desired.users.items()}
 
 
 def test_auth_is_enabled_only_after_root_exists() -> None:
@@ -164,23 +164,25 @@ def test_only_managed_users_and_roles_are_deleted() -> None:
 
 def test_user_deleted_after_a_snapshot_is_deleted_again_after_a_restore() -> None:
     """Otherwise a revoked user could log in again with the old password."""
-    wish = desired_auth("db", Auth())
+    desired = desired_auth("db", Auth())
     then = msgspec.structs.replace(ROOT_ONLY, users={**ROOT_ONLY.users, "gone": frozenset()})
     managed = ManagedAuth(users=frozenset({"gone", "root"}), roles=frozenset({"root"}), enabled=True)
-    managed = managed_after_changes(managed, diff_auth(wish, then, managed, {}, enabled=True), {})
+    managed = managed_after_changes(managed, diff_auth(desired, then, managed, {}, enabled=True), {})
     restored = managed_auth_after_restore(decode_managed_auth(encode_managed_auth(managed, "")))
-    assert diff_auth(wish, then, refresh_managed_users(restored, then), {}, enabled=True) == (DeleteUser("gone"),)
+    assert diff_auth(desired, then, refresh_managed_users(restored, then), {}, enabled=True) == (DeleteUser("gone"),)
     anothers = refresh_managed_users(refresh_managed_users(restored, ROOT_ONLY), then)
-    assert diff_auth(wish, then, anothers, {}, enabled=True) == (), "created manually after its deletion was observed"
+    assert diff_auth(desired, then, anothers, {}, enabled=True) == (), (
+        "created manually after its deletion was observed"
+    )
 
 
 def test_auth_disabled_after_a_snapshot_is_disabled_again_after_a_restore() -> None:
-    wish, managed = desired_auth("db", Auth(enabled=False)), ManagedAuth(users=frozenset({"root"}), enabled=True)
-    todo = diff_auth(wish, ROOT_ONLY, managed, {}, enabled=False)
+    desired, managed = desired_auth("db", Auth(enabled=False)), ManagedAuth(users=frozenset({"root"}), enabled=True)
+    todo = diff_auth(desired, ROOT_ONLY, managed, {}, enabled=False)
     restored = managed_auth_after_restore(
         decode_managed_auth(encode_managed_auth(managed_after_changes(managed, todo, {}), ""))
     )
-    assert diff_auth(wish, ROOT_ONLY, restored, {}, enabled=False) == (Disable(),)
+    assert diff_auth(desired, ROOT_ONLY, restored, {}, enabled=False) == (Disable(),)
 
 
 def test_password_is_updated_when_its_secret_changes() -> None:
@@ -200,9 +202,9 @@ def test_passwordless_user_is_recreated_to_add_a_password() -> None:
 
 
 def test_auth_is_disabled_only_if_the_operator_enabled_it() -> None:
-    wish = desired_auth("db", Auth(enabled=False))
-    assert Disable() in diff_auth(wish, ROOT_ONLY, ManagedAuth(enabled=True), {}, enabled=False)
-    assert Disable() not in diff_auth(wish, ROOT_ONLY, ManagedAuth(), {}, enabled=False)
+    desired = desired_auth("db", Auth(enabled=False))
+    assert Disable() in diff_auth(desired, ROOT_ONLY, ManagedAuth(enabled=True), {}, enabled=False)
+    assert Disable() not in diff_auth(desired, ROOT_ONLY, ManagedAuth(), {}, enabled=False)
 
 
 def test_key_ranges_are_encoded_as_in_etcd() -> None:

@@ -40,14 +40,14 @@ def full(
     return msgspec.structs.replace(observed, alarms=alarms, notes=notes, now=NOW, members=grown)
 
 
-def noted(observed: Observation) -> MaintenanceState:
+def saved_state(observed: Observation) -> MaintenanceState:
     """The maintenance state after the plan has run."""
     found = [s.action.object for s in analyze(observed).steps if isinstance(s.action, Apply)]
     (manifest,) = (m for m in found if m["metadata"]["name"] == "db-care")
     return decode_maintenance_state(manifest["data"])
 
 
-def holey(
+def fragmented(
     size: int = 400, used: int = 100, notes: MaintenanceState = NOTHING, which: str = "abc", **rest: Any
 ) -> Observation:
     """A cluster with fragmented databases. Sizes are in MiB."""
@@ -63,7 +63,7 @@ def holey(
 def test_nospace_remediation_compacts_first_and_records_its_start() -> None:
     observed = full()
     assert [s.action for s in non_apply_steps(analyze(observed))] == [Compact(500)]
-    assert noted(observed).space_since == NOW
+    assert saved_state(observed).space_since == NOW
 
 
 def test_nospace_remediation_defragments_followers_before_the_leader() -> None:
@@ -71,7 +71,7 @@ def test_nospace_remediation_defragments_followers_before_the_leader() -> None:
     assert next_actions(full(notes=began)) == ["Defragment db-1"]
     one = MaintenanceState(space_since=NOW - 10, defragmented={"db-1": NOW - 5})
     assert next_actions(full(notes=one)) == ["Defragment db-2"]
-    assert noted(full(notes=one)).defragmented == {"db-1": NOW - 5, "db-2": NOW}
+    assert saved_state(full(notes=one)).defragmented == {"db-1": NOW - 5, "db-2": NOW}
     two = MaintenanceState(space_since=NOW - 10, defragmented={"db-1": NOW - 5, "db-2": NOW - 4})
     assert next_actions(full(notes=two)) == ["MoveLeader db-1"]
     assert next_actions(full(notes=two, leader="b")) == ["Defragment db-0"]
@@ -89,8 +89,8 @@ def test_alarms_are_disarmed_once_all_responding_members_are_defragmented() -> N
         Disarm(Alarm(0x100, NOSPACE)),
         Disarm(Alarm(0x101, NOSPACE)),
     ]
-    assert noted(observed).space_since == 0
-    assert noted(observed).tries == {RECLAIM_ATTEMPT: Attempts(1, NOW)}
+    assert saved_state(observed).space_since == 0
+    assert saved_state(observed).tries == {RECLAIM_ATTEMPT: Attempts(1, NOW)}
 
 
 def test_single_member_is_defragmented_without_a_leadership_transfer() -> None:
@@ -122,14 +122,14 @@ def test_raised_quota_disarms_without_waiting_for_the_backoff() -> None:
     assert next_actions(with_size(full(notes=tried, outdated="c", **raised), 2048)) == ["RestartMember db-2"]
     observed = with_size(full(notes=tried, **raised), 2048)
     assert [s.action for s in non_apply_steps(analyze(observed))] == [Disarm(Alarm(0x101, NOSPACE))]
-    assert noted(observed).tries == {DISARM_ATTEMPT: Attempts(1, NOW)}
+    assert saved_state(observed).tries == {DISARM_ATTEMPT: Attempts(1, NOW)}
 
 
 def test_alarm_that_returns_immediately_is_not_disarmed_in_a_loop() -> None:
     """The real quota comes from `envFrom`, which the operator does not read, and is below the default."""
     observed = with_size(full(), 1024)
     assert next_actions(observed) == ["Disarm"]
-    assert next_actions(msgspec.structs.replace(observed, notes=noted(observed))) == ["Compact"]
+    assert next_actions(msgspec.structs.replace(observed, notes=saved_state(observed))) == ["Compact"]
 
 
 def test_quota_of_legacy_types_comes_from_the_environment() -> None:
@@ -162,7 +162,7 @@ def test_status_lists_alarms_by_name() -> None:
 
 
 def test_alarms_and_sizes_are_exported_as_metrics() -> None:
-    metrics = analyze(msgspec.structs.replace(holey(size=9, used=3), alarms=(Alarm(0x101, CORRUPT),))).metrics
+    metrics = analyze(msgspec.structs.replace(fragmented(size=9, used=3), alarms=(Alarm(0x101, CORRUPT),))).metrics
     assert metrics["etcd_alarms_corrupt"] == 1
     assert metrics["etcd_alarms_nospace"] == 0
     assert (metrics["etcd_database_bytes"], metrics["etcd_database_in_use_bytes"]) == (9 * MIB, 3 * MIB)
@@ -195,13 +195,13 @@ def test_maintenance_state_round_trips_and_ignores_corrupt_data() -> None:
 
 
 def test_members_are_defragmented_one_at_a_time_with_the_leader_last() -> None:
-    assert next_actions(holey()) == ["Defragment db-1"]
-    assert next_actions(holey(which="a")) == ["MoveLeader db-1"]
-    assert next_actions(holey(which="a", leader="b")) == ["Defragment db-0"]
+    assert next_actions(fragmented()) == ["Defragment db-1"]
+    assert next_actions(fragmented(which="a")) == ["MoveLeader db-1"]
+    assert next_actions(fragmented(which="a", leader="b")) == ["Defragment db-0"]
 
 
 def test_defragmentation_is_recorded_before_the_call() -> None:
-    steps = [s.action for s in analyze(holey()).steps]
+    steps = [s.action for s in analyze(fragmented()).steps]
     *_, note, call = steps
     assert isinstance(note, Apply)
     assert note.object["metadata"]["name"] == "db-care"
@@ -211,11 +211,11 @@ def test_defragmentation_is_recorded_before_the_call() -> None:
 @pytest.mark.parametrize(
     "observed",
     [
-        holey(size=400, used=201),  # less than half is free
-        holey(size=190, used=91),  # less than 100 MiB are free
-        holey(maintenance={"defragmentation": {"mode": "Never"}}),
-        holey(which="b", notes=MaintenanceState(defragmented={"db-1": NOW - 3599})),
-        holey(made="3.5.5", version="3.5.5"),  # a crash during defragmentation would make members diverge
+        fragmented(size=400, used=201),  # less than half is free
+        fragmented(size=190, used=91),  # less than 100 MiB are free
+        fragmented(maintenance={"defragmentation": {"mode": "Never"}}),
+        fragmented(which="b", notes=MaintenanceState(defragmented={"db-1": NOW - 3599})),
+        fragmented(made="3.5.5", version="3.5.5"),  # a crash during defragmentation would make members diverge
     ],
 )
 def test_defragmentation_is_skipped_when_not_worthwhile(observed: Observation) -> None:
@@ -224,38 +224,38 @@ def test_defragmentation_is_skipped_when_not_worthwhile(observed: Observation) -
 
 
 def test_defragmentation_thresholds_come_from_the_spec() -> None:
-    wish = {"defragmentation": {"minFreePercent": 20, "minFreeMebibytes": 10}}
-    assert next_actions(holey(size=50, used=40, maintenance=wish)) == ["Defragment db-1"]
+    policy = {"defragmentation": {"minFreePercent": 20, "minFreeMebibytes": 10}}
+    assert next_actions(fragmented(size=50, used=40, maintenance=policy)) == ["Defragment db-1"]
 
 
 @pytest.mark.parametrize("unwell", [{"down": "c"}, {"unready": "c"}, {"learner": "c"}])
 def test_nothing_is_defragmented_while_a_member_is_unhealthy(unwell: dict[str, str]) -> None:
-    assert "Defragment" not in str(next_actions(holey(**unwell)))
+    assert "Defragment" not in str(next_actions(fragmented(**unwell)))
 
 
 def test_maintenance_preconditions_are_checked_live() -> None:
     assert unmet_precondition(Compact(500), full()) == ""
     assert "alarm was cleared" in unmet_precondition(Compact(500), cluster("abc"))
-    assert unmet_precondition(Defragment("db-1", 0x101), holey()) == ""
-    assert "quorum would be lost" in unmet_precondition(Defragment("db-1", 0x101), holey(down="c"))
+    assert unmet_precondition(Defragment("db-1", 0x101), fragmented()) == ""
+    assert "quorum would be lost" in unmet_precondition(Defragment("db-1", 0x101), fragmented(down="c"))
     assert unmet_precondition(Defragment("db-1", 0x101), full(down="c")) == ""  # writes are blocked anyway
-    assert "is the leader" in unmet_precondition(Defragment("db-0", 0x100), holey())
+    assert "is the leader" in unmet_precondition(Defragment("db-0", 0x100), fragmented())
     assert "is not responding" in unmet_precondition(Defragment("db-1", 0x101), full(down="b"))
-    assert "member 999 not found" in unmet_precondition(Defragment("db-9", 0x999), holey())
+    assert "member 999 not found" in unmet_precondition(Defragment("db-9", 0x999), fragmented())
     assert is_done(Disarm(Alarm(1, CORRUPT)), full())
     assert not is_done(Disarm(Alarm(0x101, NOSPACE)), full())
 
 
 def test_sizes_in_the_status_are_rounded() -> None:
-    members = analyze(holey(size=123, used=45)).status["members"]
+    members = analyze(fragmented(size=123, used=45)).status["members"]
     assert members[0]["dbSize"] == 120_000_000
     assert members[0]["dbSizeInUse"] == 47_000_000
 
 
 def scheduled(schedule: str, now: float, notes: MaintenanceState = NOTHING) -> Observation:
     """A cluster with a defragmentation schedule."""
-    wish = {"defragmentation": {"mode": "Schedule", "schedule": schedule}}
-    return msgspec.structs.replace(cluster("abc", maintenance=wish), now=now, notes=notes)
+    policy = {"defragmentation": {"mode": "Schedule", "schedule": schedule}}
+    return msgspec.structs.replace(cluster("abc", maintenance=policy), now=now, notes=notes)
 
 
 def test_schedule_defragments_every_member_once_regardless_of_free_space() -> None:

@@ -21,74 +21,74 @@ NOW = 1_000_000.0
 URL = "http://elsewhere:2380"
 
 
-def with_stranger(*, started: bool, learner: bool = False, since: float | None = None, **rest: Any) -> Observation:
+def with_unmanaged(*, started: bool, learner: bool = False, since: float | None = None, **rest: Any) -> Observation:
     """A cluster with a member that the operator did not add."""
     observed = cluster("abc", **rest)
-    stranger = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
+    unmanaged = Member(id=0x1F, pod="", url=URL, learner=learner, started=started)
     notes = MaintenanceState() if since is None else MaintenanceState(unstarted={"1f": NOW - since})
-    return msgspec.structs.replace(observed, members=(*observed.members, stranger), notes=notes, now=NOW)
+    return msgspec.structs.replace(observed, members=(*observed.members, unmanaged), notes=notes, now=NOW)
 
 
-def noted(observed: Observation) -> MaintenanceState | None:
+def saved_state(observed: Observation) -> MaintenanceState | None:
     found = [s.action.object for s in analyze(observed).steps if isinstance(s.action, Apply)]
     manifest = next((m for m in found if m["metadata"]["name"] == "db-care"), None)
     return None if manifest is None else decode_maintenance_state(manifest["data"])
 
 
-def said(observed: Observation) -> str:
+def warning(observed: Observation) -> str:
     return next(r.message for r in analyze(observed).reasons if r.code == "ForeignMember")
 
 
 def test_started_unmanaged_member_is_reported_and_never_removed() -> None:
-    observed = with_stranger(started=True)
+    observed = with_unmanaged(started=True)
     assert next_actions(observed) == []
-    assert "is not managed" in said(observed)
-    assert "etcdctl member remove 1f" in said(observed)
+    assert "is not managed" in warning(observed)
+    assert "etcdctl member remove 1f" in warning(observed)
     degraded = next(c for c in analyze(observed).conditions if c.type == "Degraded")
     assert degraded.reason == "ForeignMember"
 
 
 def test_unstarted_unmanaged_member_is_recorded_once() -> None:
-    assert noted(with_stranger(started=False)) == MaintenanceState(unstarted={"1f": NOW})
-    assert noted(with_stranger(started=False, since=5)) is None
+    assert saved_state(with_unmanaged(started=False)) == MaintenanceState(unstarted={"1f": NOW})
+    assert saved_state(with_unmanaged(started=False, since=5)) is None
 
 
 def test_record_is_dropped_when_an_unmanaged_member_starts_or_leaves() -> None:
-    assert noted(with_stranger(started=True, since=5)) == MaintenanceState()
+    assert saved_state(with_unmanaged(started=True, since=5)) == MaintenanceState()
     assert (
-        noted(msgspec.structs.replace(cluster("abc"), notes=MaintenanceState(unstarted={"1f": 1.0})))
+        saved_state(msgspec.structs.replace(cluster("abc"), notes=MaintenanceState(unstarted={"1f": 1.0})))
         == MaintenanceState()
     )
     unknown = msgspec.structs.replace(cluster("abc", known=False), notes=MaintenanceState(unstarted={"1f": 1.0}))
-    assert noted(unknown) is None
+    assert saved_state(unknown) is None
 
 
 def test_unstarted_unmanaged_member_is_removed_after_a_timeout() -> None:
-    assert next_actions(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS - 1)) == []
-    (step,) = non_apply_steps(analyze(with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS)))
+    assert next_actions(with_unmanaged(started=False, since=UNSTARTED_TIMEOUT_SECONDS - 1)) == []
+    (step,) = non_apply_steps(analyze(with_unmanaged(started=False, since=UNSTARTED_TIMEOUT_SECONDS)))
     assert step.action == RemoveMember(URL, 0x1F, unstarted=True)
-    assert non_apply_steps(analyze(with_stranger(started=False, learner=True, since=UNSTARTED_TIMEOUT_SECONDS)))
-    assert next_actions(with_stranger(started=True, since=UNSTARTED_TIMEOUT_SECONDS)) == []  # it has started since
+    assert non_apply_steps(analyze(with_unmanaged(started=False, learner=True, since=UNSTARTED_TIMEOUT_SECONDS)))
+    assert next_actions(with_unmanaged(started=True, since=UNSTARTED_TIMEOUT_SECONDS)) == []  # it has started since
 
 
 def test_unmanaged_member_is_not_removed_without_quorum_or_once_started() -> None:
     call = RemoveMember(URL, 0x1F, unstarted=True)
-    assert unmet_precondition(call, with_stranger(started=False)) == ""
-    assert "has started" in unmet_precondition(call, with_stranger(started=True))
-    risky = with_stranger(started=False, since=UNSTARTED_TIMEOUT_SECONDS, down="bc")
+    assert unmet_precondition(call, with_unmanaged(started=False)) == ""
+    assert "has started" in unmet_precondition(call, with_unmanaged(started=True))
+    risky = with_unmanaged(started=False, since=UNSTARTED_TIMEOUT_SECONDS, down="bc")
     assert next_actions(risky) == []
     assert "quorum would be lost" in unmet_precondition(call, risky)
 
 
 def test_unmanaged_learner_blocks_joins_and_is_not_promoted() -> None:
-    observed = with_stranger(started=True, learner=True, size=5)
+    observed = with_unmanaged(started=True, learner=True, size=5)
     assert next_actions(observed) == []
     assert {"Joining", "ForeignMember"} <= set(reasons(observed))
     assert URL in next(r.message for r in analyze(observed).reasons if r.code == "Joining")
 
 
 def test_rollout_continues_with_an_unmanaged_member() -> None:
-    assert next_actions(with_stranger(started=True, outdated="c")) == ["RestartMember db-2"]
+    assert next_actions(with_unmanaged(started=True, outdated="c")) == ["RestartMember db-2"]
 
 
 def test_manually_removed_member_rejoins_as_a_learner_on_a_cleared_volume() -> None:
@@ -111,7 +111,7 @@ def lagging(seconds: float, db_size: int = 0) -> Observation:
 def test_learner_that_never_catches_up_is_retried() -> None:
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS - 1)) == []
     assert next_actions(lagging(CATCH_UP_BASE_SECONDS)) == ["RemoveMember db-3"]
-    notes = noted(lagging(CATCH_UP_BASE_SECONDS))
+    notes = saved_state(lagging(CATCH_UP_BASE_SECONDS))
     assert notes is not None
     assert notes.tries == {"db-3": Attempts(1, NOW)}
 
@@ -125,6 +125,6 @@ def test_large_database_gets_a_longer_timeout() -> None:
 
 def test_failed_learner_start_is_recorded() -> None:
     observed = msgspec.structs.replace(cluster("abcd", learner="d", silent="d"), now=NOW)
-    notes = noted(observed)
+    notes = saved_state(observed)
     assert notes is not None
     assert notes.tries == {"db-3": Attempts(1, NOW)}

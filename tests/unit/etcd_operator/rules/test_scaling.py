@@ -230,9 +230,9 @@ def test_membership_is_not_changed_without_quorum(lost: str, code: str) -> None:
 def test_member_without_a_recorded_volume_counts_as_having_data() -> None:
     observed = cluster("abc", lost="a", down="abc", known=False)
     assert observed.record is not None
-    held = {pod: kept for pod, kept in observed.record.volumes.items() if pod != "db-2"}
-    unseen = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=held))
-    assert reasons(unseen) == ["WaitingForMembers"]
+    volumes = {pod: kept for pod, kept in observed.record.volumes.items() if pod != "db-2"}
+    unrecorded = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=volumes))
+    assert reasons(unrecorded) == ["WaitingForMembers"]
 
 
 def test_losing_all_pods_is_no_data_loss_with_persistent_volumes() -> None:
@@ -260,23 +260,23 @@ def test_losing_all_pods_is_reported_as_data_loss_with_empty_dirs() -> None:
 def test_stale_volume_is_distinguished_from_a_new_one_by_uid() -> None:
     observed = cluster("ac", size=3)
     assert observed.record is not None
-    held = {**observed.record.volumes, "db-1": MemberVolume(0x999, "claim-that-was")}
-    observed = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=held))
+    volumes = {**observed.record.volumes, "db-1": MemberVolume(0x999, "claim-that-was")}
+    observed = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=volumes))
     assert next_actions(observed) == ["AddLearner db-1"]
 
 
 def test_terminating_pvc_from_a_stale_cache_is_not_recorded() -> None:
-    def held(observed: Observation) -> dict[str, MemberVolume]:
+    def volumes(observed: Observation) -> dict[str, MemberVolume]:
         leaving = tuple(msgspec.structs.replace(c, terminating=c.ordinal == 1) for c in observed.claims)
         return next_record(msgspec.structs.replace(observed, claims=leaving)).volumes
 
     observed = cluster("abc")
     assert observed.record is not None
-    assert held(observed)["db-1"] == MemberVolume(0x101, "claim-b")
-    unseen = {pod: one for pod, one in observed.record.volumes.items() if pod != "db-1"}
-    first = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=unseen))
+    assert volumes(observed)["db-1"] == MemberVolume(0x101, "claim-b")
+    unrecorded = {pod: one for pod, one in observed.record.volumes.items() if pod != "db-1"}
+    first = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=unrecorded))
     assert next_record(first).volumes["db-1"] == MemberVolume(0x101, "claim-b")
-    assert held(first) == unseen
+    assert volumes(first) == unrecorded
 
 
 def _replicas(observed: Observation) -> int:

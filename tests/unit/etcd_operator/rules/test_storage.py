@@ -63,8 +63,8 @@ def test_recreated_stateful_set_keeps_its_pvcs_whatever_the_spec_says() -> None:
 
 def test_pvc_resize_condition_is_reported() -> None:
     observed = growing(16, (16, 8), (8, 8), (8, 8))
-    said = tuple(msgspec.structs.replace(c, complaint="FileSystemResizePending wait") for c in observed.claims)
-    (reason,) = analyze(msgspec.structs.replace(observed, claims=said)).reasons
+    pvcs = tuple(msgspec.structs.replace(c, complaint="FileSystemResizePending wait") for c in observed.claims)
+    (reason,) = analyze(msgspec.structs.replace(observed, claims=pvcs)).reasons
     assert "data-db-0: FileSystemResizePending wait" in reason.message
 
 

@@ -98,9 +98,9 @@ def test_bound_pvc_is_never_deleted() -> None:
     observed = waiting({"storageClassName": "fast"})
     assert observed.record is not None
     bound = (msgspec.structs.replace(observed.claims[0], waits=False), *observed.claims[1:])
-    held = msgspec.structs.replace(observed.record, volumes={"db-0": MemberVolume(1, "another")})
+    recorded = msgspec.structs.replace(observed.record, volumes={"db-0": MemberVolume(1, "another")})
     formed = msgspec.structs.replace(observed.record, existing=True)
-    for came in ({"claims": bound}, {"record": held}, {"record": formed}, {"cluster_id": 7}):
+    for came in ({"claims": bound}, {"record": recorded}, {"record": formed}, {"cluster_id": 7}):
         for now in (
             msgspec.structs.replace(observed, **came),
             msgspec.structs.replace(without_stateful_set(observed), **came),

@@ -20,50 +20,50 @@ from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
 ALL = ("db-peer-tls", "db-server-tls", "db-client-tls")
 
 
-async def fingerprints(play: TlsHarness) -> dict[str, str]:
-    return {name: parse_certificate((await play.secret(name)).data["tls.crt"]).fingerprint for name in ALL}
+async def fingerprints(harness: TlsHarness) -> dict[str, str]:
+    return {name: parse_certificate((await harness.secret(name)).data["tls.crt"]).fingerprint for name in ALL}
 
 
-async def trusted(play: TlsHarness, name: str) -> set[str]:
-    return {fact.key_id for fact in parse_chain((await play.secret(name)).data["ca.crt"])}
+async def trusted(harness: TlsHarness, name: str) -> set[str]:
+    return {fact.key_id for fact in parse_chain((await harness.secret(name)).data["ca.crt"])}
 
 
 async def test_first_reconcile_issues_everything_and_the_second_nothing() -> None:
-    async with tls_harness(mode="Own") as play:
-        assert await play.turn() == ["MakeAuthority", "Certify peer server client"]
-        play.start()
-        assert await play.turn() == []
-        authority = parse_certificate((await play.secret("db-ca")).data["tls.crt"])
+    async with tls_harness(mode="Own") as harness:
+        assert await harness.turn() == ["MakeAuthority", "Certify peer server client"]
+        harness.start()
+        assert await harness.turn() == []
+        authority = parse_certificate((await harness.secret("db-ca")).data["tls.crt"])
         for name in ALL:
-            leaf = parse_certificate((await play.secret(name)).data["tls.crt"])
+            leaf = parse_certificate((await harness.secret(name)).data["tls.crt"])
             assert leaf.issuer_key_id == authority.key_id
-            assert await trusted(play, name) == {authority.key_id}
-        client = parse_certificate((await play.secret("db-client-tls")).data["tls.crt"])
+            assert await trusted(harness, name) == {authority.key_id}
+        client = parse_certificate((await harness.secret("db-client-tls")).data["tls.crt"])
         assert (client.common_name, client.names) == (ROOT, ())
-        credentials = (await play.see()).credentials
+        credentials = (await harness.see()).credentials
         assert credentials is not None
         assert credentials.server_name == "db-client.default.svc"
 
 
 async def test_repeated_calls_change_nothing() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        before = await fingerprints(play)
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        before = await fingerprints(harness)
         for name in ("db-ca", *ALL):  # the caches do not show the Secrets yet
-            play.world.store(SECRET).discard("default", name)
+            harness.world.store(SECRET).discard("default", name)
         with pytest.raises(Conflict):
-            await play.turn()
-        assert await fingerprints(play) == before
+            await harness.turn()
+        assert await fingerprints(harness) == before
 
 
 async def test_certificate_is_renewed_while_the_spec_is_rejected() -> None:
     """An invalid spec may stay for months, and expired certificates would disconnect the members."""
-    async with tls_harness(mode="Own", validity="2160h") as play:
-        await play.turn()
-        play.start()
-        shrunk = msgspec.structs.replace(play.resource.spec, storage=Storage(size="4Gi"))
+    async with tls_harness(mode="Own", validity="2160h") as harness:
+        await harness.turn()
+        harness.start()
+        shrunk = msgspec.structs.replace(harness.resource.spec, storage=Storage(size="4Gi"))
         for days, calls in ((30, []), (61, [Certify])):
-            observed = msgspec.structs.replace(await play.see(), now=play.now + days * DAY, spec=shrunk)
+            observed = msgspec.structs.replace(await harness.see(), now=harness.now + days * DAY, spec=shrunk)
             plan = analyze(observed)
             assert (plan.rejects_spec, plan.reasons[0].code) == (True, "StorageShrinks")
             assert [type(step.action) for step in plan.steps] == calls
@@ -71,101 +71,101 @@ async def test_certificate_is_renewed_while_the_spec_is_rejected() -> None:
 
 
 async def test_certificate_is_renewed_after_two_thirds_without_a_restart() -> None:
-    async with tls_harness(mode="Own", validity="2160h") as play:
-        await play.turn()
-        play.start()
-        template, before = play.template, await fingerprints(play)
-        play.now += 59 * DAY
-        assert await play.turn() == []
-        play.now += 2 * DAY
-        assert await play.turn() == ["Certify peer server client"]
-        assert set((await fingerprints(play)).values()).isdisjoint(before.values())
-        assert play.template == template
-        assert await play.turn() == []
+    async with tls_harness(mode="Own", validity="2160h") as harness:
+        await harness.turn()
+        harness.start()
+        template, before = harness.template, await fingerprints(harness)
+        harness.now += 59 * DAY
+        assert await harness.turn() == []
+        harness.now += 2 * DAY
+        assert await harness.turn() == ["Certify peer server client"]
+        assert set((await fingerprints(harness)).values()).isdisjoint(before.values())
+        assert harness.template == template
+        assert await harness.turn() == []
 
 
 async def test_extra_names_reissue_only_the_server_certificate() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
         async with tls_harness(mode="Own", names=["etcd.example.com"]) as other:
-            play.resource = other.resource
-        assert await play.turn() == ["Certify server"]
-        assert "etcd.example.com" in parse_certificate((await play.secret("db-server-tls")).data["tls.crt"]).names
+            harness.resource = other.resource
+        assert await harness.turn() == ["Certify server"]
+        assert "etcd.example.com" in parse_certificate((await harness.secret("db-server-tls")).data["tls.crt"]).names
 
 
 async def test_deleted_certificate_is_reissued() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
-        await play.lose("db-client-tls")
-        assert await play.turn() == ["Certify client"]
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
+        await harness.lose("db-client-tls")
+        assert await harness.turn() == ["Certify client"]
 
 
 async def test_ca_rotation_adds_trust_first_and_removes_it_last() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
-        old = parse_certificate((await play.secret("db-ca")).data["tls.crt"]).key_id
-        first = await fingerprints(play)
-        play.annotate(rotate_authority="once")
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
+        old = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
+        first = await fingerprints(harness)
+        harness.annotate(rotate_authority="once")
 
-        assert await play.turn() == ["RotateAuthority"]
-        assert await play.turn() == ["Trust peer server client"]
-        new = parse_certificate((await play.secret("db-ca")).data["tls.crt"]).key_id
+        assert await harness.turn() == ["RotateAuthority"]
+        assert await harness.turn() == ["Trust peer server client"]
+        new = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
         assert new != old
         for name in ALL:
-            assert await trusted(play, name) == {old, new}
-        assert await fingerprints(play) == first, "no new certificate may be served until all members trust its CA"
-        assert await_ca_rotation(await play.see())
+            assert await trusted(harness, name) == {old, new}
+        assert await fingerprints(harness) == first, "no new certificate may be served until all members trust its CA"
+        assert await_ca_rotation(await harness.see())
 
-        play.start("db-0", "db-1")
-        assert await play.turn() == []
-        play.start("db-2")
-        assert await play.turn() == ["Certify peer server client"]
+        harness.start("db-0", "db-1")
+        assert await harness.turn() == []
+        harness.start("db-2")
+        assert await harness.turn() == ["Certify peer server client"]
         for name in ALL:
-            assert parse_certificate((await play.secret(name)).data["tls.crt"]).issuer_key_id == new
+            assert parse_certificate((await harness.secret(name)).data["tls.crt"]).issuer_key_id == new
 
-        play.annotate(rotate_authority="once", drop_former_authority="once")
-        play.stale = ("db-1",)
-        assert await play.turn() == [], "db-1 still serves a certificate of the previous CA"
-        play.stale = ()
-        assert can_drop_previous_ca(await play.see())
-        assert await play.turn() == ["DropAuthority"]
-        assert await play.turn() == ["Trust peer server client"]
+        harness.annotate(rotate_authority="once", drop_former_authority="once")
+        harness.stale = ("db-1",)
+        assert await harness.turn() == [], "db-1 still serves a certificate of the previous CA"
+        harness.stale = ()
+        assert can_drop_previous_ca(await harness.see())
+        assert await harness.turn() == ["DropAuthority"]
+        assert await harness.turn() == ["Trust peer server client"]
         for name in ALL:
-            assert await trusted(play, name) == {new}
-        play.start()
-        assert await play.turn() == []
-        assert not (await play.see()).tls.rotating
+            assert await trusted(harness, name) == {new}
+        harness.start()
+        assert await harness.turn() == []
+        assert not (await harness.see()).tls.rotating
 
 
-async def rotate(play: TlsHarness) -> None:
+async def rotate(harness: TlsHarness) -> None:
     """Reconcile until all members trust the new CA and serve its certificates."""
-    await play.turn()
-    play.start()
-    play.annotate(rotate_authority="once")
+    await harness.turn()
+    harness.start()
+    harness.annotate(rotate_authority="once")
     for _ in range(3):
-        await play.turn()
-        play.start()
+        await harness.turn()
+        harness.start()
 
 
 async def test_previous_ca_is_trusted_for_a_day_by_default() -> None:
-    async with tls_harness(mode="Own") as play:
-        await rotate(play)
-        assert await play.turn() == []
-        play.now += CA_OVERLAP_SECONDS - 600
-        assert await play.turn() == []
-        play.now += 600
-        assert await play.turn() == ["DropAuthority"]
+    async with tls_harness(mode="Own") as harness:
+        await rotate(harness)
+        assert await harness.turn() == []
+        harness.now += CA_OVERLAP_SECONDS - 600
+        assert await harness.turn() == []
+        harness.now += 600
+        assert await harness.turn() == ["DropAuthority"]
 
 
 async def test_previous_ca_is_not_removed_without_quorum() -> None:
     """The call would fail and block the steps after it, including those that restore the quorum."""
-    async with tls_harness(mode="Own") as play:
-        await rotate(play)
-        play.now += CA_OVERLAP_SECONDS
-        observed = await play.see()
+    async with tls_harness(mode="Own") as harness:
+        await rotate(harness)
+        harness.now += CA_OVERLAP_SECONDS
+        observed = await harness.see()
         made = observed.stateful_set
         assert made is not None
         stopped = msgspec.structs.replace(made, replicas=0)
@@ -177,57 +177,57 @@ async def test_previous_ca_is_not_removed_without_quorum() -> None:
 
 
 async def test_certificate_needed_during_rotation_is_issued_by_the_previous_ca() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
-        old = parse_certificate((await play.secret("db-ca")).data["tls.crt"]).key_id
-        play.annotate(rotate_authority="once")
-        await play.turn()
-        await play.lose("db-server-tls")
-        assert await play.turn() == ["Certify server by the previous CA", "Trust peer client"]
-        assert parse_certificate((await play.secret("db-server-tls")).data["tls.crt"]).issuer_key_id == old
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
+        old = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
+        harness.annotate(rotate_authority="once")
+        await harness.turn()
+        await harness.lose("db-server-tls")
+        assert await harness.turn() == ["Certify server by the previous CA", "Trust peer client"]
+        assert parse_certificate((await harness.secret("db-server-tls")).data["tls.crt"]).issuer_key_id == old
 
 
 async def test_ca_is_rotated_automatically_long_before_it_expires() -> None:
-    async with tls_harness(mode="Own", validity="60000h") as play:
-        await play.turn()
-        play.start()
-        play.now += 6 * 365 * DAY
-        await play.turn()
-        assert await play.turn() == []
-        play.now += 365 * DAY
-        assert "RotateAuthority" in await play.turn()
+    async with tls_harness(mode="Own", validity="60000h") as harness:
+        await harness.turn()
+        harness.start()
+        harness.now += 6 * 365 * DAY
+        await harness.turn()
+        assert await harness.turn() == []
+        harness.now += 365 * DAY
+        assert "RotateAuthority" in await harness.turn()
 
 
 async def test_ca_is_not_rotated_while_members_are_down() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
-        play.start()
-        play.trusts["db-1"] = "0"
-        play.annotate(rotate_authority="once")
-        assert await play.turn() == []
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
+        harness.start()
+        harness.trusts["db-1"] = "0"
+        harness.annotate(rotate_authority="once")
+        assert await harness.turn() == []
 
 
 async def test_deleted_ca_is_replaced() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.turn()
-        play.start()
-        old = parse_certificate((await play.secret("db-ca")).data["tls.crt"]).key_id
-        await play.lose("db-ca")
-        assert await play.turn() == ["MakeAuthority"]
-        assert play.template == "2"
-        assert await play.turn() == ["Trust peer server client"]
-        new = parse_certificate((await play.secret("db-ca")).data["tls.crt"]).key_id
-        assert await trusted(play, "db-server-tls") == {old, new}
-        play.start()
-        assert await play.turn() == ["Certify peer server client"]
+    async with tls_harness(mode="Own") as harness:
+        await harness.turn()
+        harness.start()
+        old = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
+        await harness.lose("db-ca")
+        assert await harness.turn() == ["MakeAuthority"]
+        assert harness.template == "2"
+        assert await harness.turn() == ["Trust peer server client"]
+        new = parse_certificate((await harness.secret("db-ca")).data["tls.crt"]).key_id
+        assert await trusted(harness, "db-server-tls") == {old, new}
+        harness.start()
+        assert await harness.turn() == ["Certify peer server client"]
 
 
 async def test_unmanaged_secret_is_not_modified() -> None:
-    async with tls_harness(mode="Own") as play:
-        await play.put("db-ca", {"tls.crt": b"mine"})
-        observed = await play.see()
+    async with tls_harness(mode="Own") as harness:
+        await harness.put("db-ca", {"tls.crt": b"mine"})
+        observed = await harness.see()
         assert observed.tls.taken == ("db-ca",)
         with pytest.raises(Refused, match="db-ca is needed for certificates but is not managed by the operator"):
             validate_certificates(observed)

@@ -22,7 +22,7 @@ def image(observed: Observation) -> str:
     return str(template["containers"][0]["image"]).rpartition(":v")[2]
 
 
-def said(observed: Observation, code: str) -> str:
+def message_of(observed: Observation, code: str) -> str:
     return next(r.message for r in analyze(observed).reasons if r.code == code)
 
 
@@ -58,13 +58,13 @@ def test_first_upgrade_event_says_that_no_snapshot_was_taken() -> None:
 def test_upgrade_waits_and_names_the_blocker(trouble: dict[str, Any], whom: str) -> None:
     observed = cluster("abc", **{**UP, **trouble})
     assert image(observed) == "3.5.35"
-    assert whom in said(observed, "UpgradeWaits")
+    assert whom in message_of(observed, "UpgradeWaits")
 
 
 def test_upgrade_waits_for_an_alarm_to_be_cleared() -> None:
     observed = msgspec.structs.replace(cluster(**UP), alarms=(Alarm(0x101, "NOSPACE"),))
     assert image(observed) == "3.5.35"
-    assert "NOSPACE" in said(observed, "UpgradeWaits")
+    assert "NOSPACE" in message_of(observed, "UpgradeWaits")
 
 
 def test_lost_member_is_replaced_while_an_upgrade_waits() -> None:
@@ -84,16 +84,16 @@ def test_refused_upgrade_keeps_the_image_and_names_the_path(made: str, version: 
     observed = cluster(made=made, version=version)
     assert image(observed) == made
     assert next_actions(observed) == []
-    assert way in said(observed, "UpgradeRefused")
+    assert way in message_of(observed, "UpgradeRefused")
     assert condition(observed, "Degraded") == ("True", "UpgradeRefused")
 
 
 def test_3_5_refuses_members_of_3_4_while_authentication_is_on() -> None:
     observed = cluster(made="3.4.23", version="3.5.35", authenticates=True)
     assert image(observed) == "3.4.23"
-    assert "etcdctl auth disable" in said(observed, "UpgradeRefused")
+    assert "etcdctl auth disable" in message_of(observed, "UpgradeRefused")
     ours = cluster(made="3.4.23", version="3.5.35", authenticates=True, auth={})
-    assert "spec.auth.enabled: false" in said(ours, "UpgradeRefused")
+    assert "spec.auth.enabled: false" in message_of(ours, "UpgradeRefused")
     assert image(cluster(made="3.4.23", version="3.5.35")) == "3.5.35"
 
 
@@ -102,7 +102,7 @@ def test_3_6_is_refused_while_the_v2_api_is_on() -> None:
         env = [{"name": "ETCD_ENABLE_V2", "value": value}]
         return cluster(made=made, version=version, podTemplate={"spec": {"containers": [{"name": "etcd", "env": env}]}})
 
-    assert "etcdutl check v2store" in said(asking("true"), "UpgradeRefused")
+    assert "etcdutl check v2store" in message_of(asking("true"), "UpgradeRefused")
     assert image(asking("true")) == "3.5.35"
     assert image(asking("false")) == "3.6.16"
     assert image(asking("true", "3.4.23", "3.5.35")) == "3.5.35"
@@ -111,7 +111,7 @@ def test_3_6_is_refused_while_the_v2_api_is_on() -> None:
 def test_followers_are_upgraded_first_with_progress_in_each_step() -> None:
     observed = cluster("abc", made="3.6.16", version="3.6.16", runs=dict.fromkeys("abc", "3.5.35"), outdated="abc")
     assert next_actions(observed) == ["RestartMember db-2"]
-    assert said(observed, "Upgrading") == "Updating db-2 from 3.5.35 to 3.6.16 (member 1 of 3)"
+    assert message_of(observed, "Upgrading") == "Updating db-2 from 3.5.35 to 3.6.16 (member 1 of 3)"
     observed = cluster("abc", made="3.6.16", version="3.6.16", runs={"a": "3.5.35"}, outdated="a")
     assert next_actions(observed) == ["MoveLeader db-1"]
 
@@ -121,9 +121,9 @@ def test_followers_are_upgraded_first_with_progress_in_each_step() -> None:
     [("3.5.0", "3.5.35"), ("3.5.5", "3.5.35"), ("3.4.21", "3.4.34"), ("3.5.6", ""), ("3.6.0", "")],
 )
 def test_release_that_can_lose_data_is_reported_with_a_fixed_one(version: str, better: str) -> None:
-    told = [c for c in analyze(cluster(made=version, version=version)).conditions if c.type == "AtRisk"]
-    assert [c.reason for c in told] == ["DataAtRisk"] * bool(better)
-    assert all(f"upgrade to {better}" in c.message for c in told)
+    risks = [c for c in analyze(cluster(made=version, version=version)).conditions if c.type == "AtRisk"]
+    assert [c.reason for c in risks] == ["DataAtRisk"] * bool(better)
+    assert all(f"upgrade to {better}" in c.message for c in risks)
 
 
 def test_upgrade_waits_until_the_stateful_set_observes_the_template() -> None:
@@ -132,13 +132,13 @@ def test_upgrade_waits_until_the_stateful_set_observes_the_template() -> None:
     taking = msgspec.structs.replace(
         observed, stateful_set=msgspec.structs.replace(observed.stateful_set, settled=False)
     )
-    assert said(taking, "Upgrading") == "Waiting for the StatefulSet to observe its new template"
+    assert message_of(taking, "Upgrading") == "Waiting for the StatefulSet to observe its new template"
     assert not any(c.type == "AtRisk" for c in analyze(taking).conditions)
 
 
 def test_upgrade_ends_when_the_cluster_version_follows() -> None:
     observed = cluster(spoken="3.5")
-    assert said(observed, "Upgrading") == "Waiting for cluster version 3.6"
+    assert message_of(observed, "Upgrading") == "Waiting for cluster version 3.6"
     assert condition(cluster(), "Progressing") == ("False", "Settled")
 
 
@@ -155,9 +155,9 @@ def test_a_stalled_upgrade_stops_and_says_where_and_why() -> None:
     observed = cluster("abc", version="3.6.99", outdated="ab", **STUCK)
     assert next_actions(observed) == []
     assert condition(observed, "Degraded") == ("True", "UpgradeStalled")
-    told = said(observed, "UpgradeStalled")
-    assert "db-2 is not healthy with 3.6.99; db-2: ImagePullBackOff: no such tag" in told
-    assert "set it back to 3.5.35" in told
+    message = message_of(observed, "UpgradeStalled")
+    assert "db-2 is not healthy with 3.6.99; db-2: ImagePullBackOff: no such tag" in message
+    assert "set it back to 3.5.35" in message
 
 
 @pytest.mark.parametrize(
@@ -185,7 +185,7 @@ def test_upgrade_can_be_rolled_back_if_the_last_member_fails() -> None:
     assert image(observed) == "3.5.35"
     agreed = cluster("abc", **{**STUCK, "runs": {"a": "3.6.16", "b": "3.6.16"}, "spoken": "3.6"}, version="3.5.35")
     assert image(agreed) == "3.6.99"
-    assert "db-2 is not responding" in said(agreed, "UpgradeWaits")
+    assert "db-2 is not responding" in message_of(agreed, "UpgradeWaits")
 
 
 def test_correcting_the_version_resumes_the_upgrade() -> None:
@@ -216,16 +216,16 @@ def test_downgrade_is_enabled_first() -> None:
 def test_downgrade_waits_until_all_members_are_healthy() -> None:
     observed = cluster(down="b", **DOWN)
     assert next_actions(observed) == []
-    assert "db-1 is not responding" in said(observed, "UpgradeWaits")
+    assert "db-1 is not responding" in message_of(observed, "UpgradeWaits")
 
 
 def test_members_are_downgraded_only_after_the_cluster_and_storage_versions() -> None:
     opened = cluster(job="3.5", form="3.6", **DOWN)
     assert (image(opened), next_actions(opened)) == ("3.6.16", [])
-    assert said(opened, "Downgrading") == "Waiting for cluster version 3.5"
+    assert message_of(opened, "Downgrading") == "Waiting for cluster version 3.5"
     agreed = cluster(job="3.5", spoken="3.5", form="3.6", **DOWN)
     assert image(agreed) == "3.6.16"
-    assert "to convert its data for" in said(agreed, "Downgrading")
+    assert "to convert its data for" in message_of(agreed, "Downgrading")
     assert image(cluster(job="3.5", spoken="3.5", form="3.5", **DOWN)) == "3.5.35"
 
 
@@ -261,7 +261,10 @@ def test_no_member_is_removed_while_a_downgrade_blocks_a_join() -> None:
 
 def test_finished_downgrade_is_cancelled_if_etcd_does_not_close_it() -> None:
     closing = cluster(made="3.5.35", version="3.5.35", job="3.5", young="c")
-    assert (next_actions(closing), said(closing, "Downgrading")) == ([], "Waiting for etcd to finish the downgrade")
+    assert (next_actions(closing), message_of(closing, "Downgrading")) == (
+        [],
+        "Waiting for etcd to finish the downgrade",
+    )
     assert next_actions(cluster(made="3.5.35", version="3.5.35", job="3.5")) == ["CancelDowngrade 3.5"]
     on = cluster(made="3.6.16", version="3.5.35", job="3.6")
     assert next_actions(on) == ["CancelDowngrade 3.6"]
@@ -279,7 +282,7 @@ def test_image_with_a_newer_minor_than_the_spec_starts_no_downgrade() -> None:
     runs = dict.fromkeys("abc", "3.6.16")
     observed = cluster("abc", image="reg/etcd:v3.6.16", made="3.5.35", version="3.5.35", runs=runs)
     assert next_actions(observed) == []
-    assert "set spec.version to match" in said(observed, "UpgradeRefused")
+    assert "set spec.version to match" in message_of(observed, "UpgradeRefused")
 
 
 def turned_back(made: str, formed: bool) -> Observation:
@@ -323,10 +326,10 @@ def test_old_termination_message_is_ignored_while_there_is_a_quorum() -> None:
 
 
 def test_deleted_stateful_set_is_recreated_with_the_recorded_version() -> None:
-    held = cluster(made="3.6.16", version="3.5.35", known=False)
-    written = decode_record(applied(held, "ConfigMap")["data"])
+    blocked = cluster(made="3.6.16", version="3.5.35", known=False)
+    written = decode_record(applied(blocked, "ConfigMap")["data"])
     assert (written.version, written.image) == ("3.6.16", "quay.io/coreos/etcd:v3.6.16")
-    assert image(msgspec.structs.replace(held, record=written, stateful_set=None)) == "3.6.16"
+    assert image(msgspec.structs.replace(blocked, record=written, stateful_set=None)) == "3.6.16"
 
 
 def test_no_member_starts_below_the_cluster_version() -> None:
@@ -335,11 +338,11 @@ def test_no_member_starts_below_the_cluster_version() -> None:
 
 
 def test_members_in_empty_dirs_are_not_downgraded() -> None:
-    assert "emptyDir storage" in said(cluster(ephemeral=True, **DOWN), "UpgradeRefused")
+    assert "emptyDir storage" in message_of(cluster(ephemeral=True, **DOWN), "UpgradeRefused")
 
 
 def test_downgrade_to_3_4_requires_manual_action() -> None:
-    assert "manual downgrade guide" in said(cluster(made="3.5.35", version="3.4.34"), "UpgradeRefused")
+    assert "manual downgrade guide" in message_of(cluster(made="3.5.35", version="3.4.34"), "UpgradeRefused")
     turned = cluster("abc", made="3.5.35", version="3.4.23", runs={"a": "3.4.23"}, spoken="3.4")
     assert image(turned) == "3.4.23"
 

@@ -11,13 +11,13 @@ from etcd_operator.analyze import analyze
 from etcd_operator.observation.backup import BackupObservation, ObservedSnapshotJob
 from etcd_operator.observation.cluster import Observation
 from tests.support.etcd.observations import cluster, next_actions
-from tests.unit.etcd_operator.rules.test_upgrade import DOWN, STUCK, UP, image, said
+from tests.unit.etcd_operator.rules.test_upgrade import DOWN, STUCK, UP, image, message_of
 
 PLACE = [{"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups"}}]
 
 
-def with_runs(*runs: ObservedSnapshotJob, now: float = 0.0, **wish: Any) -> Observation:
-    observed = cluster("abc", snapshots=PLACE, **{**UP, **wish})
+def with_runs(*runs: ObservedSnapshotJob, now: float = 0.0, **fields: Any) -> Observation:
+    observed = cluster("abc", snapshots=PLACE, **{**UP, **fields})
     meta = msgspec.structs.replace(observed.meta, generation=4)
     return msgspec.structs.replace(observed, meta=meta, now=now, snapshots=BackupObservation(runs=runs, image="triad"))
 
@@ -33,7 +33,7 @@ FIRST = "db-before-3-6-4-1"
 def test_snapshot_precedes_a_minor_upgrade_if_there_is_a_destination() -> None:
     observed = with_runs()
     assert (jobs(observed), image(observed)) == ([FIRST], "3.5.35")
-    assert f"{FIRST} takes a snapshot" in said(observed, "UpgradeWaits")
+    assert f"{FIRST} takes a snapshot" in message_of(observed, "UpgradeWaits")
     under_way = with_runs(ObservedSnapshotJob(name=FIRST, started=1.0))
     assert (jobs(under_way), image(under_way)) == ([], "3.5.35")
     taken = with_runs(ObservedSnapshotJob(name=FIRST, started=1.0, ended=2.0, succeeded=True))
@@ -56,7 +56,7 @@ def test_failed_snapshot_blocks_the_upgrade_and_is_retried() -> None:
     )
     soon = with_runs(failed, now=200.0)
     assert (jobs(soon), image(soon)) == ([], "3.5.35")
-    assert "BucketMissing: there is no backups" in said(soon, "UpgradeWaits")
+    assert "BucketMissing: there is no backups" in message_of(soon, "UpgradeWaits")
     assert jobs(with_runs(failed, now=500.0)) == ["db-before-3-6-4-2"]
     second = ObservedSnapshotJob(name="db-before-3-6-4-2", started=500.0, ended=510.0, succeeded=True)
     assert image(with_runs(failed, second, now=600.0)) == "3.6.16"

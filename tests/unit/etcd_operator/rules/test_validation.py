@@ -94,6 +94,6 @@ def test_status_lists_the_member_roles() -> None:
     assert non_apply_steps(analyze(observed)) == []
 
 
-@pytest.mark.parametrize("wish", [{"mode": "Schedule"}, {"mode": "Schedule", "schedule": "at noon"}])
-def test_invalid_defragmentation_schedule_is_rejected(wish: dict[str, str]) -> None:
-    assert refusal(new(maintenance={"defragmentation": wish})) == "InvalidSpec"
+@pytest.mark.parametrize("policy", [{"mode": "Schedule"}, {"mode": "Schedule", "schedule": "at noon"}])
+def test_invalid_defragmentation_schedule_is_rejected(policy: dict[str, str]) -> None:
+    assert refusal(new(maintenance={"defragmentation": policy})) == "InvalidSpec"

@@ -211,7 +211,7 @@ def _loss_blocker(observed: Observation, lost: tuple[str, ...]) -> str:
     if observed.denying:
         return "members are running but deny the operator access"
     back = [pod for pod in lost if pod not in lost_voters(observed)]
-    return f"the volume of {', '.join(back)} is no longer lost" if back else _terminating_pvc_blocker(observed)
+    return f"the volume of {', '.join(back)} is not lost" if back else _terminating_pvc_blocker(observed)
 
 
 def _terminating_pvc_blocker(observed: Observation) -> str:

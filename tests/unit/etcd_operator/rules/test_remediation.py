@@ -152,7 +152,7 @@ def test_hash_majority_identifies_the_diverged_member(
     assert bool(majority_members(hashes, voters)) is (odd is not None)
 
 
-def data_fault(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> DataFault:
+def fault_of(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool = False) -> DataFault:
     """The data fault of a pod whose container exited with this message."""
     return data_fault(ended(message, exit_code, restarts, running=running))
 
@@ -189,7 +189,7 @@ def ended(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool 
     ],
 )  # fmt: skip
 def test_termination_message_is_classified(message: str, exit_code: int, sign: DataFault) -> None:
-    assert data_fault(message, exit_code) is sign
+    assert fault_of(message, exit_code) is sign
 
 
 @pytest.mark.parametrize(
@@ -218,5 +218,5 @@ def test_member_that_finds_no_data_is_lost_regardless_of_the_record() -> None:
 
 
 def test_single_or_old_crash_is_not_a_data_fault() -> None:
-    assert data_fault("walpb: crc mismatch", restarts=1) is DataFault.NONE
-    assert data_fault("walpb: crc mismatch", running=True) is DataFault.NONE
+    assert fault_of("walpb: crc mismatch", restarts=1) is DataFault.NONE
+    assert fault_of("walpb: crc mismatch", running=True) is DataFault.NONE

@@ -130,7 +130,7 @@ def test_replacement_preconditions_are_checked_live() -> None:
     assert unmet_precondition(call, corrupt(0x101)) == ""
     assert "no longer corrupt" in unmet_precondition(call, cluster("abc"))
     assert "healthy members have no quorum" in unmet_precondition(call, corrupt(0x101, down="c"))
-    assert "leads" in unmet_precondition(call, corrupt(0x101, leader="b"))
+    assert "is the leader" in unmet_precondition(call, corrupt(0x101, leader="b"))
 
 
 @pytest.mark.parametrize(

@@ -1,4 +1,4 @@
-"""From what is seen to what is done next. The order of the rules is the policy."""
+"""Turns an observation into a plan. The order of the rules is the policy."""
 
 from __future__ import annotations
 
@@ -49,8 +49,9 @@ INDEPENDENT_RULES = (
     storage.record_cluster_on_pvcs,
     storage.delete_drained_pvcs,
 )
-"""Rules that wait for no other, and that no other waits for. Their steps come last: a volume that a quota does not let
-grow is refused again and again, which must not keep a node from being replaced."""
+"""Rules that neither wait for nor block any other. Their steps come last, so that a volume expansion that a quota keeps
+rejecting cannot prevent a node from being replaced.
+"""
 RULES = (
     remediation.replace_broken_pods,
     remediation.await_ready_pod,
@@ -76,48 +77,34 @@ REMEDIATION_RULES = (
     remediation.replace_rejected_nodes,
     cluster_settings.enable_allocation,
 )
-"""What goes on also while the API server refuses a StatefulSet: it rests on those that are there, and on the nodes."""
+"""Rules that still run while the API server rejects a StatefulSet, because they depend only on existing objects."""
 
 
 def analyze(observed: Observation) -> Plan:
-    """The plan for one cluster. Raises Refused where only a person can go on."""
-    former = bootstrap.await_previous_cluster_deletion(observed)
-    if former is not None:
-        # Without a status: what answers now is another cluster, with another UUID.
-        return msgspec.structs.replace(former, provisional=True)
+    """Return the plan for one cluster, or raise Refused if manual action is required."""
+    deletion = bootstrap.await_previous_cluster_deletion(observed)
+    if deletion is not None:
+        # No status is written: the nodes that answer belong to the previous cluster, which has another UUID.
+        return msgspec.structs.replace(deletion, provisional=True)
     if observed.hub.paused:
-        validation.check_version(observed)  # what there is to say of a cluster follows from its version
-        return _with_status(
-            observed, Plan(requeue_after=status.HEALTH_POLL_SECONDS)
-        )  # whoever is woken by its health is not paused
+        validation.check_version(observed)  # the status depends on the version
+        return _with_status(observed, Plan(requeue_after=status.HEALTH_POLL_SECONDS))
     try:
         validation.validate(observed)
     except Refused as refused:
-        watched = Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None
-        return status.with_health(
-            observed,
-            refused_with_steps(
-                refused,
-                watched,
-                cluster_settings.enable_allocation_despite_invalid_spec(observed),
-                tls.renew_despite_invalid_spec(observed),
-            ),
-        )
+        health_poll = Plan(requeue_after=status.HEALTH_POLL_SECONDS) if observed.workloads else None
+        allocation = cluster_settings.enable_allocation_despite_invalid_spec(observed)
+        renewal = tls.renew_despite_invalid_spec(observed)
+        return status.with_health(observed, refused_with_steps(refused, health_poll, allocation, renewal))
     if (first := keystore.sync_secure_settings(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, first), provisional=True)
     replacement = bootstrap.replace_initial_masters(observed)
     if replacement is not None:
-        # Written down before their pods go: then nothing would be left to tell that their volumes hold nothing.
-        noted = Step(
-            Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed))),
-            "no first master ever ran",
-            alone=True,
-            quiet=True,
-        )
-        return _with_status(
-            observed,
-            msgspec.structs.replace(replacement, steps=(noted, *replacement.steps) if replacement.steps else ()),
-        )
+        # Record this before the pods are deleted: they are the only evidence that their volumes are empty.
+        apply = Apply(bootstrap.desired_config_map(observed, upgrade.target_release(observed)))
+        record = Step(apply, "Recording that none of the initial masters ever ran", alone=True, quiet=True)
+        ordered = (record, *replacement.steps) if replacement.steps else ()
+        return _with_status(observed, msgspec.structs.replace(replacement, steps=ordered))
     release = upgrade.target_release(observed)
     independent = [plan for rule in INDEPENDENT_RULES if (plan := rule(observed)) is not None]
     rule, outcome = next((rule, plan) for rule in RULES if (plan := rule(observed)) is not None)
@@ -137,30 +124,22 @@ def analyze(observed: Observation) -> Plan:
 
 
 def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
-    """Apply every object. The ConfigMap goes first, alone: it holds who may form the cluster, and no pod may start
-    before that is written down.
-    """
+    """Return the steps that apply every object. The ConfigMap precedes all pods, as it lists the initial masters."""
     new = not observed.workloads
-    why = "create the cluster" if new else "as the resource says"
-    remembered = Step(
-        Apply(bootstrap.desired_config_map(observed, release)), f"{why}: settings, and who may form it", alone=True
-    )
+    why = "Creating the cluster" if new else "Applying the spec"
+    config_map = Apply(bootstrap.desired_config_map(observed, release))
     independent = (*storage_classes(observed), *services(observed), pod_disruption_budget(observed))
     independent += (*companion_objects(observed), *network_policies(observed))
     secured = [
         msgspec.structs.replace(step, quiet=new)
         for step in (*tls.certificate_steps(observed), *auth.user_steps(observed))
     ]
-    keys = tuple(
-        step
-        for step in (keystore.legacy_s3_secret_step(observed), keystore.keystore_step(observed))
-        if step is not None
-    )
+    keys = (keystore.legacy_s3_secret_step(observed), keystore.keystore_step(observed))
     return (
         *restore.initial_restore_steps(observed),
         *secured,
-        remembered,
-        *keys,
+        Step(config_map, f"{why}: writing the settings and the initial masters", alone=True),
+        *(step for step in keys if step is not None),
         *(
             Step(Apply(manifest, scaling.observed_replicas(observed, manifest)), why)
             for manifest in scaling.desired_workloads(observed, release)
@@ -172,7 +151,7 @@ def apply_objects(observed: Observation, release: Release) -> tuple[Step, ...]:
 
 
 def _secret_owner_steps(observed: Observation) -> tuple[Step, ...]:
-    why = "Credentials are kept for as long as the volumes are"
+    why = "Keeping the credentials for as long as the volumes exist"
     return (Step(SetSecretOwners(observed.wrongly_owned), why, quiet=True),) if observed.wrongly_owned else ()
 
 

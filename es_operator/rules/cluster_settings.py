@@ -16,21 +16,20 @@ from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
 
-RESTART_TIMEOUT_SECONDS = 600.0  # after that replicas are built elsewhere rather than waited for
-ALLOCATION_POLL_SECONDS = 10.0  # a node that has rejoined changes no object
-PRIMARY_RETRY_SECONDS = 600.0  # seconds since the last failure; a primary starts from its own disk, which costs nothing
-REPLICA_RETRY_SECONDS = 3600.0  # one that fails at its end has copied the whole shard, five times in a row
-RETRY_WINDOW_SECONDS = 90.0  # a look at the health comes every minute
-ENABLE_ALLOCATION_MESSAGE = "no node restarts any more: replicas may be allocated again"
+RESTART_TIMEOUT_SECONDS = 600.0  # after this long, replicas are rebuilt elsewhere
+ALLOCATION_POLL_SECONDS = 10.0  # no watch reports that a node has rejoined
+PRIMARY_RETRY_SECONDS = 600.0  # a retry is cheap, because a primary starts from its own disk
+REPLICA_RETRY_SECONDS = 3600.0  # a retry may copy the whole shard five times
+RETRY_WINDOW_SECONDS = 90.0  # longer than the health poll interval
+ENABLE_ALLOCATION_MESSAGE = "Enabling replica allocation: no node is restarting"
 
 
 def enable_allocation(observed: Observation) -> Plan | None:
-    """While a node restarts, its replicas are not built elsewhere; afterwards they must be allowed to come back.
+    """Allow replica allocation again after a restart. Left at `primaries`, a later node loss would never heal.
 
-    Left at `primaries`, a later loss of a node is never mended. So this looks at what is set and not at what was begun:
-    the operator may have been killed in between, or the roll was given up. Where no copy is missing and the next node
-    restarts at once, it stays: an operator that is killed again and again would else only undo what it had begun.
-    Source: opensearch-k8s-operator #400, #524.
+    This depends on the setting, not on a record of the restart, because the operator may have been killed or the
+    rollout abandoned. The setting stays if the cluster is green and the next restart is due, or an operator that keeps
+    crashing would only ever undo its own first step. Source: opensearch-k8s-operator #400, #524.
     """
     if not _primaries_only(observed) or _any_node_restarting(observed) or _next_restart_ready(observed):
         return None
@@ -38,10 +37,7 @@ def enable_allocation(observed: Observation) -> Plan | None:
 
 
 def enable_allocation_despite_invalid_spec(observed: Observation) -> Plan | None:
-    """The same for a resource with a mistake in it, of which nothing else is done: a roll does not go on then.
-
-    None where it is known that there is nothing to put back.
-    """
+    """Enable allocation although the spec is invalid, which stops the rollout. Return None if it is not limited."""
     if not observed.workloads or (
         observed.cluster is not None and observed.cluster.formed and not _primaries_only(observed)
     ):
@@ -56,10 +52,8 @@ def _primaries_only(observed: Observation) -> bool:
 
 
 def _any_node_restarting(observed: Observation) -> bool:
-    return any(
-        _is_restarting(observed, observed.pod(n))
-        for n in (*observed.missing, *(p.name for p in observed.pods if p.leaving))
-    )
+    names = (*observed.missing, *(p.name for p in observed.pods if p.leaving))
+    return any(_is_restarting(observed, observed.pod(name)) for name in names)
 
 
 def _next_restart_ready(observed: Observation) -> bool:
@@ -69,31 +63,26 @@ def _next_restart_ready(observed: Observation) -> bool:
 
 
 def _is_restarting(observed: Observation, pod: Pod | None) -> bool:
-    """Whether a node is expected back soon; between two pods of one name there is a moment without any."""
+    """Whether a node is expected back soon. There is briefly no pod while one is being replaced."""
     return pod is None or observed.now - max(pod.created, pod.ends) < RESTART_TIMEOUT_SECONDS
 
 
 def reconcile_allocation_exclusions(observed: Observation) -> Plan | None:
-    """The list of nodes that shards leave is made anew each time, so that none is left behind by an edit taken back.
+    """Recompute the list of nodes to drain, so that a reverted edit leaves no exclusion behind.
 
-    A node that a person excluded stays so: he may be about to take its machine away. Sources: zalando es-operator #128;
-    ECK #1522.
+    Manual exclusions stay: the user may be about to remove that host. Sources: zalando es-operator #128; ECK #1522.
     """
     if observed.cluster is None:
         return None
     desired = tuple(sorted({*nodes_to_drain(observed), *terminating_drained_nodes(observed)}))
     if observed.cluster.excluded == frozenset(desired):
         return None
-    why = (
-        f"{format_names(desired)} shall go: move its shards away"
-        if desired
-        else "no node shall go: shards may be anywhere"
-    )
+    why = f"Draining {format_names(desired)}" if desired else "Clearing the exclusions: no node is being drained"
     return step(calls.ExcludeFromAllocation(desired), why=why)
 
 
 def clear_voting_exclusions(observed: Observation) -> Plan | None:
-    """Exclusions from voting end when the node is gone, or wanted again; only ten can stand at once."""
+    """Clear voting exclusions once their nodes are gone or back in the spec. Elasticsearch allows only ten."""
     if observed.cluster is None or not observed.cluster.votes.excluded:
         return None
     leaving = set(observed.leaving)
@@ -102,69 +91,65 @@ def clear_voting_exclusions(observed: Observation) -> Plan | None:
         still_there = name in observed.joined or observed.pod(name) is not None
         if name in leaving or (still_there and name not in desired):
             return None
-    why = f"{format_names(observed.cluster.votes.names)} is gone or wanted again: its exclusion from voting ends"
+    why = f"Clearing the voting exclusion of {format_names(observed.cluster.votes.names)}: it is no longer needed"
     return step(calls.ClearVotingExclusions(), why=why)
 
 
 def clear_read_only_blocks(observed: Observation) -> Plan | None:
-    """Until 7.4 an index that a full disk made read-only stays so, though its volume has grown since.
+    """Remove flood-stage write blocks once the disks have space. Before 7.4 Elasticsearch leaves them in place.
 
     Source: Elasticsearch, "Disk-based shard allocation settings", flood_stage.
     """
     if observed.cluster is None or not (observed.cluster.full and observed.cluster.has_room_again):
         return None
-    return step(
-        calls.LetWriteAgain(), why=f"the disks have room again: {format_names(observed.cluster.full)} may be written to"
-    )
+    why = f"Removing the write block from {format_names(observed.cluster.full)}: the disks have free space again"
+    return step(calls.LetWriteAgain(), why=why)
 
 
 def retry_failed_allocations(observed: Observation) -> Plan | None:
-    """A copy that failed to start five times in a row is given up for ever, though what was wrong has long passed.
+    """Retry shard copies that Elasticsearch abandoned after five failed allocations.
 
-    Such as memory that was short for a minute. Most often nobody finds out before another copy is lost.
-    Source: Elasticsearch, "Cluster reroute": retry_failed; index.allocation.max_retries.
+    The cause, such as a brief memory shortage, may be long gone, and the loss often goes unnoticed until another copy
+    fails. Source: Elasticsearch, "Cluster reroute", retry_failed; index.allocation.max_retries.
     """
     copies = observed.cluster.copies if observed.cluster else None
     given_up = [c for c in copies or () if c.why == ALLOCATION_FAILED and _retry_is_due(c, observed.now)]
     if not given_up or _primaries_only(observed):
         return None
     shards = sorted({f"{c.index}[{c.shard}]" for c in given_up})
-    return step(
-        calls.RetryAllocation(), why=f"Elasticsearch has given up a copy of {format_names(shards)}: it is to try again"
-    )
+    return step(calls.RetryAllocation(), why=f"Retrying the failed allocation of {format_names(shards)}")
 
 
 def _retry_is_due(copy: ShardCopy, now: float) -> bool:
-    """Whether it failed long enough ago to be tried again now, also where Elasticsearch makes nothing of it."""
+    """Whether a retry is due. It recurs at each interval, even if the last one did not update the failure time."""
     seconds, every = now - copy.since, PRIMARY_RETRY_SECONDS if copy.primary else REPLICA_RETRY_SECONDS
     return seconds > every and seconds % every < RETRY_WINDOW_SECONDS
 
 
 def reconcile_minimum_masters(observed: Observation) -> Plan | None:
-    """Before 7.0 a number says how many masters must agree: too low and the cluster can split in two.
+    """Before 7.0, keep `minimum_master_nodes` at a majority of the masters that may exist, to prevent split brain.
 
-    Raised before masters are added, lowered after they are gone, or have restarted into another role: never below the
-    majority of those that may exist. Nor can it be more than there are, which Elasticsearch refuses; `next_replicas`
-    lets masters come one by one then. Of two masters of which one goes, the other must be able to decide alone before,
-    as soon as that one is empty: without a master the number can never be changed.
+    It is raised before masters are added, and lowered after they are gone or have lost the role. Elasticsearch rejects
+    a value above the current number of masters, so `next_replicas` then adds them one by one. When one of two masters
+    leaves, it drops to 1 as soon as that node is empty, because it cannot be changed without a master.
     """
     if observed.cluster is None:
         return None
     if observed.has_voting_configuration:
         if MINIMUM_MASTERS_SETTING not in observed.cluster.settings:
             return None
-        return step(calls.SetMinimumMasters(None), why="the masters keep count themselves from 7.0 on")
+        return step(calls.SetMinimumMasters(None), why="Removing minimum_master_nodes, which is unused from 7.0")
     others = set(observed.masters_joined).difference(observed.layout.masters)
     needed = min(quorum(len(observed.layout.masters) + len(others)), len(observed.masters_joined))
-    all_there = set(observed.layout.masters).isdisjoint(
-        observed.missing
-    )  # else none goes, and two could each decide alone
+    # While a master is missing none is removed, and a quorum of 1 would let two of them each elect themselves.
+    all_there = set(observed.layout.masters).isdisjoint(observed.missing)
     one_goes = needed == 2 == len(observed.masters_joined) and others and all_there
     if one_goes and not any(map(observed.cluster.copies_on, others)):
         needed = 1
     if observed.cluster.settings.get(MINIMUM_MASTERS_SETTING) == str(needed):
         return None
-    return step(calls.SetMinimumMasters(needed), why=f"{needed} masters must agree, a majority of those there may be")
+    why = f"Setting minimum_master_nodes to {needed} to match the number of masters"
+    return step(calls.SetMinimumMasters(needed), why=why)
 
 
 def reconcile_awareness(observed: Observation) -> Plan | None:
@@ -172,8 +157,8 @@ def reconcile_awareness(observed: Observation) -> Plan | None:
 
     Elasticsearch leaves a replica unassigned, or a drain unfinished, rather than break awareness, and it gives no shard
     to a node without the attribute. So this is a dynamic setting and not a line of elasticsearch.yml. It is enabled
-    only on green, and enabling it never unassigns a copy, so the two cases do not alternate.
-    Source: Elasticsearch, AwarenessAllocationDecider.
+    only on green, and enabling it never unassigns a copy, so the two cases do not alternate. Source: Elasticsearch,
+    AwarenessAllocationDecider.
     """
     cluster = observed.cluster
     if cluster is None or cluster.health is None:
@@ -181,9 +166,8 @@ def reconcile_awareness(observed: Observation) -> Plan | None:
     setting = cluster.settings.get(AWARENESS_SETTING)
     obstacle = _awareness_blocker(observed, cluster)
     if setting == NODE_ATTRIBUTE and obstacle:
-        return step(
-            calls.SetAwareness(None), why=f"Disabling shard allocation awareness by Kubernetes node: {obstacle}"
-        )
+        why = f"Disabling shard allocation awareness by Kubernetes node: {obstacle}"
+        return step(calls.SetAwareness(None), why=why)
     idle = cluster.health.status == "green" and not (observed.missing or observed.draining or observed.outdated)
     if setting is None and not obstacle and idle and _pods_share_a_host(observed, cluster):
         why = "Enabling shard allocation awareness by Kubernetes node: some data pods share a node"
@@ -192,7 +176,7 @@ def reconcile_awareness(observed: Observation) -> Plan | None:
 
 
 def _awareness_blocker(observed: Observation, cluster: ClusterState) -> str:
-    """Why awareness must be off; empty if it may be on."""
+    """Return why awareness must be off, or an empty string if it may be on."""
     data_groups = [group for group in observed.layout.groups if group.node_set.data]
     configs = (observed.hub.config, *(node_set.config for node_set in observed.hub.node_sets))
     if all(group.zone for group in data_groups) or any(
@@ -215,7 +199,7 @@ def _awareness_blocker(observed: Observation, cluster: ClusterState) -> str:
 
 
 def _hosts_by_tier(observed: Observation, cluster: ClusterState) -> dict[str, list[str]]:
-    """The Kubernetes node of each data pod that has joined, grouped by the pod's roles."""
+    """Return the Kubernetes node of each data pod that has joined, grouped by the pod's roles."""
     tiers: dict[str, list[str]] = defaultdict(list)
     for node in cluster.nodes:
         pod = observed.pod(node.name)

@@ -18,13 +18,13 @@ from es_operator.rules.storage import pvcs_at_max_size, unexpandable_pvc
 from es_operator.rules.tls_mode import tls_change_error, tls_unsupported_reason
 from es_operator.rules.upgrade import target_release
 
-RESTORE_NODE_SET_ADVICE = "put its node set back into the resource, and take it out later"
-"""What only the resource can do for a node that has yet to give its shards away: no edit reaches it any more."""
+RESTORE_NODE_SET_ADVICE = "Add its node set back to the spec, and remove it later."
+"""Edits do not reach a node whose node set was removed, although it may still hold shards."""
 _LEGACY_IMAGE = "/docker-elasticsearch-kubernetes:"
 
 
 def advisory_conditions(observed: Observation) -> Iterator[Condition]:
-    """All that apply."""
+    """Yield every advisory condition that applies."""
     for check in (
         startup_failure,
         rejected_node,
@@ -48,83 +48,74 @@ def advisory_conditions(observed: Observation) -> Iterator[Condition]:
 
 
 def startup_failure(observed: Observation) -> Condition | None:
-    """A setting that Elasticsearch refuses, most often. No other node follows, and the next edit replaces the pod.
+    """Report a node that exits at startup, usually because Elasticsearch rejects a setting.
 
-    But for one whose node set was taken out of the resource: no edit reaches it any more.
+    The rolling restart stops, and the next edit replaces the pod unless its node set was removed from the spec.
     """
     pod = next((p for p in observed.pods if p.said and p.name not in observed.joined), None)
     if pod is None:
         return None
     reason = "SettingRefused" if "setting" in pod.said else "EndsAtStart"
-    back = "" if observed.layout.group(pod.group) else f"; {RESTORE_NODE_SET_ADVICE}"
-    return Condition("ElasticsearchStarts", "False", reason, f"{pod.name}: {pod.said}{back}")
+    advice = "" if observed.layout.group(pod.group) else f". {RESTORE_NODE_SET_ADVICE}"
+    return Condition("ElasticsearchStarts", "False", reason, f"{pod.name}: {pod.said}{advice}")
 
 
 def rejected_node(observed: Observation) -> Condition | None:
-    """A node whose node set was taken out keeps its version. Once all others are newer they do not let it in again."""
+    """Report a node that cannot rejoin because its node set was removed and it kept its old version."""
     for pod in observed.pods:
         if observed.layout.group(pod.group) is not None or not pod.ready or pod.name in observed.joined:
             continue
         workload = observed.workload(pod.group)
         runs = None if workload is None else workload.version
         if runs is not None and observed.running_versions and runs < observed.running_versions[0]:
-            message = (
-                f"{pod.name} runs {runs}, and the others are newer and do not let it in: {RESTORE_NODE_SET_ADVICE}"
-            )
+            message = f"{pod.name} runs {runs} and cannot join the newer nodes. {RESTORE_NODE_SET_ADVICE}"
             return Condition("NodesLetIn", "False", "OlderThanTheOthers", message)
     return None
 
 
 def unused_volumes(observed: Observation) -> Condition | None:
-    """A node set that is still being drained when its StatefulSet is deleted, as with the CRD, leaves only PVCs."""
+    """Report PVCs left by a node set whose StatefulSet was deleted during its drain, for example with the CRD."""
     if observed.cluster is None or (observed.cluster.health is not None and observed.cluster.health.status != "red"):
         return None
-    for claim in observed.claims:
-        unused = observed.layout.group(claim.group) is None and observed.workload(claim.group) is None
-        if unused and not (claim.drained or claim.waits or claim.terminating):
-            message = (
-                f"{claim.node} is not in the spec, and PVC {claim.name} may hold what the cluster lacks: "
-                f"{RESTORE_NODE_SET_ADVICE}"
-            )
-            return Condition("VolumesInUse", "False", "NodeSetMissing", message)
+    for pvc in observed.claims:
+        unused = observed.layout.group(pvc.group) is None and observed.workload(pvc.group) is None
+        if unused and not (pvc.drained or pvc.waits or pvc.terminating):
+            message = f"{pvc.node} is not in the spec, but PVC {pvc.name} may hold data that the cluster lacks"
+            return Condition("VolumesInUse", "False", "NodeSetMissing", f"{message}. {RESTORE_NODE_SET_ADVICE}")
     return None
 
 
 def blocked_upgrade(observed: Observation) -> Condition | None:
-    """What keeps the nodes from the version that is asked for."""
+    """Report why the nodes do not get the requested version."""
     blocker = target_release(observed).blocker
     return None if blocker is None else Condition("VersionAsAsked", "False", blocker.code, blocker.message)
 
 
 def too_few_masters(observed: Observation) -> Condition | None:
-    """A majority of two is two: the second master makes an outage likelier, not less likely."""
+    """Report fewer than three masters. A quorum of two is two, so a second master makes an outage more likely."""
     masters = len(observed.layout.masters)
     if masters > 2:
         return None
-    needed = 3 - masters
-    return Condition(
-        "MasterLossSurvivable", "False", "TooFewMasters",
-        f"the cluster stops when one of its {masters} master{'s' if masters > 1 else ''} does: {needed} more "
-        f"{'is' if needed == 1 else 'are'} needed to survive the loss of one",
-    )  # fmt: skip
+    message = f"Losing one master stops the cluster, which has only {masters}. Add {3 - masters} more to tolerate that."
+    return Condition("MasterLossSurvivable", "False", "TooFewMasters", message)
 
 
 def unavailable_zones(observed: Observation) -> Condition | None:
-    """Zones that this Kubernetes does not have: say precisely what it cannot give."""
+    """Report zones that have no Kubernetes node."""
     absent = missing_zones(observed)
     if not absent:
         return None
     required = any(g.zone in absent and g.node_set.zone_placement == "Required" for g in observed.layout.groups)
-    outcome = "their nodes wait until one is" if required else "their nodes run on any machine instead"
+    outcome = "stay pending until one is labeled" if required else "run on any node instead"
     return Condition(
         "ZonesFound", "False", "NoMachineInZone",
-        f"no machine has the label topology.kubernetes.io/zone with {format_names(absent)}: {outcome}, and copies of "
-        "a shard are spread over zones by name only",
+        f"No Kubernetes node has the label topology.kubernetes.io/zone with the value {format_names(absent)}. The "
+        f"affected pods {outcome}, and shard copies are spread across zones in name only.",
     )  # fmt: skip
 
 
 def unavailable_storage_class(observed: Observation) -> Condition | None:
-    """Volumes that this Kubernetes cannot make, or not any more."""
+    """Report a StorageClass that cannot be created or changed."""
     driver = missing_csi_driver(observed)
     if not observed.layout.zone_classes:
         return _changed_storage_class(observed)
@@ -141,50 +132,48 @@ def unavailable_storage_class(observed: Observation) -> Condition | None:
         return None
     return Condition(
         "StorageAsAsked", "False", "ProvisionerMissing",
-        f"volumes by {observed.notes.provisioner} need the CSI driver {driver}, which is not installed here: new "
-        "volumes are of the default StorageClass",
+        f"Provisioner {observed.notes.provisioner} needs the CSI driver {driver}, which is not installed. New "
+        "volumes use the default StorageClass.",
     )  # fmt: skip
 
 
 def _changed_storage_class(observed: Observation) -> Condition | None:
-    """No StatefulSet can be given another class, so whoever corrects a mistyped one would wait for ever."""
+    """Report a changed StorageClass. It is immutable in a StatefulSet, so the edit would silently have no effect."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         if existing is not None and existing.storage_size and existing.storage_class != group.storage_class:
-            made_of = (
-                f"the StorageClass {existing.storage_class}" if existing.storage_class else "the default StorageClass"
-            )
+            current = f"StorageClass {existing.storage_class}" if existing.storage_class else "the default StorageClass"
             return Condition(
                 "StorageAsAsked", "False", "StorageClassStays",
-                f"{group.name} has volumes of {made_of}, which cannot be changed: give its node set another name as "
-                "well, and its shards move to new volumes",
+                f"The volumes of {group.name} use {current}, which cannot be changed. Rename the node set as "
+                "well, so that its shards move to new volumes.",
             )  # fmt: skip
     return None
 
 
 def flood_stage(observed: Observation) -> Condition | None:
-    """Elasticsearch protects itself so: clients get errors, and the health stays green."""
+    """Report indices that are read-only because of a full disk. Writes fail while the health stays green."""
     if observed.cluster is None or not observed.cluster.full:
         return _low_watermark(observed)
     return Condition(
         "DisksHaveRoom", "False", "FloodStage",
-        f"{format_names(observed.cluster.full)} takes no writes, since a disk with a copy of it was nearly full: "
-        "make volumes larger (storage.size), add nodes, or delete indices; then it takes writes again by itself",
+        f"Writes to {format_names(observed.cluster.full)} are blocked because a disk was nearly full. Increase "
+        "storage.size, add nodes or delete indices. The block is then removed automatically.",
     )  # fmt: skip
 
 
 def _low_watermark(observed: Observation) -> Condition | None:
-    if not (claims := pvcs_at_max_size(observed)):
+    if not (pvcs := pvcs_at_max_size(observed)):
         return None
     return Condition(
         "DisksHaveRoom", "False", "LowWatermark",
-        f"{format_names(claims)} is nearly full and cannot grow: raise storage.maxSize, if its StorageClass has "
-        "allowVolumeExpansion; or add nodes, or delete indices",
+        f"PVC {format_names(pvcs)} is nearly full and cannot be expanded. Increase storage.maxSize if its "
+        "StorageClass has allowVolumeExpansion, add nodes or delete indices.",
     )  # fmt: skip
 
 
 def manual_exclusions(observed: Observation) -> Condition | None:
-    """The operator leaves it alone, so nobody else reminds of it."""
+    """Report nodes that a user excluded from allocation. The operator never removes such an exclusion."""
     if observed.cluster is None or not observed.cluster.exclusions.manual:
         return None
     staying = [n.name for n in observed.cluster.nodes if n.data and n.name not in observed.draining]
@@ -193,121 +182,111 @@ def manual_exclusions(observed: Observation) -> Condition | None:
         return None
     return Condition(
         "NodesTakeShards", "False", "ExcludedByHand",
-        f"{format_names(manual)} gets no shard: a person named it in {EXCLUDE_SETTING}; set that to null when it may "
-        "have some",
+        f"No shards are allocated to {format_names(manual)} because of a manual entry in {EXCLUDE_SETTING}. Set "
+        "it to null to allow them again.",
     )  # fmt: skip
 
 
 def unexpandable_volumes(observed: Observation) -> Condition | None:
-    """Only the person who made the StorageClass can let its volumes grow."""
-    claim = unexpandable_pvc(observed)
-    if claim is None:
+    """Report a PVC whose StorageClass does not allow expansion."""
+    pvc = unexpandable_pvc(observed)
+    if pvc is None:
         return None
     return Condition(
         "VolumesAsAsked", "False", "VolumesCannotGrow",
-        f"{claim.name} is too small, and the StorageClass {claim.storage_class} does not let volumes grow: set its "
-        "allowVolumeExpansion if the driver can, or set the size back",
+        f"PVC {pvc.name} is too small, and StorageClass {pvc.storage_class} does not allow expansion. Set "
+        "allowVolumeExpansion if the driver supports it, or revert the size.",
     )  # fmt: skip
 
 
 def mmap_disabled(observed: Observation) -> Condition | None:
-    """Off unless allowed: it needs a kernel setting on every machine."""
+    """Report that memory mapping is off. That is the default, because it needs a kernel setting on every host."""
     if observed.hub.allow_mmap:
         return None
-    way = "spec.allowMmap" if observed.resource == v1.RESOURCE else "spec.allowMmap of data.triad.dev/v1"
+    field = "spec.allowMmap" if observed.resource == v1.RESOURCE else "spec.allowMmap of data.triad.dev/v1"
     return Condition(
         "MemoryMapped", "False", "NotAllowed",
-        "indices are read without memory mapping, which needs no kernel setting; where vm.max_map_count is at least "
-        f"262144 (1048576 from 8.16 on) on every machine, {way} makes searches faster",
+        "Memory mapping is disabled, so no kernel setting is needed. If vm.max_map_count is at least 262144 "
+        f"(1048576 from 8.16) on every Kubernetes node, set {field} for faster searches.",
     )  # fmt: skip
 
 
 def untested_version(observed: Observation) -> Condition | None:
-    """Versions that nobody tried."""
+    """Report a version that is older than any tested one."""
     if observed.version is None or observed.version >= (tested := oldest_tested(observed.version)):
         return None
-    message = f"{product_name(observed.version)} {observed.version} is older than {tested}, the oldest that is tested"
+    message = f"{product_name(observed.version)} {observed.version} is older than the oldest tested version, {tested}"
     if _LEGACY_IMAGE in (observed.hub.image or ""):
-        message += f", and its image is laid out for the operator of 2017 alone: {DEFAULT_IMAGE} reads its data"
+        message += f". Its image works only with the legacy operator. Use {DEFAULT_IMAGE}, which can read its data."
     return Condition("VersionTested", "False", "OlderThanTested", message)
 
 
 def ignored_legacy_fields(observed: Observation) -> Condition | None:
-    """Fields of an older type that are set and do nothing yet: named, never silently ignored."""
+    """Report legacy fields that are set but have no effect."""
     if not observed.notes.ignored:
         return None
-    return Condition(
-        "FieldsNotActedOn", "True", "NotActedOn",
-        f"set, but nothing is done about it: {', '.join(observed.notes.ignored)}",
-    )  # fmt: skip
+    message = f"These fields are set but have no effect: {', '.join(observed.notes.ignored)}"
+    return Condition("FieldsNotActedOn", "True", "NotActedOn", message)
 
 
 def plaintext_credentials(observed: Observation) -> Condition | None:
-    """Whoever may read the resource reads the key."""
+    """Report credentials that are stored in the resource in plain text."""
     if not observed.notes.plaintext_credentials:
         return None
     needed = any("repo-authentication" in key for key in observed.notes.plaintext_credentials)
-    instead = "; snapshots go on without keys where nodes have an instance role, else move to data.triad.dev/v1"
+    instead = " Snapshots work without keys if the nodes have an instance role; otherwise move to data.triad.dev/v1."
     return Condition(
         "CredentialsInSecrets", "False", "PlainText",
-        f"{', '.join(observed.notes.plaintext_credentials)} stands in the resource in plain text: take it out and "
-        f"change it; whoever may read the resource knows it{instead * needed}",
+        f"Anyone who can read the resource can read {', '.join(observed.notes.plaintext_credentials)} in plain "
+        f"text. Remove and rotate the credentials.{instead * needed}",
     )  # fmt: skip
 
 
 def missing_zones(observed: Observation) -> list[str]:
-    """Zones that no machine is labelled with."""
+    """Return the zones that no Kubernetes node is labeled with."""
     if observed.around.offline or observed.around.zones is None:
         return []
     return [z for z in observed.layout.zones if z not in observed.around.zones]
 
 
 def _security_conditions(observed: Observation) -> Iterator[Condition]:
-    """All that apply."""
     yield encryption(observed)
     if observed.tls.config.secured:
         yield from (c for c in (certificate_problems(observed), user_problems(observed)) if c is not None)
 
 
 def encryption(observed: Observation) -> Condition:
-    """Whether it is, and why not: a cluster keeps what it was made with."""
+    """Report whether the cluster uses TLS, and if not, why."""
     change_error = tls_change_error(observed.hub.tls, observed.tls.config)
     if observed.tls.config.secured:
         return Condition("Encrypted", "True", "KeptAsMade" if change_error else "ByTLS", change_error)
-    plain = "connections are plain HTTP and need no password"
+    plain = "Connections use plain HTTP and need no password"
     if observed.hub.tls.mode == "Off":
         return Condition("Encrypted", "False", "TurnedOff", plain)
     if why := tls_unsupported_reason(observed.version, observed.hub.image):
         return Condition("Encrypted", "False", "VersionWithout", f"{plain}: {why}")
-    return Condition(
-        "Encrypted", "False", "KeptAsMade",
-        f"{plain}: "
-        f"{change_error or 'the cluster was made without TLS and stays so; restore a snapshot into a new one'}",
-    )  # fmt: skip
+    fixed = "The cluster was created without TLS. To use TLS, restore a snapshot into a new cluster."
+    return Condition("Encrypted", "False", "KeptAsMade", f"{plain}. {change_error or fixed}")
 
 
 def certificate_problems(observed: Observation) -> Condition | None:
-    """One that cannot be used, or that nobody renewed in time."""
+    """Report a certificate that is unusable or about to expire."""
     if observed.tls.problems:
-        return Condition(
-            "CertificatesAsAsked", "False", "CertificateUnusable", f"{observed.tls.problems[0]}; the former one stays"
-        )
+        message = f"Keeping the previous certificate: {observed.tls.problems[0]}"
+        return Condition("CertificatesAsAsked", "False", "CertificateUnusable", message)
     if observed.tls.expires_soon(observed.now):
-        message = f"the first of the certificates expires at {timestamp(observed.tls.expires)}: renew it"
+        message = f"The first certificate to expire is valid until {timestamp(observed.tls.expires)}. Renew it."
         return Condition("CertificatesAsAsked", "False", "CertificateExpires", message)
     return None
 
 
 def user_problems(observed: Observation) -> Condition | None:
-    """Passwords that are missing, and privileges that no version knows: such a role lets nobody do anything."""
+    """Report missing passwords, and unknown privileges, which make a role unusable."""
     if observed.auth.problems:
-        message = f"{format_names(observed.auth.problems)}; who had a password before keeps it"
+        message = f"{format_names(observed.auth.problems)}. Users that already have a password keep it."
         return Condition("UsersAsAsked", "False", "PasswordMissing", message)
-    odd = unknown_privileges(observed.hub.auth) if observed.hub.auth else ()
-    if odd:
-        message = (
-            f"{format_names(odd)}: no privilege known here; where Elasticsearch has none of that name either, it "
-            "answers 400"
-        )
+    unknown = unknown_privileges(observed.hub.auth) if observed.hub.auth else ()
+    if unknown:
+        message = f"Unknown privilege: {format_names(unknown)}. Elasticsearch returns 400 unless it knows the name."
         return Condition("UsersAsAsked", "False", "PrivilegeUnknown", message)
     return None

@@ -1,4 +1,4 @@
-"""Taking nodes away: first their shards move, then their vote, then the pod, then the volume."""
+"""Removes nodes: first their shards, then their vote, then the pod, and finally the volume."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from es_operator.rules.remediation import (
 from es_operator.rules.storage import terminating_pvc_blocker
 from es_operator.rules.upgrade import target_release
 
-DRAIN_POLL_SECONDS = 3.0  # shards that move change no object
+DRAIN_POLL_SECONDS = 3.0  # no watch reports shard movement
 DRAIN_IMPOSSIBLE = "DrainImpossible"
 
 
 def nodes_to_drain(observed: Observation) -> tuple[str, ...]:
-    """The nodes whose shards shall move away now; none while the rest cannot take them.
+    """Return the nodes to move shards off now, or none while the remaining nodes cannot take them.
 
-    While one of those that take them restarts it stays as it is: else all that had moved would go back.
+    A drain in progress continues while a target node restarts, or the shards that had moved would move back.
     """
     if observed.cluster is None or not observed.draining:
         return ()
@@ -43,20 +43,19 @@ def nodes_to_drain(observed: Observation) -> tuple[str, ...]:
 
 
 def terminating_drained_nodes(observed: Observation) -> tuple[str, ...]:
-    """Drained nodes that were taken away and have not ended yet: they get no shard until they have.
+    """Return drained nodes that were removed but are still running, and so must stay excluded.
 
-    An empty node is where the allocator puts a new index first, and its volume is about to be deleted.
+    The allocator prefers an empty node for a new index, and this node's volume is about to be deleted.
     """
     if observed.cluster is None:
         return ()
-    kept = {w.node(i) for w in observed.workloads for i in range(w.replicas)} - {
-        p.name for p in observed.pods if p.leaving
-    }
+    terminating = {p.name for p in observed.pods if p.leaving}
+    kept = {w.node(i) for w in observed.workloads for i in range(w.replicas)} - terminating
     return tuple(n for n in sorted(observed.cluster.excluded - kept) if observed.cluster.node(n) or observed.pod(n))
 
 
 def _target_is_restarting(observed: Observation) -> bool:
-    """Whether a node that is to take shards left a moment ago. One that stays away leaves its place to the others."""
+    """Whether a target node left recently. One that stays away is no longer waited for."""
     pods = [observed.pod(name) for name in _pending_targets(observed)]
     return any(
         p is None or observed.now - max(p.created, p.ready_since, p.ends) < STARTUP_TIMEOUT_SECONDS for p in pods
@@ -64,18 +63,17 @@ def _target_is_restarting(observed: Observation) -> bool:
 
 
 def _may_hold_shards(cluster: ClusterState, name: str) -> bool:
-    """Whether a leaving node may hold shards; one that restarts meanwhile stays on the list that it is on."""
+    """Whether a leaving node may hold shards. One that is restarting keeps its current exclusion state."""
     node = cluster.node(name)
     return node.data if node is not None else name in cluster.excluded
 
 
 def drain_blocker(observed: Observation) -> Reason | None:
-    """Why the nodes that stay cannot take the shards of those that leave; None when they can, as far as can be told.
+    """Return why the remaining nodes cannot take the leaving nodes' shards, or None if they appear able to.
 
-    Known before anything is moved: two copies of a shard never share a node, and a node above the low watermark takes
-    none. A drain that is begun and cannot end leaves shards where nobody expects them.
-    Nodes that have yet to come are waited for, as those of a set that was renamed: nobody has to do with fewer replicas
-    for their sake.
+    This is checked up front, because a drain that cannot finish leaves shards in unexpected places. Copies of a shard
+    never share a node, and a node above the low watermark takes none. Nodes that have yet to join, such as those of a
+    renamed node set, are waited for instead of asking the user to reduce replicas.
     """
     cluster = observed.cluster
     if cluster is None or cluster.copies is None:
@@ -85,8 +83,9 @@ def drain_blocker(observed: Observation) -> Reason | None:
     closed = sorted(copy.index for copy in cluster.copies if copy.state == CLOSED)
     if closed and any(node is None or node.data for node in map(cluster.node, observed.draining)):
         return _impossible(
-            f"Elasticsearch moves no index that was closed before 7.2, and {format_names(closed)} could be lost with "
-            "a node: open what is needed (from 7.2 on it may be closed again), and delete the rest"
+            "Elasticsearch does not move indices closed before 7.2, so removing a node could lose "
+            f"{format_names(closed)}. Open the indices that you need (from 7.2 you can close them again), and "
+            "delete the rest."
         )
     present, pending = _available_targets(observed), _pending_targets(observed)
     shortfall = _replica_shortfall(observed, cluster, len(present) + len(pending))
@@ -97,7 +96,7 @@ def drain_blocker(observed: Observation) -> Reason | None:
         return None
     if pending:
         absent = not_joined_reason(observed, pending)
-        return Reason(absent.code, f"{absent.message}, and is to take shards of nodes that go")
+        return Reason(absent.code, f"{absent.message}; the drain needs it to take shards")
     return _impossible(shortfall)
 
 
@@ -106,13 +105,13 @@ def _impossible(why: str) -> Reason:
 
 
 def _pending_targets(observed: Observation) -> tuple[str, ...]:
-    """The nodes that are to take shards and have not joined."""
+    """Return the desired data nodes that have not joined."""
     data_groups = (group for group in observed.layout.groups if group.node_set.data)
     return tuple(name for group in data_groups for name in group.nodes if name not in observed.joined)
 
 
 def _available_targets(observed: Observation) -> set[str]:
-    """The nodes that can take shards now."""
+    """Return the nodes that can take shards now."""
     if observed.cluster is None:
         return set()
     manual = observed.cluster.exclusions.is_manual
@@ -120,7 +119,7 @@ def _available_targets(observed: Observation) -> set[str]:
 
 
 def _replica_shortfall(observed: Observation, cluster: ClusterState, staying: int) -> str | None:
-    """Which index would have more copies than there are nodes."""
+    """Describe an index that would have more copies than there are data nodes, if any."""
     leaving = set(observed.draining)
     placed: dict[tuple[str, str], set[str]] = defaultdict(set)
     for copy in cluster.copies or ():
@@ -130,16 +129,14 @@ def _replica_shortfall(observed: Observation, cluster: ClusterState, staying: in
         needed = min(len(nodes), cluster.least_copies.get(index, len(nodes)))
         if nodes & leaving and needed > staying:
             return (
-                f"index {index} keeps {needed} copies of each shard and only {staying} data nodes would stay: "
-                f"lower its number_of_replicas to {max(staying - 1, 0)}, or keep more nodes"
+                f"Index {index} has {needed} copies of each shard, but only {staying} data nodes would remain. "
+                f"Lower its number_of_replicas to {max(staying - 1, 0)}, or keep more nodes."
             )
     return None
 
 
 def _disk_shortfall(observed: Observation, staying: set[str]) -> str | None:
-    """Whether there is too little of it to begin with. A shard on its way takes room at both ends: once all is under
-    way it would seem to be too little, and Elasticsearch itself says when it is.
-    """
+    """Describe a lack of disk space before the drain starts. Later, a moving shard would count on both nodes."""
     if observed.cluster is None:
         return None
     disks, watermark = observed.cluster.disks, observed.cluster.watermark
@@ -149,18 +146,18 @@ def _disk_shortfall(observed: Observation, staying: set[str]) -> str | None:
     if moving <= room or not staying or all(d.node in observed.cluster.excluded for d in going):
         return None
     return (
-        f"{moving // 1024**2} MiB would have to move and the nodes that stay have room for {room // 1024**2} MiB below "
-        f"the low watermark: grow their volumes, delete data, or keep more nodes"
+        f"{moving // 1024**2} MiB must move, but the remaining nodes have only {room // 1024**2} MiB free below "
+        "the low watermark. Expand their volumes, delete data, or keep more nodes."
     )
 
 
 def drain(observed: Observation) -> Plan | None:
-    """Take away what is no longer wanted, as soon as it holds nothing."""
+    """Remove nodes that are no longer in the spec, as soon as they hold no shards."""
     if observed.cluster is None or not observed.leaving:
         return None
     blocker = drain_blocker(observed)
     if blocker is not None:
-        poll_seconds = DRAIN_POLL_SECONDS * (1 if blocker.code == "NodesStart" else 10)  # the others may last for days
+        poll_seconds = DRAIN_POLL_SECONDS * (1 if blocker.code == "NodesStart" else 10)  # others can last for days
         return None if role_pending(observed, "data") else wait(blocker.code, blocker.message, poll_seconds)
     going = [p.name for p in observed.pods if p.leaving]
     if going:
@@ -176,17 +173,16 @@ def drain(observed: Observation) -> Plan | None:
 
 
 def await_termination(observed: Observation, going: Sequence[str]) -> Plan:
-    """Wait for pods that were told to end; where one cannot, say what to do."""
-    stuck = stuck_terminating_reason(observed) or Reason(
-        "WaitingForPodToGo", f"{format_names(going)} is on its way out"
-    )
+    """Wait for terminating pods, and say what to do if one is stuck."""
+    message = f"Waiting for {format_names(going)} to terminate"
+    stuck = stuck_terminating_reason(observed) or Reason("WaitingForPodToGo", message)
     return wait(stuck.code, stuck.message, DRAIN_POLL_SECONDS)
 
 
 def role_pending(observed: Observation, role: Literal["data", "master"]) -> bool:
-    """Whether nodes that stay take on a role at their next restart: that comes first, and then go those that have it.
+    """Whether remaining nodes gain the role at their next restart, which must precede removing nodes that have it.
 
-    Else no node was left that could take the shards, and of the masters only the last one.
+    Otherwise no node could take the shards, or only one master would be left.
     """
     for pod in observed.outdated:
         group, node = observed.layout.group(pod.group), observed.cluster.node(pod.name) if observed.cluster else None
@@ -196,10 +192,9 @@ def role_pending(observed: Observation, role: Literal["data", "master"]) -> bool
 
 
 def _drain_needs_upgrade(observed: Observation) -> bool:
-    """Whether a leaving node has the new version already, and nodes that are to take its shards have not.
+    """Whether a leaving node already runs a newer version than nodes that must take its shards.
 
-    Elasticsearch moves no shard from a newer node to an older one: the drain waits for the upgrade, not the upgrade for
-    the drain. Source: Elasticsearch, NodeVersionAllocationDecider.
+    Shards never move to an older node, so the upgrade goes first. Source: Elasticsearch, NodeVersionAllocationDecider.
     """
     cluster, behind = observed.cluster, {p.name for p in observed.outdated}
     if cluster is None:
@@ -212,10 +207,10 @@ def _drain_needs_upgrade(observed: Observation) -> bool:
 
 
 def _drain_needs_master_restart(observed: Observation) -> bool:
-    """Whether a drain is stuck while a master has yet to restart for other settings, by which shards are placed.
+    """Whether the drain is stuck while a master still has to restart to pick up new allocation settings.
 
-    Where zones were taken out of a node set, the elected master gives no shard to nodes without one until it restarts.
-    Another version is no such matter: a node that leaves keeps its own, and would be shut out.
+    After zones are removed from a node set, the elected master allocates nothing to nodes without a zone until it
+    restarts. Upgrades do not count: a leaving node keeps its version and could not rejoin.
     """
     stuck = observed.cluster is not None and bool(observed.cluster.explanation)
     return (
@@ -226,9 +221,9 @@ def _drain_needs_master_restart(observed: Observation) -> bool:
 
 
 def _removable_nodes(observed: Observation, workload: Workload) -> tuple[str, ...]:
-    """The highest nodes of a workload that hold no shard, those of them together that may go together.
+    """Return the empty nodes with the highest ordinals that can be removed together.
 
-    Masters one at a time, and only while all others are there: each that goes changes who must agree.
+    Masters are removed one at a time, because each removal changes the quorum.
     """
     cluster = observed.cluster
     if cluster is None or cluster.copies is None:
@@ -247,23 +242,23 @@ def _removable_nodes(observed: Observation, workload: Workload) -> tuple[str, ..
 
 
 def joined_twice(cluster: ClusterState, name: str) -> bool:
-    """Whether a node is there beside what it was before it lost its volume, which the master has yet to miss.
+    """Whether the master still lists a node's old identity, from before it lost its volume, next to the new one.
 
-    What is said of the one may be wrong of the other: that it has no vote, or no shard.
+    That one of them has no vote or no shard says nothing about the other.
     """
     return sum(node.name == name for node in cluster.nodes) > 1
 
 
 def _will_not_join(observed: Observation, name: str) -> bool:
-    """Whether a node that is not there need not be waited for: it cannot start, or never had a pod, nor a volume."""
+    """Whether an absent node is not worth waiting for: it cannot start, or never had a pod or a volume."""
     pod = observed.pod(name)
     return bool(pod.trouble) if pod is not None else all(c.waits for c in observed.claims if c.node == name)
 
 
 def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> bool:
-    """Whether a node that will never be back goes now, or only after this one: nobody restarts while it is missing.
+    """Whether the workload has a leaving node that will never return, and so blocks all restarts until it is removed.
 
-    No master that runs goes for that unless one that stays is there.
+    A running master is removed for that purpose only if a remaining master has joined.
     """
     lost = any(_will_not_join(observed, name) for name in observed.leaving if name.rpartition("-")[0] == workload.name)
     return lost and (
@@ -272,7 +267,7 @@ def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> b
 
 
 def _is_master_eligible(observed: Observation, workload: Workload, name: str) -> bool:
-    """Whether a node is master-eligible, or may be: of one that is not there only its node set can tell."""
+    """Whether a node is or may be master-eligible. For an absent node, its node set decides."""
     node = observed.cluster.node(name) if observed.cluster else None
     if node is not None:
         return node.master
@@ -282,39 +277,39 @@ def _is_master_eligible(observed: Observation, workload: Workload, name: str) ->
 
 def _remove_nodes(observed: Observation, workload: Workload, names: tuple[str, ...]) -> Plan:
     cluster = observed.cluster
-    assert cluster is not None  # noqa: S101 - drain looked
+    assert cluster is not None  # noqa: S101 - checked by drain
     first = names[0]
     if _is_master_eligible(observed, workload, first):
         if not set(observed.masters_joined) - {first}:
-            return wait("LastMaster", f"no master but {first} has joined: it cannot go", DRAIN_POLL_SECONDS * 10)
+            return wait("LastMaster", f"Cannot remove {first}: no other master has joined", DRAIN_POLL_SECONDS * 10)
         absent = [m for m in observed.missing if m in observed.layout.masters]
         if absent:
-            return wait(
-                "MastersMissing", f"{format_names(absent)} has not joined: no other master goes", DRAIN_POLL_SECONDS * 2
-            )
+            message = f"Waiting for {format_names(absent)} to join before removing another master"
+            return wait("MastersMissing", message, DRAIN_POLL_SECONDS * 2)
         node = cluster.node(first)
         votes = observed.has_voting_configuration and cluster.votes.may_vote(first, node.node_id if node else None)
         if votes and (node is not None or _can_exclude_absent_node(observed)):
-            return step(ExcludeFromVoting(first), why=f"{first} shall go: the other masters decide without it")
+            return step(ExcludeFromVoting(first), why=f"Excluding {first} from voting before removing it")
         abstains = _extra_voting_exclusion(observed, cluster) if node is None else ""
         if abstains:
-            return step(ExcludeFromVoting(abstains), why=f"{first} shall go, and has a vote until one more has none")
+            why = f"Excluding {abstains} from voting so that {first} loses its vote"
+            return step(ExcludeFromVoting(abstains), why=why)
     fewer = workload.replicas - len(names)
     call = LowerReplicas(workload.name, workload.uid, workload.resource_version, fewer, names, workload.volumes_go)
-    return step(call, why=f"{format_names(names)} holds no shard: take it away")
+    return step(call, why=f"Removing {format_names(names)}: no shards are left there")
 
 
 def _can_exclude_absent_node(observed: Observation) -> bool:
-    """Whether a node can be excluded that is not there. Before 7.8 the answer is that no node has its name: 400."""
+    """Whether an absent node can be excluded from voting. Before 7.8 the request fails with status 400."""
     return bool(observed.running_versions) and observed.running_versions[0].api >= Version(7, 8, 0)
 
 
 def _extra_voting_exclusion(observed: Observation, cluster: ClusterState) -> str:
-    """Who gives up his vote for a while, so that one who is not there loses his.
+    """Return a master to exclude temporarily, so that an absent master loses its vote.
 
-    An absent master is excluded by his name, and his vote is written down by an ID that nobody can tell. Of three it
-    stays, since Elasticsearch makes no two voters of them: his volume went, and with the next master to stop nobody
-    could decide any more. `clear_voting_exclusions` ends it. Source: Elasticsearch, Reconfigurator.
+    An absent master is excluded by name, but its vote is recorded under an ID that cannot be looked up. Elasticsearch
+    does not shrink three voters to two, so the vote would outlive the volume and the next failure would cost the
+    quorum. `clear_voting_exclusions` ends the exclusion. Source: Elasticsearch, Reconfigurator.
     """
     if cluster.votes.voters <= {n.node_id for n in cluster.nodes}:
         return ""
@@ -327,26 +322,24 @@ def _extra_voting_exclusion(observed: Observation, cluster: ClusterState) -> str
 
 def _await_drain(observed: Observation) -> Plan:
     cluster = observed.cluster
-    assert cluster is not None  # noqa: S101 - drain looked
+    assert cluster is not None  # noqa: S101 - checked by drain
     blocker = {name: len(cluster.copies_on(name)) for name in observed.leaving}
     full = [f"{name} ({count} shards)" for name, count in blocker.items() if count]
     if cluster.explanation:
         elected = _leaving_elected_master(observed)
         if elected:
-            return step(ExcludeFromVoting(elected), why=f"{elected} shall go: a master that stays places its shards")
-        return wait(
-            "DrainStuck", f"{format_names(full)} cannot be emptied: {cluster.explanation}", DRAIN_POLL_SECONDS * 10
-        )
+            why = f"Excluding {elected} from voting so that another master moves its shards"
+            return step(ExcludeFromVoting(elected), why=why)
+        return wait("DrainStuck", f"Cannot drain {format_names(full)}: {cluster.explanation}", DRAIN_POLL_SECONDS * 10)
     if cluster.health is not None and cluster.health.status == "red":
-        return wait("Red", f"{describe_unassigned_primaries(observed)}: no node is taken away", DRAIN_POLL_SECONDS * 5)
-    return wait("Draining", f"shards move away from {format_names(full or list(observed.leaving))}", DRAIN_POLL_SECONDS)
+        return wait("Red", f"{describe_unassigned_primaries(observed)}. No node is removed.", DRAIN_POLL_SECONDS * 5)
+    return wait("Draining", f"Moving shards off {format_names(full or list(observed.leaving))}", DRAIN_POLL_SECONDS)
 
 
 def _leaving_elected_master(observed: Observation) -> str:
-    """The elected master, if it is to go and all that stay are there.
+    """Return the elected master if it is leaving and all remaining masters have joined.
 
-    It places shards by settings that it never gets anew. Where a node set gave up its zones, it would leave the new
-    nodes, which have none, without any shard for ever.
+    It never gets new allocation settings. If a node set dropped its zones, it would never allocate to the new nodes.
     """
     if (
         observed.cluster is None

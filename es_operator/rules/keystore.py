@@ -14,29 +14,29 @@ from es_operator.observation.calls import KeepKeys, MoveKeys
 from es_operator.observation.cluster import Observation
 from es_operator.observation.state import KeystoreState
 
-IMMEDIATE_REQUEUE_SECONDS = 0.1  # what the operator wrote itself brings no look
+IMMEDIATE_REQUEUE_SECONDS = 0.1  # the operator's own writes do not trigger a reconcile
 S3_PLUGIN = "repository-s3"
 PLUGIN_MISSING, PLUGIN_UNCONFIRMED = "PluginMissing", "PluginUnconfirmed"
 _UNKNOWN_S3_SETTING_ERROR = "unknown secure setting [s3.client."
 
 
 def legacy_s3_secret_step(observed: Observation) -> Step | None:
-    """Keys that an old resource holds in plain text go into a Secret, after each edit; a condition warns of them."""
+    """Copy a legacy resource's plaintext S3 keys into a Secret after each edit. A condition warns about them."""
     if observed.keys_to_move is None:
         return None
-    return Step(MoveKeys(observed.keys_to_move), "S3 keys of the resource go into a Secret", alone=True)
+    return Step(MoveKeys(observed.keys_to_move), "Copying the resource's S3 keys into a Secret", alone=True)
 
 
 def sync_secure_settings(observed: Observation) -> Plan | None:
-    """Nodes read most secure settings only as they start, so their template has a digest of them.
+    """Write changed secure settings to the keystore before any pod template is applied.
 
-    That is known once the keystore is written: a template that was applied before would cost each node a restart more.
-    Source: Elasticsearch, "Secure settings": reloadable secure settings.
+    Nodes read most of them only at startup, so the template holds their digest. Applying it before the digest is known
+    would restart each node twice. Source: Elasticsearch, "Secure settings", on reloadable settings.
     """
     read = observed.keystore.settings.secrets if observed.keystore is not None else ()
     if observed.around.offline or read == observed.around.secure_settings:
         return None
-    why = "secure settings go into the nodes' keystore"
+    why = "Writing the secure settings to the keystore"
     return Plan(
         (Step(_keystore_call(observed), why),),
         reasons=(Reason("SecureSettingsChanged", why),),
@@ -45,20 +45,19 @@ def sync_secure_settings(observed: Observation) -> Plan | None:
 
 
 def keystore_step(observed: Observation) -> Step | None:
-    """Write it anew when a Secret's keys changed, or when nodes of another version want another format.
+    """Rewrite the keystore when a Secret's keys change or another version needs another format.
 
-    A node that finds no keystore when it starts writes one of its own, and would never read ours: so it is there from
-    the beginning, also without any keys.
+    It is created even without keys, because a node that starts without one writes its own and never reads ours.
     """
     call, known = _keystore_call(observed), observed.keystore
     if known is not None:
         origins = known.origins
         if call.remove_s3_keys and any(origin.client for origin in origins.values()):
-            return Step(call, "Removing the S3 keys from the keystore: a node lacks the plugin repository-s3")
+            return Step(call, "Removing the S3 keys from the keystore: a node lacks the repository-s3 plugin")
         unread = [n for n in call.secrets if n not in origins or origins[n].version != observed.s3_secrets[n]]
         if not unread and known.formats.issuperset(call.formats):
             return None
-    why = "keys for snapshots go into the nodes' keystore" if call.secrets else "nodes get a keystore"
+    why = "Writing the snapshot credentials to the keystore" if call.secrets else "Writing the keystore"
     return Step(call, why, alone=True)
 
 
@@ -84,7 +83,7 @@ def s3_plugin_is_bundled(observed: Observation) -> bool:
 
 
 def s3_keys_blocker(observed: Observation) -> Reason | None:
-    """Why the keystore must hold no S3 keys; None if it may. Keys that it has stay until a node lacks the plugin."""
+    """Return why the keystore must not hold S3 keys, if any. Existing keys stay until a node lacks the plugin."""
     if s3_plugin_is_bundled(observed):
         return None
     reported = observed.cluster.s3_plugin if observed.cluster is not None else {}
@@ -117,10 +116,10 @@ def _plugin_advice(observed: Observation) -> str:
 def await_s3_keys(
     keystore: KeystoreState | None, destination: Destination, withheld: Reason | None = None
 ) -> Plan | None:
-    """Wait until the nodes' keystore has the destination's keys; None where it does."""
+    """Wait until the keystore has the destination's keys. Return None once it does."""
     secret = destination.secret_name
     if keystore is None:
-        return pending_plan("ClusterStarts", "the cluster has no keystore yet")
+        return pending_plan("ClusterStarts", "The cluster has no keystore yet")
     if secret is None or keystore.client(secret) is not None:
         return None
     origin = keystore.origins.get(secret)
@@ -128,5 +127,5 @@ def await_s3_keys(
         return pending_plan("SecretIncomplete", origin.complaint)
     if withheld is not None:
         return pending_plan(withheld.code, withheld.message)
-    step = Step(KeepKeys((secret,), ()), "keys for the snapshot go into the nodes' keystore")
-    return pending_plan("KeysMissing", f"the keys of {secret} go into the nodes' keystore", step)
+    step = Step(KeepKeys((secret,), ()), "Writing the snapshot credentials to the keystore")
+    return pending_plan("KeysMissing", f"Adding the keys in Secret {secret} to the keystore", step)

@@ -1,4 +1,4 @@
-"""Nodes that are lost, and clusters that do not answer."""
+"""Replaces broken pods, and reports missing nodes and unreachable clusters."""
 
 from __future__ import annotations
 
@@ -13,53 +13,47 @@ from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ShardCopy
 from es_operator.observation.workloads import Pod
 
-UNREACHABLE_POLL_SECONDS = 5.0  # a node that begins to answer changes no object
-STARTUP_POLL_SECONDS = 2.0  # a node joins a while before or after its pod is ready
-JOIN_TIMEOUT_SECONDS = 60.0  # seconds that a node knocks before it is taken for shut out; joining takes a few
+UNREACHABLE_POLL_SECONDS = 5.0  # no watch reports that a node has started to respond
+STARTUP_POLL_SECONDS = 2.0  # a node joins shortly before or after its pod is ready
+JOIN_TIMEOUT_SECONDS = 60.0  # joining takes a few seconds; after this long the node counts as rejected
 ALLOCATION_FAILED = "ALLOCATION_FAILED"
-_NO_COPY_MESSAGE = "no copy of {} is on a node that has joined"
-_FAILED_MESSAGE, _NEW_INDEX_MESSAGE = (
-    "{} fails to start on the node that has it, and is tried again",
-    "{} is new and has found no place",
-)
+_NO_COPY_MESSAGE = "No node in the cluster has a copy of {}"
+_FAILED_MESSAGE = "Shard {} fails to start on its node and will be retried"
+_NEW_INDEX_MESSAGE = "Shard {} is new and could not be allocated"
 _MESSAGE_BY_REASON = {
     ALLOCATION_FAILED: _FAILED_MESSAGE,
     "MANUAL_ALLOCATION": _FAILED_MESSAGE,
     "INDEX_CREATED": _NEW_INDEX_MESSAGE,
     "NEW_INDEX_RESTORED": _NEW_INDEX_MESSAGE,
 }
-"""What became of a shard, by Elasticsearch's reason; for all others it went with its nodes."""
-TERMINATION_TIMEOUT_SECONDS = (
-    60.0  # seconds after a pod was to be killed; a kubelet that is there tells of it within a few
-)
-STARTUP_TIMEOUT_SECONDS = 300.0  # a node that starts needs 20-60, one that replays a large translog minutes
+"""Messages by Elasticsearch's unassigned reason. Any other reason means that the shard was lost with its nodes."""
+TERMINATION_TIMEOUT_SECONDS = 60.0  # past the grace period; a live kubelet reports the exit within seconds
+STARTUP_TIMEOUT_SECONDS = 300.0  # a start takes 20-60 s, or minutes with a large translog to replay
 
 
 def await_ready_pod(observed: Observation) -> Plan | None:
-    """No pod is ready, so nothing listens: every change that matters arrives by a watch."""
+    """Wait while no pod is ready. There is nothing to poll, and a watch reports every relevant change."""
     if observed.cluster is not None or any(p.ready for p in observed.pods):
         return None
     troubled = next((p for p in observed.pods if p.said or p.trouble), None)
     if troubled is not None:
         return wait("PodsDoNotStart", f"{troubled.name}: {troubled.said or troubled.trouble}", None)
-    return wait(
-        "WaitingForPods", "no pod is ready yet", STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None
-    )  # see `is_stuck_pending`
+    # No watch reports that a pod has been pending for too long (`is_stuck_pending`).
+    return wait("WaitingForPods", "No pod is ready yet", STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None)
 
 
 def replace_broken_pods(observed: Observation) -> Plan | None:
-    """A pod that never came up holds nothing, and its StatefulSet has a newer template: let it start from that.
+    """Replace a pod that cannot start, if its StatefulSet has a newer template.
 
-    The StatefulSet is of the kind that never replaces a pod by itself, so a bad edit could not be mended otherwise:
-    the checks that protect a healthy cluster would wait for the very pod that cannot start. One that leaves has to
-    start too: shards, or the only vote, may be on its volume.
-    Source: ECK, "forced upgrade of pods that are all pending or bootlooping".
+    The update strategy is OnDelete and the restart predicates would wait for this very pod, so a bad edit could not be
+    fixed otherwise. This includes nodes that are being removed: their volumes may hold shards or the only vote. Source:
+    ECK, "forced upgrade of pods that are all pending or bootlooping".
     """
     for pod in observed.stale_pods:
         trouble = (
             pod.trouble
             or _missing_config(observed, pod)
-            or ("nothing ran in it yet" if is_stuck_pending(observed, pod) else "")
+            or ("no container has started" if is_stuck_pending(observed, pod) else "")
         )
         if (
             trouble
@@ -68,33 +62,32 @@ def replace_broken_pods(observed: Observation) -> Plan | None:
             and pod.name not in observed.joined
             and not observed.has_terminating_pvc(pod)
         ):
-            why = f"{pod.name} does not start ({trouble}), and its template has changed since"
+            why = f"Replacing pod {pod.name}: it cannot start ({trouble}) and its template has changed"
             return step(ReplaceBrokenPod(pod.name, pod.uid), why=why)
     return None
 
 
 def is_stuck_pending(observed: Observation, pod: Pod) -> bool:
-    """Whether a pod was made long ago and never ran, as where a volume that its template names is not there.
+    """Whether a pod is old and has never run, for example because a volume in its template does not exist.
 
-    The kubelet tries for ever, and says so in events alone.
+    The kubelet retries forever and reports the problem only in events.
     """
     return not pod.started and observed.now - pod.created > STARTUP_TIMEOUT_SECONDS
 
 
 def _missing_config(observed: Observation, pod: Pod) -> str:
-    """Somebody deleted the ConfigMap: it was made anew without the file of an older template, for which a pod waits."""
+    """Detect a pod that waits for an older template's file, which was lost when the ConfigMap was recreated."""
     files = observed.record.files if observed.record is not None else {}
     lost = bool(files) and not pod.started and settings_file(pod.group, pod.config) not in files
-    return "its settings are gone" if lost else ""
+    return "its settings file is missing" if lost else ""
 
 
 def replace_rejected_nodes(observed: Observation) -> Plan | None:
-    """A node of an older version that lost its cluster while all others went on is never let in again.
+    """Replace a node that cannot rejoin because all other nodes run a newer version.
 
-    It happens when the last old master dies before its turn. The node runs and looks well, and the checks that protect
-    a healthy cluster would wait for it; what it holds is out of reach until it has the others' version, also when it is
-    to go.
-    Source: Elasticsearch, "Rolling upgrades"; ECK #5398.
+    This happens if the last old master dies before its turn. The pod looks healthy and the restart predicates would
+    wait for it. Its data is unreachable until it is upgraded, even if the node is being removed. Source: Elasticsearch,
+    "Rolling upgrades"; ECK #5398.
     """
     if observed.cluster is None or not observed.cluster.formed or not observed.running_versions:
         return None
@@ -103,72 +96,68 @@ def replace_rejected_nodes(observed: Observation) -> Plan | None:
         if pod.name in observed.joined or not pod.ready or workload is None or workload.version is None:
             continue
         if workload.version < observed.running_versions[0]:
-            continue  # it would be as old again
+            continue  # the new pod would be too old as well
         if observed.has_terminating_pvc(pod):
             continue
         if pod.version in observed.running_versions:
-            continue  # it lost the others for a moment, and they let it in
+            continue  # its version is accepted, so it can rejoin
         if observed.now - pod.ready_since > JOIN_TIMEOUT_SECONDS:
-            why = f"{pod.name} is not let in by the others, which run {observed.running_versions[0]} or newer"
+            why = f"Replacing pod {pod.name}: it cannot join nodes that run {observed.running_versions[0]} or newer"
             return step(ReplaceShutOutNode(pod.name, pod.uid), why=why)
     return None
 
 
 def await_master(observed: Observation) -> Plan | None:
-    """Nodes run and none of them answers, or none knows a master.
+    """Wait while no node responds or no master is elected.
 
-    All nodes stopped at once is no loss: the volumes are there, and the masters find each other again. Nothing is
-    deleted, whatever the time; only a majority of masters whose volumes are gone is beyond waiting, and that is said.
+    Nothing is deleted, however long it takes: after a full restart the masters find each other again. Waiting does not
+    help if a majority of the masters lost their volumes or their role, so that case is reported.
     """
     if observed.cluster is not None and observed.cluster.formed:
         return None
     if observed.cluster is None:
-        return wait("NotAnswering", "no node answers, though some are ready", UNREACHABLE_POLL_SECONDS)
+        return wait("NotAnswering", "No node responds, although some pods are ready", UNREACHABLE_POLL_SECONDS)
     running = [p for p in observed.pods if p.ready and p.name in observed.layout.masters]
     since = max((p.ready_since for p in running), default=observed.now)
     if len(running) * 2 > len(observed.layout.masters) and observed.now - since > STARTUP_TIMEOUT_SECONDS:
         return wait(
             "NoMasterElected",
-            f"{len(running)} of {len(observed.layout.masters)} masters run and elect none of them: if the volumes of a "
-            "majority of the masters were lost, the cluster's state is lost with them; restore a snapshot into a new "
-            "cluster, or bring the old volumes back",
+            f"{len(running)} of {len(observed.layout.masters)} masters are running, but none is elected. If the "
+            "master role was removed from a node set while the other masters were down, revert its roles, keep "
+            "its PVCs and delete its pods. If a majority of the masters lost their volumes, the cluster state is "
+            "lost: bring the old volumes back, or restore a snapshot into a new cluster.",
             UNREACHABLE_POLL_SECONDS * 6,
         )
-    return wait("NoMaster", "the nodes run and wait for a majority of the masters", UNREACHABLE_POLL_SECONDS)
+    return wait("NoMaster", "The nodes are running and waiting for a quorum of masters", UNREACHABLE_POLL_SECONDS)
 
 
 def describe_unassigned_primaries(observed: Observation) -> str:
-    """What a red health means: the shards without any started copy, by name, and what became of them."""
+    """Describe the shards that make the cluster red, grouped by cause."""
     by_message: dict[str, set[str]] = {}
     for copy in _unassigned_primaries(observed):
-        by_message.setdefault(_MESSAGE_BY_REASON.get(copy.why, _NO_COPY_MESSAGE), set()).add(
-            f"{copy.index}[{copy.shard}]"
-        )
-    return (
-        "; ".join(template.format(format_names(sorted(s))) for template, s in by_message.items())
-        or "a shard has no started copy"
-    )
+        template = _MESSAGE_BY_REASON.get(copy.why, _NO_COPY_MESSAGE)
+        by_message.setdefault(template, set()).add(f"{copy.index}[{copy.shard}]")
+    sentences = (template.format(format_names(sorted(shards))) for template, shards in by_message.items())
+    return ". ".join(sentences) or "A shard has no started copy"
 
 
 def red_health_advice(observed: Observation) -> str:
-    """What a person can do. Who restores an index that only has to be tried again loses what was written since."""
+    """Return advice for a red cluster. Restoring an index that only needs a retry would lose recent writes."""
     if gone := sorted({copy.index for copy in _unassigned_primaries(observed) if copy.why not in _MESSAGE_BY_REASON}):
-        return (
-            "bring the node or its volume back, or restore the index from a "
-            f"snapshot{_latest_snapshot_hint(observed, gone[0])}"
-        )
-    return "_cluster/allocation/explain says why"
+        hint = _latest_snapshot_hint(observed, gone[0])
+        return f"Bring the node or its volume back, or restore the index from a snapshot{hint}"
+    return "See _cluster/allocation/explain for the cause"
 
 
 def _latest_snapshot_hint(observed: Observation, index: str) -> str:
-    """The newest good snapshot of a schedule that takes an index; the status does not list what is in each."""
+    """Name the latest good snapshot of a schedule that covers the index. The status does not list snapshot contents."""
     taking = {schedule.name for schedule in observed.hub.snapshots if _matches_index(schedule.indices, index)}
     newest = next((one for one in observed.snapshots.catalogue if one.schedule in taking), None)
-    return "" if newest is None else f" (the newest for {index} is {newest.key}, of {newest.time})"
+    return "" if newest is None else f" (the latest for {index} is {newest.key}, taken at {newest.time})"
 
 
 def _matches_index(patterns: Sequence[str], index: str) -> bool:
-    """The last pattern that fits decides; a minus leaves out."""
+    """Whether the patterns select the index. The last match wins, and a leading minus excludes."""
     fitting = [pattern for pattern in patterns or ("*",) if fnmatchcase(index, pattern.removeprefix("-"))]
     return bool(fitting) and not fitting[-1].startswith("-")
 
@@ -179,29 +168,30 @@ def _unassigned_primaries(observed: Observation) -> list[ShardCopy]:
 
 
 def missing_nodes_reason(observed: Observation) -> Reason | None:
-    """Nodes that shall run and have not joined."""
+    """Return a reason if any desired node has not joined."""
     return not_joined_reason(observed, observed.missing) if observed.missing else None
 
 
 def stuck_terminating_reason(observed: Observation) -> Reason | None:
-    """A pod whose machine is gone stays for ever, and its StatefulSet makes no other: the old one might still write.
+    """Report pods that are stuck in Terminating because their Kubernetes node is gone.
 
-    Only a person knows that the machine is off. Source: Kubernetes, "Non-graceful node shutdown handling".
+    The StatefulSet does not replace such a pod, which might still be writing. Only the user can confirm that the node
+    is off. Source: Kubernetes, "Non-graceful node shutdown handling".
     """
     stuck = [p for p in observed.pods if p.leaving and 0 < p.ends < observed.now - TERMINATION_TIMEOUT_SECONDS]
     if not stuck:
         return None
-    host = stuck[0].machine or "its machine"
+    host = stuck[0].machine or "<node>"
     taint = f"kubectl taint node {host} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
     return Reason(
         "PodCannotEnd",
-        f"{format_names([p.name for p in stuck])} was to end, and {host} does not say that it has: bring the machine "
-        f"back, or, only if it is off, have its pods start elsewhere by `{taint}`",
+        f"Pod {format_names([p.name for p in stuck])} is stuck in Terminating on Kubernetes node {host}. Bring "
+        f"that node back or, only if it is powered off, run `{taint}` so that its pods start elsewhere.",
     )
 
 
 def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:
-    """Why nodes have not joined: they just start, or are kept from it."""
+    """Return why the nodes have not joined: they are still starting, or something prevents it."""
     pods = [observed.pod(name) for name in names]
     stuck = stuck_terminating_reason(observed)
     if stuck is not None and any(p is not None and p.leaving for p in pods):
@@ -209,20 +199,18 @@ def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:
     if all(
         p is None or (not (p.said or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS) for p in pods
     ):
-        return Reason("NodesStart", f"{format_names(names)} starts")
+        return Reason("NodesStart", f"Waiting for {format_names(names)} to start")
     why = next((f" ({p.said or p.trouble})" for p in pods if p is not None and (p.said or p.trouble)), "")
-    return Reason("NodesMissing", f"{format_names(names)} has not joined{why}")
+    return Reason("NodesMissing", f"Node {format_names(names)} has not joined{why}")
 
 
 def await_missing_nodes(observed: Observation) -> Plan | None:
-    """Wait for nodes that shall run and have not joined; nothing else is touched meanwhile."""
+    """Wait for desired nodes that have not joined, and change nothing else in the meantime."""
     reason = missing_nodes_reason(observed)
-    return (
-        None
-        if reason is None
-        else wait(reason.code, reason.message, POLL_SECONDS_BY_REASON.get(reason.code, UNREACHABLE_POLL_SECONDS))
-    )
+    if reason is None:
+        return None
+    return wait(reason.code, reason.message, POLL_SECONDS_BY_REASON.get(reason.code, UNREACHABLE_POLL_SECONDS))
 
 
 POLL_SECONDS_BY_REASON = {"NodesStart": STARTUP_POLL_SECONDS, "NodesMissing": UNREACHABLE_POLL_SECONDS * 2}
-"""Seconds until the next look, by why nodes are absent; a pod that changes brings one at once."""
+"""Requeue delays while nodes are missing. A pod change triggers a reconcile immediately."""

@@ -10,48 +10,45 @@ from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 
-ROLLOUT_POLL_SECONDS = 2.0  # a node that has rejoined changes no object
+ROLLOUT_POLL_SECONDS = 2.0  # no watch reports that a node has rejoined
 POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
     "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0,
 }  # fmt: skip
-"""Seconds until the next look, by what holds the nodes back."""
+"""Requeue delays by the reason that blocks the restart."""
 
 
 def rolling_restart(observed: Observation) -> Plan | None:
-    """Restart the next pod whose template changed, if no predicate holds it back.
+    """Restart the next outdated pod that no predicate blocks.
 
-    Allocation is held back to primaries meanwhile (`enable_allocation` puts it back), or Elasticsearch would copy all
-    of the node's shards elsewhere the minute it is gone.
-    Source: Elasticsearch, "Rolling upgrades"; ECK, upgrade predicates.
+    Allocation is limited to primaries until `enable_allocation` resets it, or Elasticsearch would rebuild the node's
+    shards elsewhere after a minute. Source: Elasticsearch, "Rolling upgrades"; ECK, upgrade predicates.
     """
     if observed.cluster is None or not observed.outdated:
         return None
     free = next_to_restart(observed)
     if isinstance(free, Reason):
         return wait(free.code, free.message, POLL_SECONDS_BY_REASON.get(free.code, ROLLOUT_POLL_SECONDS))
-    hold_back = () if observed.cluster.allocation == "primaries" else (EnableAllocation("primaries"),)
-    before = (*hold_back, Flush(), *_transfer_vote(observed, free))
+    limit_allocation = () if observed.cluster.allocation == "primaries" else (EnableAllocation("primaries"),)
+    before = (*limit_allocation, Flush(), *_transfer_vote(observed, free))
     along = tuple(pod.name for pod in restart_batch(observed, free.name))
-    why = _restart_message(observed, free) + (f", along with {format_names(along)}" if along else "")
+    why = _restart_message(observed, free) + (f", together with {format_names(along)}" if along else "")
     return step(*before, RestartNode(free.name, free.uid, along), why=why)
 
 
 def next_to_restart(observed: Observation) -> Pod | Reason:
-    """Of the pods whose template changed, the first that no rule holds back; or what holds back the first of them."""
+    """Return the first outdated pod that is not blocked, or else the reason that blocks the first one."""
     blockers, waiting = restart_blockers(observed), restart_order(observed)
     return next((pod for pod in waiting if pod.name not in blockers), None) or blockers[waiting[0].name]
 
 
 def _transfer_vote(observed: Observation, pod: Pod) -> tuple[Call, ...]:
-    """Of two masters only one has a vote. Moved to the other first, the cluster goes on while this one is away.
+    """With two masters, move the vote to the other one so that the cluster stays available during the restart.
 
-    Both have one where there were three, and the third lost its volume: its vote counts on, and they need each other.
-    One that is being taken away is in the cluster for another moment, with or without its pod, and has none to give.
-    Nor can a voting-only node take the office over: with no other beside it the cluster has no master for that restart.
-    `clear_voting_exclusions` ends the exclusion.
-    Source: Elasticsearch, "Voting configurations": even numbers of masters; "Node
-    roles": voting-only master-eligible node.
+    Normally only one of the two votes. If a third lost its volume, its vote still counts and both are needed. A master
+    that is being removed may still be listed but cannot take the vote, and a voting-only node cannot be elected: with
+    only such a peer there is no master during the restart. `clear_voting_exclusions` ends the exclusion. Source:
+    Elasticsearch, "Voting configurations" (even numbers of masters) and "Node roles" (voting-only nodes).
     """
     node = observed.cluster.node(pod.name) if observed.cluster else None
     if observed.cluster is None or node is None or not observed.has_voting_configuration:
@@ -68,16 +65,16 @@ def _restart_message(observed: Observation, pod: Pod) -> str:
     node = observed.cluster.node(pod.name) if observed.cluster else None
     workload = observed.workload(pod.group)
     if node is None or workload is None or workload.version is None or node.version in ("", str(workload.version)):
-        return f"{pod.name} takes the new template"
-    return f"{pod.name} goes from {node.version} to {workload.version}"
+        return f"Restarting {pod.name} to apply the new pod template"
+    return f"Upgrading {pod.name} from {node.version} to {workload.version}"
 
 
 def restart_batch(observed: Observation, first: str) -> tuple[Pod, ...]:
-    """The pods that restart together with the one whose turn it is: of its roles, and free to go by themselves.
+    """Return the unblocked pods with the same roles that can restart together with `first`.
 
-    Only while all is green and no shard moves, for only then is it known where every copy is. Masters go alone, two
-    that share a shard never together, and one node of those roles stays. Source: ECK, "Update strategy", and its
-    predicates do_not_delete_pods_with_same_shards and do_not_delete_all_members_of_a_tier.
+    Batches need a green cluster with no moving shards, so that every copy's location is known. Masters restart alone,
+    nodes that share a shard never restart together, and one node with those roles stays up. Source: ECK, "Update
+    strategy", do_not_delete_pods_with_same_shards and do_not_delete_all_members_of_a_tier.
     """
     cluster = observed.cluster
     node = cluster.node(first) if cluster is not None else None
@@ -89,12 +86,12 @@ def restart_batch(observed: Observation, first: str) -> tuple[Pod, ...]:
         or not _is_green_and_idle(cluster)
     ):
         return ()
-    blockers, alike = restart_blockers(observed), _ready_peers(observed, cluster, node)
-    room = min(observed.hub.max_unavailable - 1 - (len(observed.pods) - observed.ready), len(alike) - 1)
+    blockers, peers = restart_blockers(observed), _ready_peers(observed, cluster, node)
+    room = min(observed.hub.max_unavailable - 1 - (len(observed.pods) - observed.ready), len(peers) - 1)
     away, others = _shards(cluster, first), list[Pod]()
     for pod in restart_order(observed):
         its = _shards(cluster, pod.name)
-        if len(others) < room and pod.name in alike and pod.name not in blockers and away.isdisjoint(its):
+        if len(others) < room and pod.name in peers and pod.name not in blockers and away.isdisjoint(its):
             others.append(pod)
             away |= its
     return tuple(others)
@@ -106,7 +103,7 @@ def _is_green_and_idle(cluster: ClusterState) -> bool:
 
 
 def _ready_peers(observed: Observation, cluster: ClusterState, node: Node) -> set[str]:
-    """The other nodes of its roles that serve."""
+    """Return the other ready nodes with the same roles."""
     ready = {pod.name for pod in observed.pods if pod.ready}
     return {n.name for n in cluster.nodes if n.roles == node.roles and n.name != node.name} & ready
 

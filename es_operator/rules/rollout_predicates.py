@@ -1,4 +1,4 @@
-"""When a node may be restarted: rules with names. The one that holds a node back stands beside it in status."""
+"""Predicates that decide when a node may restart. status.pendingNodes shows which one blocks each node."""
 
 from __future__ import annotations
 
@@ -18,16 +18,12 @@ from es_operator.rules.storage import terminating_pvc_blocker
 from es_operator.rules.upgrade import DOWNGRADE_REFUSED, target_release
 
 TIER_RESTART_ORDER = "fcwhds"  # frozen, cold, warm, hot, then plain data and content
-FAULT_DETECTION_SECONDS = (
-    45.0  # seconds; a master asks a silent node three times, 10 s each, before it takes it for gone
-)
-ALLOCATION_DELAY_SECONDS = (
-    10.0  # seconds; after a node came back, until replicas that can be placed are seen on their way
-)
+FAULT_DETECTION_SECONDS = 45.0  # the master drops a node after three failed checks of 10 s each
+ALLOCATION_DELAY_SECONDS = 10.0  # from a node's return until its replicas show as initializing
 
 
 def restart_blockers(observed: Observation) -> Mapping[str, Reason]:
-    """Why each node whose template changed is not restarted now, by name; the one that may be is left out."""
+    """Return the reason that blocks each outdated pod, by name. Pods that may restart are omitted."""
     whole = next((blocker for rule in CLUSTER_PREDICATES if (blocker := rule(observed)) is not None), None)
     if whole is not None:
         return {pod.name: whole for pod in observed.outdated}
@@ -35,14 +31,14 @@ def restart_blockers(observed: Observation) -> Mapping[str, Reason]:
 
 
 def pod_blocker(observed: Observation, pod: Pod) -> Reason | None:
-    """The first rule that holds this one node back."""
+    """Return the first reason that blocks this pod in particular."""
     return next((blocker for rule in POD_PREDICATES if (blocker := rule(observed, pod)) is not None), None)
 
 
 def restart_order(observed: Observation) -> list[Pod]:
-    """Data before the rest before masters, the elected one last; highest ordinal first.
+    """Sort outdated pods: data nodes, other nodes, masters, the elected master; highest ordinal first in each.
 
-    Newer nodes join an older master, but not always the other way round. Source: Elasticsearch, "Rolling upgrades".
+    Newer nodes can join an older master, but not always the reverse. Source: Elasticsearch, "Rolling upgrades".
     """
     return sorted(observed.outdated, key=lambda pod: _sort_key(observed, pod))
 
@@ -59,44 +55,44 @@ def _role_rank(node: Node) -> int:
     return next((i for i, letter in enumerate(TIER_RESTART_ORDER) if letter in node.roles), len(TIER_RESTART_ORDER) + 1)
 
 
-# For all nodes.
+# Predicates that block all nodes.
 
 
 def restart_in_progress(observed: Observation) -> Reason | None:
-    """One at a time: two nodes that are away together may hold both copies of a shard."""
+    """Wait for terminating pods, because two nodes that are down together may hold both copies of a shard."""
     terminating = [p.name for p in observed.pods if p.leaving or _scaled_away(observed, p)]
     return stuck_terminating_reason(observed) or (
-        Reason("RestartUnderWay", f"{format_names(terminating)} restarts") if terminating else None
+        Reason("RestartUnderWay", f"Restarting {format_names(terminating)}") if terminating else None
     )
 
 
 def _scaled_away(observed: Observation, pod: Pod) -> bool:
-    """The StatefulSet controller is about to delete it."""
+    """Whether the StatefulSet controller is about to delete the pod."""
     workload = observed.workload(pod.group)
     return workload is not None and workload.kind == "StatefulSet" and pod.ordinal >= workload.replicas
 
 
 def node_missing(observed: Observation) -> Reason | None:
-    """The one that was restarted must be back, as the new pod that it is, before anything else. Source: ECK #5449."""
+    """Wait until the restarted node has rejoined from its new pod. Source: ECK #5449."""
     return missing_nodes_reason(observed)
 
 
 def health_red(observed: Observation) -> Reason | None:
-    """While health is red, only `replace_broken_pods` deletes pods: a running one may hold the rest of a shard."""
+    """Block on red, because a running pod may hold the last of a shard. Only `replace_broken_pods` deletes pods."""
     health = observed.cluster.health if observed.cluster else None
     if health is None:
-        return Reason("NoMaster", "no master is elected")
+        return Reason("NoMaster", "No master is elected")
     if health.status != "red":
         return None
-    return Reason("Red", f"{describe_unassigned_primaries(observed)}: no node is restarted while a shard is missing")
+    return Reason("Red", f"{describe_unassigned_primaries(observed)}. No node is restarted while a shard is missing.")
 
 
 def shards_recovering(observed: Observation) -> Reason | None:
-    """Wait for what gets better by itself, and no longer.
+    """Wait for shard recovery while it makes progress, but not for green.
 
-    A one-node cluster never turns green, nor does one in which replicas wait for a node of the new version: who waits
-    for green waits for ever. So a yellow that nothing is done about goes on, a moment after the last node came back.
-    Source: opensearch-k8s-operator #643, #1424, #1569; ECK #1643, #8654.
+    A one-node cluster never turns green, nor does one whose replicas need a second upgraded node. So a stable yellow
+    stops blocking soon after the last node returns. Source: opensearch-k8s-operator #643, #1424, #1569; ECK #1643,
+    #8654.
     """
     health = observed.cluster.health if observed.cluster else None
     if health is None or health.status == "green":
@@ -104,71 +100,67 @@ def shards_recovering(observed: Observation) -> Reason | None:
     if not health.settled:
         return Reason(
             "Recovering",
-            f"{health.initializing_shards} shards are being built, {health.relocating_shards} move, "
-            f"{health.delayed_unassigned_shards} wait for their node",
+            f"Waiting for shards: {health.initializing_shards} initializing, {health.relocating_shards} "
+            f"relocating, {health.delayed_unassigned_shards} delayed until their node returns",
         )
     back = max((p.ready_since for p in observed.pods if p.ready), default=0.0)
-    return (
-        Reason("Recovering", "replicas are about to be placed")
-        if observed.now - back < ALLOCATION_DELAY_SECONDS
-        else None
-    )
+    if observed.now - back < ALLOCATION_DELAY_SECONDS:
+        return Reason("Recovering", "Waiting for replicas to be allocated")
+    return None
 
 
 def allocation_disabled(observed: Observation) -> Reason | None:
-    """Somebody turned it off: a node that restarts would not get its shards back."""
+    """Block while a user has disabled allocation, because a restarted node would not get its shards back."""
     allocation = observed.cluster.allocation if observed.cluster else "all"
     if allocation in ("all", "primaries"):
         return None
-    return Reason(
-        "AllocationDisabled",
-        f"cluster.routing.allocation.enable is {allocation}: a node that restarts would not get its shards back; set "
-        "it to null",
-    )
+    problem = f"cluster.routing.allocation.enable is {allocation}, so a restarted node would not get its shards back"
+    return Reason("AllocationDisabled", f"{problem}. Set it to null.")
 
 
 def snapshot_running(observed: Observation) -> Reason | None:
-    """Its shards on that node would fail, and the snapshot be a partial one."""
+    """Wait for running snapshots, which a restart would leave partial."""
     running = observed.cluster.snapshots if observed.cluster else ()
-    return Reason("SnapshotRuns", f"the snapshot {format_names(running)} is being taken") if running else None
+    return Reason("SnapshotRuns", f"Waiting for snapshot {format_names(running)} to finish") if running else None
 
 
 def pods_not_ready(observed: Observation) -> Reason | None:
-    """A node is back for its peers some seconds before it is back for clients, whose Service goes by the kubelet's
-    probe. And one that has vanished stays in the master's list for a while: the kubelet knows first.
+    """Wait for pods whose node is listed in the cluster but which are not ready.
+
+    A node rejoins seconds before its Service sends it traffic, and the kubelet notices a dead node before the master.
     """
     behind = [
         p.name for p in observed.pods if not p.ready and (p not in observed.outdated or _recently_unready(observed, p))
     ]
-    return Reason("PodsNotReady", f"{format_names(behind)} has joined, but serves no requests") if behind else None
+    return Reason("PodsNotReady", f"Waiting for {format_names(behind)} to become ready") if behind else None
 
 
 def _recently_unready(observed: Observation, pod: Pod) -> bool:
     return observed.now - pod.ready_since < FAULT_DETECTION_SECONDS
 
 
-# For one node.
+# Predicates that block a single node.
 
 
 def node_draining(observed: Observation, pod: Pod) -> Reason | None:
-    """A node that is drained keeps its pod: a restart in the middle strands shards on it. Source: ECK #9732, #3861."""
+    """Block a node that is being drained, because a restart would strand shards on it. Source: ECK #9732, #3861."""
     if observed.cluster is None or pod.name in observed.losing_data_role:
-        return None  # that one is excluded as well, and restarts when it is empty
+        return None  # it is excluded too, but restarts once it is empty
     if pod.name in observed.leaving or pod.name in observed.cluster.excluded:
-        return Reason("Draining", f"shards move away from {pod.name}")
+        return Reason("Draining", f"Moving shards off {pod.name}")
     if not observed.cluster.exclusions.is_manual(pod.name) or not observed.cluster.copies_on(pod.name):
         return None
     if observed.cluster.health is not None and observed.cluster.health.busy:
-        return Reason("Draining", f"shards move away from {pod.name}, which a person excluded by {EXCLUDE_SETTING}")
+        return Reason("Draining", f"Moving shards off {pod.name}, which was manually excluded in {EXCLUDE_SETTING}")
     return Reason(
         "ExcludedByHand",
-        f"a person excluded {pod.name} by {EXCLUDE_SETTING}, and it still has shards, which would not all come back "
-        "to it: set that to null, or make room for them elsewhere",
+        f"{pod.name} was manually excluded in {EXCLUDE_SETTING} and still has shards, which would not all return "
+        "after a restart. Set that setting to null, or make room for the shards elsewhere.",
     )
 
 
 def data_role_not_drained(observed: Observation, pod: Pod) -> Reason | None:
-    """A node that has a shard on its volume does not start without a role for data, and advises to delete the shard.
+    """Drain a node before it loses the data role. It would refuse to start and advise deleting its shards.
 
     Source: Elasticsearch, "Change the role of a node"; elastic/cloud-on-k8s#1755.
     """
@@ -176,17 +168,17 @@ def data_role_not_drained(observed: Observation, pod: Pod) -> Reason | None:
         return None
     blocker = drain_blocker(observed)
     if blocker is not None:
-        return Reason(blocker.code, f"{pod.name} is to hold no data any more: {blocker.message}")
+        return Reason(blocker.code, f"{pod.name} must be drained to lose its data role. {blocker.message}")
     empty = observed.cluster.copies is not None and not observed.cluster.copies_on(pod.name)
     if empty and pod.name in observed.cluster.excluded:
         return None
     if observed.cluster.explanation:
-        return Reason("DrainStuck", f"{pod.name} cannot be emptied: {observed.cluster.explanation}")
-    return Reason("Draining", f"shards move away from {pod.name}, which is to hold no data any more")
+        return Reason("DrainStuck", f"Cannot drain {pod.name}: {observed.cluster.explanation}")
+    return Reason("Draining", f"Moving shards off {pod.name}, which is losing its data role")
 
 
 def upgrade_reverted(observed: Observation, pod: Pod) -> Reason | None:
-    """The version was set back when other nodes had it already: no further node follows them."""
+    """Stop upgrading nodes if the version was reverted after other nodes had started on it."""
     blocker = target_release(observed).blocker
     node = observed.cluster.node(pod.name) if observed.cluster else None
     behind = node is not None and parse_version(node.version) != observed.newest_started_version
@@ -194,12 +186,11 @@ def upgrade_reverted(observed: Observation, pod: Pod) -> Reason | None:
 
 
 def masters_go_last(observed: Observation, pod: Pod) -> Reason | None:
-    """While the version changes, masters wait for all other nodes, and the elected one for all other masters.
+    """During an upgrade, restart masters after all other nodes, and the elected master last.
 
-    A node of an older version is not let into a cluster in which all others are newer: with the last old master gone,
-    it would be shut out. Source: Elasticsearch, "Rolling upgrades"; ECK, "do_not_delete_last_master_if_all_…".
-    Nor does one give up its role before others have taken it on: those may have to give their shards away first. Where
-    no node could take these, all masters but the last make room.
+    An old node cannot rejoin once the last old master is gone. A master also keeps its role until the new masters have
+    theirs, for which they may have to be drained first. If no other node can take those shards, all masters but the
+    last make room. Source: Elasticsearch, "Rolling upgrades"; ECK, "do_not_delete_last_master_if_all_…".
     """
     node = observed.cluster.node(pod.name) if observed.cluster else None
     if node is None or not node.master:
@@ -207,29 +198,25 @@ def masters_go_last(observed: Observation, pod: Pod) -> Reason | None:
     group = observed.layout.group(pod.group)
     gives_up = group is not None and not group.node_set.master and not _is_needed_for_data(observed, group, node)
     if gives_up and role_pending(observed, "master"):
-        return Reason("OthersFirst", f"other nodes must have become masters before {pod.name} is none any more")
+        return Reason("OthersFirst", f"Other nodes must become masters before {pod.name} gives up that role")
     if parse_version(node.version) == target_release(observed).version:
         return None
     before = [p.name for p in observed.outdated if _sort_key(observed, p)[:2] < _sort_key(observed, pod)[:2]]
-    return (
-        Reason("OthersFirst", f"{format_names(before)} must have the new version before this master")
-        if before
-        else None
-    )
+    return Reason("OthersFirst", f"Upgrading {format_names(before)} before this master") if before else None
 
 
 def _is_needed_for_data(observed: Observation, group: NodeGroup, master: Node) -> bool:
-    """Whether a master takes on data for which there is no other place, and is not the last one."""
+    """Whether a master, other than the last, must become a data node because the shards have nowhere else to go."""
     stuck = drain_blocker(observed) is not None or (observed.cluster is not None and bool(observed.cluster.explanation))
     return stuck and group.node_set.data and not master.data and len(observed.masters_joined) > 1
 
 
 def last_started_copy(observed: Observation, pod: Pod) -> Reason | None:
-    """Whether a shard would be without any started copy while this node is gone.
+    """Block a node that holds the only started copy of a replicated shard.
 
-    An index without replicas has only one copy ever: its brief absence is what its owner chose. So it is where no other
-    node could have one, or none of its tier that stays, as with a single warm node: who waits for that waits for ever.
-    A copy that moves is not counted, as it may yet fail. Source: ECK #9187, #4625.
+    An index without replicas is allowed to be briefly unavailable. So is one whose replica no other node can hold, as
+    with a single warm node, or the wait would never end. A relocating copy does not count, because it may still fail.
+    Source: ECK #9187, #4625.
     """
     cluster = observed.cluster
     if cluster is None:
@@ -242,8 +229,9 @@ def last_started_copy(observed: Observation, pod: Pod) -> Reason | None:
         if alone and any(n.name != pod.name for n in cluster.eligible_nodes(mine.index)):
             return Reason(
                 "LastShardCopy",
-                f"{pod.name} holds the only started copy of {mine.index}[{mine.shard}]: _cluster/allocation/explain "
-                "says why there is no other; where none can be, lower the index's number_of_replicas to 0",
+                f"{pod.name} holds the only started copy of {mine.index}[{mine.shard}]. See "
+                "_cluster/allocation/explain for the cause. If no replica can be allocated, lower the index's "
+                "number_of_replicas to 0.",
             )
     return None
 

@@ -17,10 +17,7 @@ from es_operator.rules.bootstrap import initial_masters
 
 
 def desired_workloads(observed: Observation, release: Release) -> Iterator[dict[str, Any]]:
-    """The StatefulSets and Deployments of all wanted groups.
-
-    None in the place of one that is being deleted: it would be made anew as it was.
-    """
+    """Yield the workloads of all desired groups, except one that is being deleted: it would be recreated unchanged."""
     for group in observed.layout.groups:
         existing = observed.workload_for(group)
         if existing is None or not existing.leaving:
@@ -28,10 +25,9 @@ def desired_workloads(observed: Observation, release: Release) -> Iterator[dict[
 
 
 def next_replicas(observed: Observation, group: NodeGroup) -> int:
-    """The wanted number, or for now the present one: a node goes only after it was drained, by a step of its own.
+    """Return the replica count to apply now. A StatefulSet is scaled down only by the drain rule.
 
-    Masters are not added either while the first election is on (the list of those who may vote in it is frozen), nor,
-    before 7.0, while too few masters would have to agree.
+    No master is added during the first election, whose voters are frozen, or before 7.0 while the quorum is too low.
     """
     existing = observed.workload_for(group)
     if existing is None:
@@ -46,7 +42,7 @@ def next_replicas(observed: Observation, group: NodeGroup) -> int:
 
 
 def observed_replicas(observed: Observation, workload: Manifest) -> int | None:
-    """What `next_replicas` rests on, to be confirmed live. None where no node can hold anything yet, or ever."""
+    """Return the count that `next_replicas` relied on, to confirm with a live read. None if no data is at stake."""
     if workload["kind"] != "StatefulSet" or not observed.cluster_uuid:
         return None
     existing = observed.workload(workload["metadata"]["name"])
@@ -54,10 +50,10 @@ def observed_replicas(observed: Observation, workload: Manifest) -> int | None:
 
 
 def _orphaned_replicas(observed: Observation, group: NodeGroup) -> int:
-    """Nodes whose StatefulSet was taken away without them: none of them may go because fewer are wanted meanwhile.
+    """Count the nodes of a StatefulSet that was deleted without them, so that none is dropped without a drain.
 
-    A volume tells of one whose pod has ended since. It may also be that of a node which was taken away in due form,
-    where such volumes are kept: then it counts only if no pod is left to tell.
+    A PVC reveals a node whose pod has since exited. With `Retain` it may also belong to a node that was properly
+    removed, so it then counts only if no pod is left.
     """
     if group.workload != "StatefulSet":
         return 0
@@ -69,15 +65,15 @@ def _orphaned_replicas(observed: Observation, group: NodeGroup) -> int:
 
 
 def minimum_masters_covers(observed: Observation, masters: int) -> bool:
-    """Before 7.0: whether `minimum_master_nodes` already is a majority of so many masters."""
+    """Whether the quorum is safe for this many masters. Before 7.0 that depends on `minimum_master_nodes`."""
     settings = observed.cluster.settings if observed.cluster else {}
     return observed.has_voting_configuration or int(settings.get(MINIMUM_MASTERS_SETTING, 0)) >= quorum(masters)
 
 
 def _can_add_master(observed: Observation, group: NodeGroup) -> bool:
-    """Before 7.0: whether the next master may be one of this group. A single one decides alone until there are two.
+    """Whether this group may add the next master before 7.0.
 
-    None is there where a person scaled them all away.
+    A single master is its own quorum until there are two. There may be none if a user scaled them all down.
     """
     lives = [
         (g, existing.replicas)
@@ -90,7 +86,7 @@ def _can_add_master(observed: Observation, group: NodeGroup) -> bool:
 
 
 def delete_empty_workloads(observed: Observation) -> Plan | None:
-    """A StatefulSet of a node set or zone that is no longer wanted goes when its last pod has gone.
+    """Delete the workload of a removed node set or zone once its last pod is gone.
 
     Its PVCs may go with it (`whenDeleted`). If a user scaled it to zero, they may hold the shards that are missing.
     """
@@ -102,5 +98,5 @@ def delete_empty_workloads(observed: Observation) -> Plan | None:
             if not complete and any(c.group == workload.name for c in observed.claims):
                 continue
             delete = Delete("apps/v1", workload.kind, observed.key.namespace, workload.name, workload.uid)
-            return step(delete, why=f"{workload.name} has no node left and is not wanted")
+            return step(delete, why=f"Deleting {workload.kind} {workload.name}: it is empty and no longer in the spec")
     return None

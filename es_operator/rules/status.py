@@ -23,18 +23,18 @@ from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 
 UNKNOWN = "unknown"
-MAX_PENDING_NODES = 50  # nodes in status; a restart of a thousand would write them all anew at each step
+MAX_PENDING_NODES = 50  # otherwise a large rolling restart would rewrite a long list at every step
 _EXPECTED_REASONS = frozenset({
     "Draining", "WaitingForPodToGo", "RestartUnderWay", "Forming", "WaitingForPods", "NodesStart", "PasswordSpreads",
     "RotatingAuthority", "SnapshotRuns", "UpgradeWaits", "Recovering", "PodsNotReady", "OthersFirst", "GrowingVolumes",
 })  # fmt: skip
-"""Reasons to wait that are part of what was asked for."""
-HEALTH_POLL_SECONDS = 60.0  # with its four requests a look costs a healthy cluster four a minute
-RECOVERY_POLL_SECONDS = 5.0  # until shards are where they shall be
+"""Reasons that are a normal part of a requested change, and so do not make the cluster Degraded."""
+HEALTH_POLL_SECONDS = 60.0  # each poll of a healthy cluster makes four requests
+RECOVERY_POLL_SECONDS = 5.0  # while shards are recovering or moving
 
 
 def cluster_phase(observed: Observation) -> str:
-    """One word for what goes on."""
+    """Return the value of status.phase."""
     if observed.hub.paused:
         return "Paused"
     if not observed.cluster_uuid:
@@ -49,13 +49,13 @@ def cluster_phase(observed: Observation) -> str:
 
 
 def cluster_health(observed: Observation) -> str:
-    """green, yellow or red; unknown when nobody answers."""
+    """Return green, yellow or red, or unknown if the cluster does not respond."""
     health = observed.cluster.health if observed.cluster else None
     return health.status if health else UNKNOWN
 
 
 def cluster_status(observed: Observation, plan: Plan) -> dict[str, Any]:
-    """The status without conditions."""
+    """Return the status without its conditions."""
     if observed.resource == enterprises_v1.KIND.resource:
         first = plan.reasons[0].message if plan.reasons else ""
         message = first or f"{observed.ready} of {observed.layout.size} nodes are ready"
@@ -70,9 +70,9 @@ def cluster_status(observed: Observation, plan: Plan) -> dict[str, Any]:
 
 
 def with_health(observed: Observation, refused: Plan) -> Plan:
-    """Add the current state of the running cluster to a refusal, which may stand for months.
+    """Add the current state of the running cluster to a refusal, which may last for months.
 
-    The spec may lack what the other conditions need, so the wanted nodes are those of the existing workloads.
+    The spec may lack what the other conditions need, so node counts come from the existing workloads.
     """
     if not observed.workloads:
         return refused
@@ -103,11 +103,11 @@ def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, 
 
 
 def _at_risk(observed: Observation) -> Condition | None:
-    return terminating_pvcs_condition(claim.name for claim in observed.terminating_claims)
+    return terminating_pvcs_condition(pvc.name for pvc in observed.terminating_claims)
 
 
 def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:
-    """The nodes that are to go or to restart, and the rule that each of them waits for."""
+    """Return the nodes that are due to be removed or restarted, and what blocks each of them."""
     code = plan.reasons[0].code if plan.reasons else ""
     going = [{"name": name, "change": "Removal", "heldBy": code} for name in observed.leaving]
     blockers, queue = restart_blockers(observed), restart_order(observed)
@@ -123,7 +123,7 @@ def _pending_change(observed: Observation, pod: Pod) -> str:
 
 
 def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]:
-    """How it is, then what a person should know."""
+    """Yield the conditions that describe the cluster's state, followed by the advisory ones."""
     yield _available(observed)
     yield _progressing(observed, plan)
     yield _degraded(observed, plan)
@@ -141,11 +141,12 @@ def cluster_conditions(observed: Observation, plan: Plan) -> Iterator[Condition]
 
 
 def _paused(observed: Observation) -> Condition:
-    """A restart may have been under way, and what was begun around it stays."""
-    message = "spec.paused is set: nothing is applied, healed or resized"
+    """Report the pause, and warn if it interrupted a restart that had limited allocation."""
+    message = "spec.paused is set: the operator does not update, repair or scale the cluster"
     if observed.cluster is not None and observed.cluster.allocation == "primaries":
         message += (
-            f"; no replica is built while {ALLOCATION_SETTING} is primaries: set it to null, unless you work on a node"
+            f". No replicas are allocated while {ALLOCATION_SETTING} is primaries. Set it to null unless you are "
+            "working on a node."
         )
     return Condition("Paused", "True", "SpecPaused", message)
 
@@ -153,12 +154,12 @@ def _paused(observed: Observation) -> Condition:
 def _available(observed: Observation) -> Condition:
     health = cluster_health(observed)
     if observed.rejected:
-        return Condition("Available", "Unknown", "NotLetIn", "nodes answer, and do not know the operator's password")
+        return Condition("Available", "Unknown", "NotLetIn", "The nodes respond but reject the operator's password")
     if health in ("green", "yellow"):
-        return Condition("Available", "True", "Answering", "every index has a started copy of each shard")
+        return Condition("Available", "True", "Answering", "Every shard has a started copy")
     if health == "red":
-        return Condition("Available", "False", "Red", "some shards have no started copy; other indices answer")
-    return Condition("Available", "False", "NotAnswering", "no elected master answers")
+        return Condition("Available", "False", "Red", "Some shards have no started copy; other indices are available")
+    return Condition("Available", "False", "NotAnswering", "No elected master responds")
 
 
 def _progressing(observed: Observation, plan: Plan) -> Condition:
@@ -170,7 +171,7 @@ def _progressing(observed: Observation, plan: Plan) -> Condition:
 
 
 def _degraded(observed: Observation, plan: Plan) -> Condition:
-    """Something that nobody asked for."""
+    """Report problems that are not part of a requested change."""
     first = next((r for r in plan.reasons if r.code not in _EXPECTED_REASONS), None)
     if first is not None and observed.cluster_uuid:
         return Condition("Degraded", "True", first.code, first.message)
@@ -180,12 +181,12 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
     if (down := _nodes_down(observed)) is not None:
         return Condition("Degraded", "True", down.code, down.message)
     if cluster_health(observed) == "yellow":
-        return Condition("Degraded", "True", "Yellow", "some replicas are not allocated")
+        return Condition("Degraded", "True", "Yellow", "Some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")
 
 
 def _nodes_down(observed: Observation) -> Reason | None:
-    """Nodes that are missing, unless they are being added or the operator is restarting them."""
+    """Report missing nodes, unless they are being added or the operator is restarting them."""
     missing = remediation.missing_nodes_reason(observed)
     if missing is None or observed.cluster is None or not observed.cluster.formed:
         return None
@@ -198,7 +199,7 @@ def _nodes_down(observed: Observation) -> Reason | None:
 
 
 def _common_status(observed: Observation) -> dict[str, Any]:
-    """What both types say."""
+    """Return the status fields that both API groups share."""
     return {
         "health": cluster_health(observed),
         "nodes": len(observed.joined),
@@ -210,7 +211,7 @@ def _common_status(observed: Observation) -> dict[str, Any]:
 
 
 def monitor_health(observed: Observation) -> Plan:
-    """Look at the health from time to time; sooner while it can get better."""
+    """Poll the cluster's health, more often while it is recovering."""
     absent = remediation.await_missing_nodes(observed)
     if absent is not None:
         return absent
@@ -218,7 +219,7 @@ def monitor_health(observed: Observation) -> Plan:
     if health is None:
         return Plan(requeue_after=RECOVERY_POLL_SECONDS)
     if health.status == "red":
-        message = f"{remediation.describe_unassigned_primaries(observed)}: {remediation.red_health_advice(observed)}"
+        message = f"{remediation.describe_unassigned_primaries(observed)}. {remediation.red_health_advice(observed)}."
         return Plan(reasons=(Reason("Red", message),), requeue_after=RECOVERY_POLL_SECONDS * 3)
     if going := terminating_drained_nodes(observed):
         return await_termination(observed, going)

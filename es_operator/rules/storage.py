@@ -17,11 +17,11 @@ from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.rules.scaling import desired_workloads
 from es_operator.rules.upgrade import target_release
 
-EXPANSION_POLL_SECONDS = 15.0  # a claim that has grown brings a look at once
+EXPANSION_POLL_SECONDS = 15.0  # a finished expansion triggers a reconcile immediately
 _RESIZE_ERROR = "ResizeError"
-"""Ends the type of a claim's condition where its driver, or the machine, failed. Others come with each growth."""
-GROWTH_FACTOR = 1.5  # times; some clouds let a volume grow only a few times a day
-MIN_FILESYSTEM_RATIO = 0.8  # of a volume; a file system that is smaller has yet to follow its last growth
+"""Suffix of the PVC condition types that report a failure. Other conditions appear during every expansion."""
+GROWTH_FACTOR = 1.5  # some clouds allow only a few expansions of a volume per day
+MIN_FILESYSTEM_RATIO = 0.8  # a file system below this share of its volume has not caught up with the last expansion
 MIB = 1 << 20
 PVC_TERMINATING = "PVCTerminating"
 
@@ -45,48 +45,44 @@ def expand_volumes(observed: Observation) -> Plan | None:
             continue
         proven = any(c.capacity >= desired for c in group_pvcs(observed, group))
         size = str(group.node_set.storage.size)
-        for claim in small if proven else small[:1]:
-            why = f"Expanding PVC {claim.name} to {size}"
-            steps.append(Step(GrowClaim(claim.name, claim.uid, size), why, alone=True))
+        for pvc in small if proven else small[:1]:
+            why = f"Expanding PVC {pvc.name} to {size}"
+            steps.append(Step(GrowClaim(pvc.name, pvc.uid, size), why, alone=True))
     return Plan(tuple(steps), requeue_after=EXPANSION_POLL_SECONDS) if steps else None
 
 
 def retention_policy_steps(observed: Observation, after: Plan) -> tuple[Step, ...]:
-    """Reset the `whenScaled: Delete` that 0.1.0 set during a scale-down, once the drained nodes have gone.
+    """Reset the `whenScaled: Delete` that 0.1.0 set during a scale-down, once the drained nodes are gone.
 
-    Whether they have gone is asked of the API server: after a start the cache may not know of the pod that is going,
-    and Kubernetes leaves its volume where the policy changes under it. `after`: a plan that removes the next node
-    resets the policy itself.
+    The call confirms that with the API server: after a start the cache may lack the terminating pod, and Kubernetes
+    keeps its volume if the policy changes too early. If `after` removes the next node, that resets the policy itself.
     """
-    goes_on = {s.action.workload for s in after.steps if isinstance(s.action, calls.LowerReplicas)}
+    continuing = {s.action.workload for s in after.steps if isinstance(s.action, calls.LowerReplicas)}
+    why = "Resetting the PVC retention policy: the drained nodes are gone"
     return tuple(
-        Step(
-            calls.KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), "the drained nodes have gone",
-            quiet=True, healing=True,
-        )
+        Step(calls.KeepVolumes(w.name, w.uid, w.resource_version, w.replicas), why, quiet=True, healing=True)
         for w in observed.workloads
-        if w.parting and w.replicas and not w.leaving and w.name not in goes_on
-        and not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)
-    )  # fmt: skip
+        if w.parting and w.replicas and not w.leaving and w.name not in continuing
+        if not scale_down_in_progress(w.name, w.replicas, observed.pods, observed.claims)
+    )
 
 
 def scale_down_in_progress(workload: str, replicas: int, pods: Iterable[Pod], claims: Iterable[Pvc]) -> bool:
-    """Whether a node of a StatefulSet is still going, or its volume is."""
+    """Whether a removed node of the StatefulSet, or its volume, is still being deleted."""
     return any(p.group == workload and p.ordinal >= replicas for p in pods) or any(
         c.group == workload and c.of_pod for c in claims
     )
 
 
 def recreate_stateful_set(observed: Observation) -> Plan | None:
-    """The claim template of a StatefulSet can never be changed: it is deleted without its pods, and made anew.
+    """Recreate a StatefulSet, keeping its pods, so that new nodes get the larger volume size.
 
-    Or the next node would start on a small volume. Only when every claim that is there asks for the new size, and when
-    nothing else is under way: meanwhile nobody would make a pod anew.
-    Source: Kubernetes, "Delete a StatefulSet": --cascade=orphan.
+    Volume claim templates are immutable. This waits until every PVC requests the new size and nothing else is in
+    progress, because no pod is recreated in the meantime. Source: Kubernetes, "Delete a StatefulSet", --cascade=orphan.
     """
     if observed.leaving or observed.outdated or observed.missing or any(not p.ready for p in observed.pods):
         return None
-    if any(claim.drained for claim in observed.claims):
+    if any(pvc.drained for pvc in observed.claims):
         return None  # the next StatefulSet would start a node for each PVC that it finds
     for group in observed.layout.groups:
         existing, desired = observed.workload_for(group), volume_bytes(group)
@@ -107,7 +103,7 @@ def recreate_stateful_set(observed: Observation) -> Plan | None:
 
 
 def _replacement_manifest(observed: Observation, existing: Workload) -> str:
-    """What will be applied when it has gone."""
+    """Return the manifest to apply once the StatefulSet is deleted."""
     after = msgspec.structs.replace(observed, workloads=tuple(w for w in observed.workloads if w is not existing))
     manifest = next(
         m for m in desired_workloads(after, target_release(observed)) if m["metadata"]["name"] == existing.name
@@ -116,73 +112,61 @@ def _replacement_manifest(observed: Observation, existing: Workload) -> str:
 
 
 def unexpandable_pvc(observed: Observation) -> Pvc | None:
-    """The first claim that is too small and whose class does not let it grow."""
-    return next(
-        (
-            claim
-            for group in observed.layout.groups
-            for claim in group_pvcs(observed, group)
-            if claim.may_grow(volume_bytes(group)) and claim.storage_class in observed.around.unexpandable_classes
-        ),
-        None,
-    )
+    """Return the first PVC that is too small and whose StorageClass does not allow expansion."""
+    for group in observed.layout.groups:
+        for pvc in group_pvcs(observed, group):
+            if pvc.may_grow(volume_bytes(group)) and pvc.storage_class in observed.around.unexpandable_classes:
+                return pvc
+    return None
 
 
 def expand_full_volumes(observed: Observation) -> Plan | None:
-    """A disk above the low watermark gets no further shard, and ten points later its indices take no writes.
+    """Expand volumes above the low watermark, which get no new shards and are ten points from blocking writes.
 
     Source: Elasticsearch, "Disk-based shard allocation settings".
     """
     steps = tuple(
-        Step(GrowClaim(claim.name, claim.uid, f"{size // MIB}Mi"), f"{claim.name} is nearly full: it grows", alone=True)
-        for claim, size in nearly_full_pvcs(observed)
-        if _can_expand(observed, claim, size) and not claim.growing
+        Step(GrowClaim(pvc.name, pvc.uid, f"{size // MIB}Mi"), f"Expanding nearly full PVC {pvc.name}", alone=True)
+        for pvc, size in nearly_full_pvcs(observed)
+        if _can_expand(observed, pvc, size) and not pvc.growing
     )
     return Plan(steps, requeue_after=EXPANSION_POLL_SECONDS) if steps else None
 
 
 def pvcs_at_max_size(observed: Observation) -> list[str]:
-    """Claims that are nearly full and do not grow any further."""
+    """Return the names of nearly full PVCs that cannot be expanded further."""
     return [
-        claim.name
-        for claim, size in nearly_full_pvcs(observed)
-        if not claim.growing and not _can_expand(observed, claim, size)
+        pvc.name for pvc, size in nearly_full_pvcs(observed) if not pvc.growing and not _can_expand(observed, pvc, size)
     ]
 
 
 def nearly_full_pvcs(observed: Observation) -> Iterator[tuple[Pvc, int]]:
-    """Claims with a `maxSize` whose disks are above the low watermark, each with its next size in bytes."""
+    """Yield each PVC that has a `maxSize` and is above the low watermark, with its next size in bytes."""
     if observed.cluster is None:
         return
     full = {
         d.node: d.total for d in observed.cluster.disks if not observed.cluster.watermark.free_bytes(d.used, d.total)
     }
     for group in observed.layout.groups:
-        most = group.node_set.storage.max_size
-        if most is None:
+        max_size = group.node_set.storage.max_size
+        if max_size is None:
             continue
-        for claim in group_pvcs(observed, group):
-            if full.get(claim.node, 0) > MIN_FILESYSTEM_RATIO * claim.capacity and claim.requested >= volume_bytes(
-                group
-            ):
-                yield claim, min(int(claim.capacity * GROWTH_FACTOR), to_bytes(most)) // MIB * MIB
+        for pvc in group_pvcs(observed, group):
+            if full.get(pvc.node, 0) > MIN_FILESYSTEM_RATIO * pvc.capacity and pvc.requested >= volume_bytes(group):
+                yield pvc, min(int(pvc.capacity * GROWTH_FACTOR), to_bytes(max_size)) // MIB * MIB
 
 
-def _can_expand(observed: Observation, claim: Pvc, size: int) -> bool:
-    return (
-        size > claim.capacity
-        and claim.may_grow(size)
-        and claim.storage_class not in observed.around.unexpandable_classes
-    )
+def _can_expand(observed: Observation, pvc: Pvc, size: int) -> bool:
+    return size > pvc.capacity and pvc.may_grow(size) and pvc.storage_class not in observed.around.unexpandable_classes
 
 
 def terminating_pvc_blocker(observed: Observation) -> Reason | None:
-    """Block restarts and scale-downs while a node that stays has a terminating PVC.
+    """Block restarts and scale-downs while a remaining node has a terminating PVC.
 
-    Its volume goes as soon as its pod stops. So it must not restart, and it is no place for another node's last copy
-    of a shard or of the cluster state.
+    Its volume is deleted as soon as its pod stops, so it must not restart or receive the last copy of a shard or of the
+    cluster state.
     """
-    names = [claim.name for claim in observed.terminating_claims if claim.node not in observed.leaving]
+    names = [pvc.name for pvc in observed.terminating_claims if pvc.node not in observed.leaving]
     if not names:
         return None
     return Reason(
@@ -192,9 +176,9 @@ def terminating_pvc_blocker(observed: Observation) -> Reason | None:
 
 
 def record_cluster_on_pvcs(observed: Observation) -> Plan | None:
-    """Keep the cluster's identity and version with its data.
+    """Record the cluster's UUID, version and image on its PVCs.
 
-    After the CRD was deleted, nothing else says which version wrote the volumes, and a version in Git that was refused
+    If the CRD is deleted, nothing else says which version wrote the volumes, and a version in Git that was refused
     until then would be started on them.
     """
     known = observed.record
@@ -209,24 +193,19 @@ def record_cluster_on_pvcs(observed: Observation) -> Plan | None:
 
 
 def delete_drained_pvcs(observed: Observation) -> Plan | None:
-    """Delete the PVC of a node that was drained and removed, and unmark one whose node is wanted again.
+    """Delete the PVC of a node that was drained and removed, and unmark one whose node is back in the spec.
 
     The StatefulSet's `whenScaled: Delete` is not used: if it is left behind, a manual scale-down deletes volumes that
     were never drained.
     """
     steps: list[Step] = []
-    for claim in (claim for claim in observed.claims if claim.drained and not claim.terminating):
-        if claim.node in observed.layout.nodes:
-            steps.append(
-                Step(calls.KeepClaim(claim.name, claim.uid), f"Keeping PVC {claim.name}: its node is wanted again")
-            )
-        elif (
-            claim.node not in observed.leaving
-            and observed.pod(claim.node) is None
-            and _is_redundant(observed, claim.node)
-        ):
-            why = f"Deleting PVC {claim.name}: its node was drained and removed"
-            steps.append(Step(calls.DeleteDrainedClaim(claim.name, claim.uid, claim.node), why))
+    for pvc in (pvc for pvc in observed.claims if pvc.drained and not pvc.terminating):
+        if pvc.node in observed.layout.nodes:
+            why = f"Keeping PVC {pvc.name}: its node is back in the spec"
+            steps.append(Step(calls.KeepClaim(pvc.name, pvc.uid), why))
+        elif pvc.node not in observed.leaving and observed.pod(pvc.node) is None and _is_redundant(observed, pvc.node):
+            why = f"Deleting PVC {pvc.name}: its node was drained and removed"
+            steps.append(Step(calls.DeleteDrainedClaim(pvc.name, pvc.uid, pvc.node), why))
     return Plan(tuple(steps)) if steps else None
 
 

@@ -1,8 +1,7 @@
 """Issues and renews certificates, and rotates the CA without a restart or a failed request.
 
-What is done when stands in common/certificates. Elasticsearch reads all of them anew within seconds of a change, those
-whom it trusts too: so nothing about them restarts a node.
-Source: Elasticsearch, "Update certificates with the same CA", "… with a different CA"; seen with 6.8 to 9.2.
+The schedule is in common/certificates. Elasticsearch (verified from 6.8 to 9.2) reloads certificates and trusted CAs
+within seconds. Source: Elasticsearch, "Update certificates with the same CA" and "… with a different CA".
 """
 
 from __future__ import annotations
@@ -19,14 +18,13 @@ from es_operator.observation.tls import HTTP, TRANSPORT
 from es_operator.rules.validation import check_name_lengths, check_name_syntax, check_unique_node_sets
 from es_operator.rules.validation_security import SECURITY_CHECKS
 
-ROTATION_POLL_SECONDS = 5.0  # what a node has read changes no object
+ROTATION_POLL_SECONDS = 5.0  # no watch reports that a node has reloaded its files
 CLIENT_TRUST_DELAY_SECONDS = rules.CA_OVERLAP_SECONDS
-"""Seconds for which a new authority is trusted before clients are shown a certificate of it. Nodes follow within
-seconds, while many clients read whom they trust only when they start."""
+"""How long a new CA is trusted before it signs the HTTP certificate. Many clients load their CAs only at startup."""
 
 
 def certificate_steps(observed: Observation) -> tuple[Step, ...]:
-    """What has to be done about them now."""
+    """Return the certificate steps that are due."""
     if not observed.tls.config.secured:
         return ()
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
@@ -34,9 +32,9 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
-    """The same for a resource with a mistake in it; None where that is what they are made of, or there are none.
+    """Renew certificates despite an invalid spec, or the nodes would reject each other after some weeks.
 
-    After some weeks nodes would no longer let each other in.
+    Return None if there are no certificates, or if the invalid field is one that they depend on.
     """
     if not observed.workloads or not observed.tls.config.secured:
         return None
@@ -49,20 +47,20 @@ def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
 
 
 def can_remove_previous_ca(observed: Observation) -> bool:
-    """Nobody needs the former authority any more, as far as the nodes themselves say."""
+    """Whether the nodes confirm that the previous CA is no longer needed."""
     needed = desired_certificates(observed.key, observed.layout, observed.hub.tls, observed.tls.config)
     return rules.may_remove_previous_ca(needed, observed.tls, _rotation_state(observed))
 
 
 def await_ca_rotation(observed: Observation) -> Plan | None:
-    """One authority takes over from another, and nodes have yet to follow."""
+    """Wait for the nodes to pick up the new CA and their new certificates."""
     if not observed.tls.rotating:
         return None
     if observed.tls.untrusting_pods:
-        message = f"{format_names(observed.tls.untrusting_pods)} has yet to trust the new authority"
+        message = f"Waiting for {format_names(observed.tls.untrusting_pods)} to trust the new CA"
         return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
     if observed.tls.stale:
-        message = f"{format_names(observed.tls.stale)} has yet to show its new certificate"
+        message = f"Waiting for {format_names(observed.tls.stale)} to serve the new certificate"
         return wait("RotatingAuthority", message, ROTATION_POLL_SECONDS)
     return None
 
@@ -71,19 +69,20 @@ def _copy_steps(observed: Observation) -> tuple[Step, ...]:
     sources = {HTTP: (observed.tls.config.http, observed.layout.secrets.http),
                TRANSPORT: (observed.tls.config.transport, observed.layout.secrets.transport)}  # fmt: skip
     return tuple(
-        Step(CopyCertificate(part, *sources[part], state), f"the Secret {sources[part][0]} holds another certificate")
+        Step(
+            CopyCertificate(part, *sources[part], state), f"Copying the new certificate from Secret {sources[part][0]}"
+        )
         for part, state in observed.tls.user_secrets.items()
         if part not in observed.tls.leaves or observed.tls.leaves[part].subject != state
     )
 
 
 def _rotation_state(observed: Observation) -> RotationContext:
-    authority = observed.tls.authority
-    told = (
-        authority is not None
-        and observed.meta.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == authority.rotation != ""
+    ca = observed.tls.authority
+    removal_requested = (
+        ca is not None and observed.meta.annotations.get(secret_annotations.REMOVE_PREVIOUS_CA) == ca.rotation != ""
     )
-    began = authority.not_before + BACKDATE_SECONDS if authority is not None else 0.0
+    began = ca.not_before + BACKDATE_SECONDS if ca is not None else 0.0
     formed = observed.cluster is not None and observed.cluster.formed
     trusts = [leaf.trust for leaf in observed.tls.leaves.values() if leaf.trust.isdecimal()]
     return RotationContext(
@@ -91,7 +90,7 @@ def _rotation_state(observed: Observation) -> RotationContext:
         notes=observed.meta.annotations,
         all_trust=formed
         and not observed.tls.untrusting_pods
-        and (told or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS),
+        and (removal_requested or observed.now >= began + CLIENT_TRUST_DELAY_SECONDS),
         at_rest=formed and not observed.outdated and not observed.leaving and not observed.missing,
         trust_before=max(trusts, key=int, default=""),
     )

@@ -1,4 +1,4 @@
-"""Which version the nodes' pods are made with, and what has to come before another one."""
+"""Decides which version the pods run, and what must happen before an upgrade."""
 
 from __future__ import annotations
 
@@ -16,37 +16,35 @@ from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UpgradeBlocker
 
 UPGRADE_REFUSED, DOWNGRADE_REFUSED = "UpgradeRefused", "DowngradeRefused"
-UPGRADE_POLL_SECONDS = 30.0  # a look before an upgrade asks every node for its settings
+UPGRADE_POLL_SECONDS = 30.0  # the pre-upgrade checks ask every node for its settings
 
 
 def target_release(observed: Observation) -> Release:
-    """The version that is asked for, or the present one while that may not be had (yet).
+    """Return the requested version, or the current one while the upgrade is blocked.
 
-    Until a node has started on a version, the edit that asked for it can be taken back, or made another one. Whatever
-    is held back here, healing and resizing go on.
+    A version change can be reverted or replaced until a node has started on it. Remediation and scaling continue.
     """
     desired = observed.version
-    assert desired is not None  # noqa: S101 - check_version came first
+    assert desired is not None  # noqa: S101 - check_version has passed
     requested = Release(version=desired, image=desired_image(observed.hub, desired))
-    newest = max(
-        (v for v in (observed.newest_started_version, *_starting_versions(observed)) if v is not None), default=None
-    )
+    versions = (observed.newest_started_version, *_starting_versions(observed))
+    newest = max((v for v in versions if v is not None), default=None)
     if newest is None or desired == newest:
         return requested
     if desired < newest:
         return _blocked_release(observed, newest, Reason(DOWNGRADE_REFUSED, _downgrade_message(observed, newest)))
-    # also where nobody knows of a cluster: a node writes its version into its volume before it joins one
+    # This applies even without a known cluster, because a node writes its version to its volume before it joins.
     error = upgrade_error(min((*observed.running_versions, newest)), desired)
     if error:
         return _blocked_release(observed, newest, Reason(UPGRADE_REFUSED, f"spec.version: {error}"))
     if not observed.cluster_uuid or _upgrade_started(observed, desired) or desired[:2] == newest[:2]:
-        return requested  # another patch release at once: it may be what heals the cluster
+        return requested  # a patch upgrade does not wait, because it may be what fixes the cluster
     found = next((o for check in UPGRADE_CHECKS if (o := check(observed, desired)) is not None), None)
     return requested if found is None else _blocked_release(observed, newest, *_describe_blocker(found, desired))
 
 
 def _starting_versions(observed: Observation) -> Iterator[Version | None]:
-    """Of pods that are there: no edit reaches them any more, unless they turn out not to start at all.
+    """Yield the versions of pods that are about to start. An edit no longer affects them, unless they fail to start.
 
     During the first start a terminating pod counts too, because its successor may be created before an edit is applied.
     """
@@ -55,40 +53,39 @@ def _starting_versions(observed: Observation) -> Iterator[Version | None]:
 
 
 def desired_image(hub: ElasticsearchClusterSpec, version: Version) -> str:
-    """The image that is asked for, or upstream's."""
+    """Return the image in the spec, or else the official image."""
     return hub.image or f"{DISTRIBUTIONS[hub.distribution].repository}:{version}"
 
 
 def prepare_upgrade(observed: Observation) -> Plan | None:
-    """Do what comes before the new version."""
+    """Take the step that the upgrade is waiting for."""
     release = target_release(observed)
-    return (
-        None
-        if release.prerequisite is None or release.blocker is None
-        else step(release.prerequisite, why=release.blocker.message, requeue_after=UPGRADE_POLL_SECONDS)
-    )
+    if release.prerequisite is None or release.blocker is None:
+        return None
+    return step(release.prerequisite, why=release.blocker.message, requeue_after=UPGRADE_POLL_SECONDS)
 
 
 def _upgrade_started(observed: Observation, desired: Version) -> bool:
-    """The templates say it already: what was checked before is not checked again at every restart."""
+    """Whether a template already has the version, so that the checks are not repeated before every restart."""
     return any(w.version == desired for w in observed.workloads if w.kind == "StatefulSet")
 
 
 def _blocked_release(
     observed: Observation, version: Version, why: Reason, prerequisite: UpgradePrerequisite | None = None
 ) -> Release:
-    """The newest version that a node has started on stays."""
+    """Stay on the newest version that a node has started on."""
     return Release(version=version, image=image_for_version(observed, version), blocker=why, prerequisite=prerequisite)
 
 
 def _describe_blocker(found: UpgradeBlocker, desired: Version) -> tuple[Reason, UpgradePrerequisite | None]:
-    return Reason(found.code, f"before {desired} comes, {found.message}"), found.prerequisite
+    return Reason(found.code, f"The upgrade to {desired} is waiting: {found.message}"), found.prerequisite
 
 
 def _downgrade_message(observed: Observation, newest: Version) -> str:
     ahead = [n.name for n in observed.cluster.nodes if n.version == str(newest)] if observed.cluster else []
     who = f"{ahead[0]} has" if len(ahead) == 1 else "nodes have"
     return (
-        f"spec.version: {who} started on {newest}, whose data no older version reads. No further node follows; set the "
-        f"version to {newest} to go on, or restore a snapshot from before into a new cluster of {observed.version}"
+        f"spec.version: {who} started on {newest}, whose data older versions cannot read. No more nodes are "
+        f"upgraded. Set the version to {newest} to continue, or restore an earlier snapshot into a new "
+        f"{observed.version} cluster."
     )

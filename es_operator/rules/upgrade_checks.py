@@ -1,4 +1,4 @@
-"""What an administrator looks at before the first node gets another minor or major version."""
+"""Checks that must pass before a minor or major upgrade starts."""
 
 from __future__ import annotations
 
@@ -18,112 +18,93 @@ UPGRADE_WAITS = "UpgradeWaits"
 
 
 class UpgradeBlocker(Struct, frozen=True):
-    """Why an upgrade does not begin, in words that follow on "before 9.2.0 comes,"."""
+    """Why an upgrade cannot start. The message follows "The upgrade to 9.2.0 is waiting:"."""
 
     code: str
     message: str
     prerequisite: UpgradePrerequisite | None = None
-    """What does away with it."""
+    """The action that removes the blocker."""
 
 
 UpgradeCheck = Callable[[Observation, Version], UpgradeBlocker | None]
 
 
 def check_single_version(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """Three versions in one cluster are supported by nobody. Where a node cannot start on the present one, a patch
-    release may be the cure, which waits for nothing.
-    """
+    """Require that all nodes run one version, because three versions in a cluster are not supported."""
     newest = observed.newest_started_version
     behind = [n.name for n in observed.cluster.nodes if n.version != str(newest)] if observed.cluster else []
-    return (
-        UpgradeBlocker(UPGRADE_WAITS, f"{format_names(behind)} must be on {newest} as the others are")
-        if behind
-        else None
-    )
+    return UpgradeBlocker(UPGRADE_WAITS, f"{format_names(behind)} must run {newest} first") if behind else None
 
 
 def check_all_nodes_joined(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """A node that is away would come back as the second one that is missing, on another version than expected."""
+    """Require that all nodes have joined. Otherwise the first restart would take a second node down."""
     if observed.cluster is None or not observed.cluster.formed:
-        return UpgradeBlocker(UPGRADE_WAITS, "the cluster must answer")
-    return (
-        UpgradeBlocker(UPGRADE_WAITS, f"{format_names(observed.missing)} must have joined")
-        if observed.missing
-        else None
-    )
+        return UpgradeBlocker(UPGRADE_WAITS, "the cluster must respond")
+    return UpgradeBlocker(UPGRADE_WAITS, f"{format_names(observed.missing)} must join") if observed.missing else None
 
 
 def check_health_not_red(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """What is red before an upgrade is harder to mend after it."""
+    """Require that the cluster is not red, which is harder to fix after an upgrade."""
     health = observed.cluster.health if observed.cluster else None
-    return (
-        UpgradeBlocker(UPGRADE_WAITS, "every shard must have a started copy")
-        if health and health.status == "red"
-        else None
-    )
+    if health and health.status == "red":
+        return UpgradeBlocker(UPGRADE_WAITS, "every shard must have a started copy")
+    return None
 
 
 def check_no_running_snapshot(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """A snapshot that nodes of two versions write was the ruin of later ones. Source: crate-operator #61."""
+    """Require that no snapshot is running. One written by two versions can break later ones (crate-operator #61)."""
     running = observed.cluster.snapshots if observed.cluster else ()
-    return UpgradeBlocker(UPGRADE_WAITS, f"the snapshot {format_names(running)} must be done") if running else None
+    return UpgradeBlocker(UPGRADE_WAITS, f"snapshot {format_names(running)} must finish") if running else None
 
 
 def check_readiness_known(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """No news is not that nothing is."""
+    """Require an answer to the upgrade checks, because a failed check does not mean that there are no problems."""
     survey = observed.cluster.survey if observed.cluster else None
-    return (
-        UpgradeBlocker(UPGRADE_WAITS, f"Elasticsearch must answer ({survey.error})")
-        if survey and survey.error
-        else None
-    )
+    if survey and survey.error:
+        return UpgradeBlocker(UPGRADE_WAITS, f"Elasticsearch must answer the upgrade checks ({survey.error})")
+    return None
 
 
 def check_system_features(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """Elasticsearch's own indices have a form that belongs to a major version, and a call that renews it.
-
-    Source: Elasticsearch, "Feature migration APIs".
-    """
+    """Migrate the system indices before a major upgrade. Source: Elasticsearch, "Feature migration APIs"."""
     match observed.cluster.survey.features if observed.cluster and observed.cluster.survey else "":
         case "MIGRATION_NEEDED":
-            return UpgradeBlocker(UPGRADE_WAITS, "Elasticsearch's own indices get a new form", MigrateFeatures())
+            return UpgradeBlocker(UPGRADE_WAITS, "the system indices are being migrated", MigrateFeatures())
         case "IN_PROGRESS":
-            return UpgradeBlocker(UPGRADE_WAITS, "Elasticsearch's own indices get a new form")
+            return UpgradeBlocker(UPGRADE_WAITS, "the system indices are being migrated")
         case "ERROR":
             return UpgradeBlocker(
                 "FeatureMigrationFailed",
-                "Elasticsearch's own indices must get a new form, which failed: GET _migration/system_features says "
-                "why, POST tries again",
+                "the migration of the system indices failed. See GET _migration/system_features for the cause, "
+                "and POST to it to retry.",
             )
     return None
 
 
 def check_index_versions(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """A node ends at its start over an index of two major versions before; then it is too late to reindex it."""
+    """Require that no index is two majors old. A node would exit at startup, when it is too late to reindex."""
     survey = observed.cluster.survey if observed.cluster else None
     if survey is None or not survey.incompatible_indices:
         return None
     or_kept = "" if desired.major < 9 else ", or made read-only (PUT <index>/_block/write)"
     return UpgradeBlocker(
         "IndicesTooOld",
-        f"these indices of Elasticsearch {desired.major - 2} or older must be reindexed or deleted{or_kept}: "
+        f"these indices from Elasticsearch {desired.major - 2} or older must be reindexed or deleted{or_kept}: "
         f"{format_names(survey.incompatible_indices, 20)}",
     )
 
 
 def check_deprecations(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """Source: Elasticsearch, "Deprecation info APIs": what is critical must be mended before the next major version."""
+    """Require that no critical deprecation remains. Source: Elasticsearch, "Deprecation info APIs"."""
     survey = observed.cluster.survey if observed.cluster else None
     if survey is None or not survey.deprecated:
         return None
-    return UpgradeBlocker(
-        "DeprecationsCritical",
-        f"this must be mended (GET _migration/deprecations says how): {'; '.join(survey.deprecated[:5])}"[:1000],
-    )
+    message = f"these deprecations must be fixed (see GET _migration/deprecations): {'; '.join(survey.deprecated[:5])}"
+    return UpgradeBlocker("DeprecationsCritical", message[:1000])
 
 
 def check_pre_upgrade_snapshot(observed: Observation, desired: Version) -> UpgradeBlocker | None:
-    """It is taken when nothing else stands in the way any more, so it is a fresh one."""
+    """Require a snapshot. This check comes last, so that the snapshot is recent."""
     missing = pre_upgrade_snapshot(observed, desired)
     if missing is None:
         return None
@@ -141,11 +122,11 @@ UPGRADE_CHECKS: tuple[UpgradeCheck, ...] = (
     check_deprecations,
     check_pre_upgrade_snapshot,
 )
-"""In the order in which they are looked at; the first that finds something holds the version back."""
+"""The checks in order. The first one that fails blocks the upgrade."""
 
 
 def upgrade_pending(observed: Observation) -> bool:
-    """Whether another minor or major version is asked for that the templates do not say yet."""
+    """Whether a minor or major upgrade is requested that no template has yet."""
     newest, desired = observed.newest_started_version, observed.version
     if newest is None or desired is None or desired[:2] <= newest[:2]:
         return False
@@ -153,7 +134,7 @@ def upgrade_pending(observed: Observation) -> bool:
 
 
 def pending_major_upgrade(observed: Observation) -> tuple[Version, Version] | None:
-    """From which version to which, while another major one is waited for: it is asked what stands in the way."""
+    """Return the current and requested versions while a major upgrade is waiting for its checks."""
     newest, desired = observed.newest_started_version, observed.version
     if newest is None or desired is None or desired.major <= newest.major or not upgrade_pending(observed):
         return None

@@ -12,62 +12,58 @@ from es_operator.observation.cluster import Observation
 from es_operator.rules.tls_mode import tls_unsupported_reason
 
 MIN_VALIDITY_SECONDS = 3600.0
-"""Seconds. A shorter life leaves no time to notice that renewing fails."""
+"""A shorter validity leaves no time to notice that renewal is failing."""
 
 
 def check_tls_supported(observed: Observation) -> None:
-    """A version or image that has none of it would not start with the settings for it."""
+    """Reject TLS and authentication on a version or image that would not start with those settings."""
     requested = observed.hub.tls.mode in ("Own", "Secrets") or observed.hub.auth is not None
     why = tls_unsupported_reason(observed.version, observed.hub.image)
     if requested and why and not observed.workloads:
-        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}; ask for another version, or for mode Off")
+        raise Refused("SecurityNotPossible", f"spec.tls and spec.auth: {why}. Use another version, or mode Off.")
     if observed.hub.auth is not None and not observed.tls.config.secured:
-        raise Refused(
-            "AuthNotPossible", "spec.auth: a cluster without TLS asks nobody for a password; see spec.tls.mode"
-        )
+        raise Refused("AuthNotPossible", "spec.auth: authentication requires TLS. See spec.tls.mode.")
 
 
 def check_tls_spec(observed: Observation) -> None:
-    """A wish that contradicts itself, or that lacks something."""
+    """Reject a spec.tls that is inconsistent or incomplete."""
     tls = observed.hub.tls
     if tls.mode == "Secrets" and not (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: mode Secrets needs httpSecret or transportSecret")
+        raise Refused("InvalidSpec", "spec.tls: mode Secrets requires httpSecret or transportSecret")
     if tls.mode != "Secrets" and (tls.http_secret or tls.transport_secret):
-        raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret are for mode Secrets; set it")
+        raise Refused("InvalidSpec", "spec.tls: httpSecret and transportSecret require mode Secrets")
     for name in tls.names:
         if not is_ip_address(name) and not re.match(SUBDOMAIN_PATTERN, name.removeprefix("*.")):
-            raise Refused(
-                "InvalidSpec", f"spec.tls.names: {name[:80]!r} is no name or address that a client connects by"
-            )
+            message = f"spec.tls.names: {name[:80]!r} is not a valid DNS name or IP address, such as search.example.com"
+            raise Refused("InvalidSpec", message)
     if (duration_seconds(tls.validity) or 0.0) < MIN_VALIDITY_SECONDS:
-        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is less than 1h; ask for more")
+        raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is too short. Use at least 1h.")
 
 
 def check_certificates(observed: Observation) -> None:
-    """Secrets that are somebody else's; and for a new cluster, those that are not there or cannot be used.
+    """Reject Secrets that the operator does not own and, for a new cluster, missing or unusable ones.
 
-    A running one keeps the certificate that it has, and a condition says what is wrong with the new one.
+    A running cluster keeps its current certificate, and a condition reports the problem with the new one.
     """
     if observed.tls.taken:
-        raise Refused(
-            "SecretTaken", f"the Secret {observed.tls.taken[0]} is needed and not the operator's: delete or rename it"
-        )
+        message = f"Secret {observed.tls.taken[0]} exists but is not managed by the operator. Delete or rename it."
+        raise Refused("SecretTaken", message)
     if observed.tls.problems and not observed.workloads:
         raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
 
 
 def check_reserved_users(observed: Observation) -> None:
-    """Users and roles that the operator makes itself."""
+    """Reject users and roles that the operator creates itself."""
     auth = observed.hub.auth
     if auth is None:
         return
     for user in auth.users:
         if user.name in (ELASTIC_USER, OPERATOR_USER, KIBANA_USER):
-            more = "; see spec.auth.elasticPasswordSecret" if user.name == ELASTIC_USER else ""
-            raise Refused("InvalidSpec", f"spec.auth.users: {user.name} is there by itself{more}")
+            more = " See spec.auth.elasticPasswordSecret." if user.name == ELASTIC_USER else ""
+            raise Refused("InvalidSpec", f"spec.auth.users: the name {user.name} is reserved.{more}")
     for role in auth.roles:
         if role.name in (OPERATOR_USER, "superuser"):
-            raise Refused("InvalidSpec", f"spec.auth.roles: {role.name} is there by itself; choose another name")
+            raise Refused("InvalidSpec", f"spec.auth.roles: the name {role.name} is reserved. Choose another one.")
 
 
 SECURITY_CHECKS = (check_tls_supported, check_tls_spec, check_reserved_users, check_certificates)

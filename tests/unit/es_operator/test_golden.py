@@ -1,4 +1,4 @@
-"""Manifests as users have written them over the years, kept for ever: each is planned from its file alone."""
+"""Plans manifests of every API version offline, from the file alone. These manifests must keep working."""
 
 from __future__ import annotations
 
@@ -21,14 +21,14 @@ ZONES = ["us-east-1c", "us-east-1d", "us-east-1e"]
 
 def planned(path: Path, capsys: pytest.CaptureFixture[str]) -> dict[str, Any]:
     assert main(OPERATOR, ["plan", "-f", str(path)]) == 0
-    said = capsys.readouterr()
-    assert said.err == ""
-    plan: dict[str, Any] = yaml.safe_load(said.out)
+    output = capsys.readouterr()
+    assert output.err == ""
+    plan: dict[str, Any] = yaml.safe_load(output.out)
     return plan
 
 
 def objects(plan: dict[str, Any], kind: str = "") -> list[dict[str, Any]]:
-    """What is applied, those aside that stand beside the cluster."""
+    """Return the applied objects, except those of the companion applications."""
     applied = [s["object"] for s in plan["steps"] if s["action"] == "apply" and not beside(s["object"])]
     return [o for o in applied if not kind or o["kind"] == kind]
 
@@ -50,25 +50,25 @@ def conditions(plan: dict[str, Any]) -> dict[str, dict[str, Any]]:
     return {c["type"]: c for c in plan["status"]["conditions"]}
 
 
-def test_there_are_manifests_of_every_version() -> None:
+def test_every_api_version_has_manifests() -> None:
     versions = {p.parent.relative_to(GOLDEN).as_posix() for p in GOOD if p.is_relative_to(GOLDEN)}
     assert versions == {k.resource.api_version for k in OPERATOR.kinds}
     assert len(HOSTILE) > 40
 
 
 @pytest.mark.parametrize("path", GOOD, ids=lambda p: f"{p.parent.name}-{p.stem}")
-def test_a_golden_manifest_shows_the_whole_cluster(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_golden_manifest_plans_a_complete_cluster(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(path, capsys)
-    *_, wish = yaml.safe_load_all(path.read_text())
-    if wish["spec"].get("paused"):
+    *_, resource = yaml.safe_load_all(path.read_text())
+    if resource["spec"].get("paused"):
         assert objects(plan) == []
         return
     kinds = Counter(o["kind"] for o in objects(plan))
-    assert objects(plan)[0]["kind"] == "ConfigMap", "who may form the cluster is written before any pod can start"
+    assert objects(plan)[0]["kind"] == "ConfigMap", "the initial masters are recorded before any pod can start"
     assert (kinds["ConfigMap"], kinds["PodDisruptionBudget"]) == (1, 1)
-    assert kinds["Service"] == (3 if wish["apiVersion"].startswith("enterprises") else 2)
-    wanted = sum(s.get("count", 1) for s in wish["spec"].get("nodeSets", [])) + sum(
-        count for field, count in wish["spec"].items() if field.endswith("-node-replicas")
+    assert kinds["Service"] == (3 if resource["apiVersion"].startswith("enterprises") else 2)
+    wanted = sum(s.get("count", 1) for s in resource["spec"].get("nodeSets", [])) + sum(
+        count for field, count in resource["spec"].items() if field.endswith("-node-replicas")
     )
     assert sum(o["spec"]["replicas"] for o in objects(plan) if o["kind"] in ("StatefulSet", "Deployment")) == wanted
     for manifest in objects(plan):
@@ -76,20 +76,20 @@ def test_a_golden_manifest_shows_the_whole_cluster(path: Path, capsys: pytest.Ca
         if manifest["kind"] == "StorageClass":
             continue
         (owner,) = manifest["metadata"]["ownerReferences"]
-        assert (owner["apiVersion"], owner["kind"]) == (wish["apiVersion"], wish["kind"])
+        assert (owner["apiVersion"], owner["kind"]) == (resource["apiVersion"], resource["kind"])
 
 
 @pytest.mark.parametrize("path", HOSTILE, ids=lambda p: p.stem)
-def test_a_hostile_manifest_is_refused_in_one_line(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
+def test_invalid_manifest_is_refused_in_one_line(path: Path, capsys: pytest.CaptureFixture[str]) -> None:
     assert main(OPERATOR, ["plan", "-f", str(path)]) == 1
-    said = capsys.readouterr()
-    (line,) = said.err.splitlines()
+    output = capsys.readouterr()
+    (line,) = output.err.splitlines()
     assert line.startswith("es-operator: ")
     assert line.isprintable()
     assert len(line) < 500
 
 
-def test_the_example_of_2017(capsys: pytest.CaptureFixture[str]) -> None:
+def test_legacy_example_manifest(capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(GOLDEN / "enterprises.upmc.com/v1/example-2017.yaml", capsys)
     names = [o["metadata"]["name"] for o in objects(plan, "StatefulSet")]
     assert names == [f"es-{role}-example-es-cluster-{zone}" for role in ("master", "data") for zone in ZONES]
@@ -110,14 +110,14 @@ def test_the_example_of_2017(capsys: pytest.CaptureFixture[str]) -> None:
         (container,) = stateful_set["spec"]["template"]["spec"]["containers"]
         assert {"name": "ES_JAVA_OPTS", "value": "-Xms512m -Xmx512m"} in container["env"]
         assert {"name": "es-data", "mountPath": "/data"} in container["volumeMounts"]
-    said = conditions(plan)
-    assert said["MasterLossSurvivable"]["reason"] == "TooFewMasters"
-    assert "1 more is needed" in said["MasterLossSurvivable"]["message"]
-    assert "FieldsNotActedOn" not in said
-    assert said["VersionTested"]["status"] == "False"
-    assert "elasticsearch:6.8.23 reads its data" in said["VersionTested"]["message"]
-    assert (said["Encrypted"]["status"], said["Encrypted"]["reason"]) == ("False", "VersionWithout")
-    assert "Elasticsearch 6.1.3" in said["Encrypted"]["message"]
+    reported = conditions(plan)
+    assert reported["MasterLossSurvivable"]["reason"] == "TooFewMasters"
+    assert "Add 1 more" in reported["MasterLossSurvivable"]["message"]
+    assert "FieldsNotActedOn" not in reported
+    assert reported["VersionTested"]["status"] == "False"
+    assert "elasticsearch:6.8.23, which can read its data" in reported["VersionTested"]["message"]
+    assert (reported["Encrypted"]["status"], reported["Encrypted"]["reason"]) == ("False", "VersionWithout")
+    assert "Elasticsearch 6.1.3" in reported["Encrypted"]["message"]
     assert called(plan) == ["KeepKeys"], "without TLS there are no certificates and no passwords"
     assert set(companions(plan)) == {
         ("Deployment", "kibana-example-es-cluster"), ("Service", "kibana-example-es-cluster"),
@@ -126,7 +126,7 @@ def test_the_example_of_2017(capsys: pytest.CaptureFixture[str]) -> None:
     }  # fmt: skip
 
 
-def test_kibana_and_cerebro_beside_a_cluster_with_tls(capsys: pytest.CaptureFixture[str]) -> None:
+def test_kibana_and_cerebro_with_a_tls_cluster(capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(GOLDEN / "enterprises.upmc.com/v1/everything.yaml", capsys)
     assert called(plan) == ["MakeAuthority", "Certify", "WriteUsers", "MoveKeys", "KeepKeys"]
     found = companions(plan)
@@ -143,9 +143,9 @@ def test_kibana_and_cerebro_beside_a_cluster_with_tls(capsys: pytest.CaptureFixt
     for name in ("kibana-everything", "cerebro-everything"):
         service = found["Service", name]["spec"]
         labels = found["Deployment", name]["spec"]["template"]["metadata"]["labels"]
-        assert service["selector"].items() <= labels.items(), "of this cluster, and of no other"
+        assert service["selector"].items() <= labels.items(), "only this cluster's pods are selected"
         assert labels["component"] == "elasticsearch-everything"
-        assert "triad.dev/kind" not in labels, "it would be taken for a node"
+        assert "triad.dev/kind" not in labels, "it would be mistaken for a node"
         assert service["ports"][0]["port"] == 80
     sources = found["Deployment", "cerebro-everything"]["spec"]["template"]["spec"]["volumes"][0]["projected"][
         "sources"
@@ -155,13 +155,13 @@ def test_kibana_and_cerebro_beside_a_cluster_with_tls(capsys: pytest.CaptureFixt
     assert 'host = "https://elasticsearch-everything:9200"' in settings
 
 
-def test_nothing_that_is_set_is_silently_ignored(capsys: pytest.CaptureFixture[str]) -> None:
+def test_ignored_legacy_fields_are_reported(capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(GOLDEN / "enterprises.upmc.com/v1/everything.yaml", capsys)
     named = conditions(plan)["FieldsNotActedOn"]["message"]
     assert "statsd-host (the official images have no StatsD plugin)" in named
     (data, *_) = [o for o in objects(plan, "StatefulSet") if o["metadata"]["name"].startswith("es-data")]
     (container,) = data["spec"]["template"]["spec"]["containers"]
-    assert {"name": "ES_JAVA_OPTS", "value": "-Xms3g -Xmx3g"} in container["env"], "as `scaling` says of data nodes"
+    assert {"name": "ES_JAVA_OPTS", "value": "-Xms3g -Xmx3g"} in container["env"], "the heap comes from `scaling`"
     assert container["resources"]["limits"] == {"memory": "6Gi"}
     assert {"name": "STATSD_HOST", "value": "statsd.monitoring.svc"} in container["env"]
     plain = conditions(plan)["CredentialsInSecrets"]["message"]
@@ -173,7 +173,7 @@ def test_nothing_that_is_set_is_silently_ignored(capsys: pytest.CaptureFixture[s
     assert (service["spec"]["type"], service["spec"]["ports"][0]["nodePort"]) == ("NodePort", 30920)
 
 
-def test_the_users_pod_template_is_merged_over(capsys: pytest.CaptureFixture[str]) -> None:
+def test_user_pod_template_is_merged(capsys: pytest.CaptureFixture[str]) -> None:
     plan = planned(GOLDEN / "data.triad.dev/v1/tiers.yaml", capsys)
     hot = next(o for o in objects(plan, "StatefulSet") if o["metadata"]["name"] == "observability-es-hot-eu-west-1b")
     template = hot["spec"]["template"]

@@ -1,4 +1,4 @@
-"""OpenSearch is the same operator's, by other names: what it began with is Elasticsearch 7.10.2."""
+"""OpenSearch support: the API of Elasticsearch 7.10.2 with different names."""
 
 from __future__ import annotations
 
@@ -17,23 +17,23 @@ from es_operator.observe.upgrade import _is_compatible
 from tests.support.es.observations import new, node_set, spec_of
 
 
-def wish(version: str = "2.19.1", *node_sets: dict[str, Any], **more: Any) -> dict[str, Any]:
+def opensearch(version: str = "2.19.1", *node_sets: dict[str, Any], **more: Any) -> dict[str, Any]:
     return spec_of(*node_sets, version=version, distribution="opensearch", **more)
 
 
-def made(spec: dict[str, Any]) -> dict[str, Any]:
-    """The objects of a new cluster, by kind."""
+def objects(spec: dict[str, Any]) -> dict[str, Any]:
+    """Return the objects of a new cluster, by kind."""
     steps = analyze(new(spec)).steps
     return {s.action.object["kind"]: s.action.object for s in steps if isinstance(s.action, Apply)}
 
 
 def settings(spec: dict[str, Any]) -> str:
-    files: dict[str, str] = made(spec)["ConfigMap"]["data"]
+    files: dict[str, str] = objects(spec)["ConfigMap"]["data"]
     return next(text for name, text in files.items() if name.endswith(".yml"))
 
 
-def test_its_pods_have_its_image_and_its_files() -> None:
-    pod = made(wish(nodeSets=[node_set(heap="1g")]))["StatefulSet"]["spec"]["template"]["spec"]
+def test_pods_use_the_opensearch_image_and_paths() -> None:
+    pod = objects(opensearch(nodeSets=[node_set(heap="1g")]))["StatefulSet"]["spec"]["template"]["spec"]
     (node,) = pod["containers"]
     assert node["image"] == "docker.io/opensearchproject/opensearch:2.19.1"
     assert {m["mountPath"] for m in node["volumeMounts"]} == {
@@ -45,8 +45,8 @@ def test_its_pods_have_its_image_and_its_files() -> None:
     assert "elasticsearch/" not in str(pod)
 
 
-def test_from_2_on_a_master_has_another_name() -> None:
-    now, before = settings(wish("2.19.1")), settings(wish("1.3.20"))
+def test_master_is_called_cluster_manager_from_2_0() -> None:
+    now, before = settings(opensearch("2.19.1")), settings(opensearch("1.3.20"))
     assert 'node.roles: ["cluster_manager","data","ingest"]' in now
     assert "cluster.initial_cluster_manager_nodes: " in now
     assert 'node.roles: ["master","data","ingest"]' in before
@@ -54,7 +54,7 @@ def test_from_2_on_a_master_has_another_name() -> None:
     assert "xpack" not in now + before
 
 
-def test_its_heap_does_not_size_itself() -> None:
+def test_heap_is_set_explicitly() -> None:
     assert java_options(Version(2, 19, 1), NodeSet(name="a", resources=_limited("2Gi"))) == "-Xms1024m -Xmx1024m"
 
 
@@ -62,30 +62,30 @@ def _limited(memory: str) -> Any:
     return new(spec_of(node_set(resources={"limits": {"memory": memory}}))).hub.node_sets[0].resources
 
 
-def test_its_keystore_says_another_name() -> None:
+def test_keystore_uses_the_opensearch_name() -> None:
     file = encode_keystore({"keystore.seed": "x"}, keystore_format(Version(2, 19, 1)), "opensearch")
     assert file[5:24] == b"opensearch.keystore"
     assert keystore_format(Version(2, 19, 1)) == 4
 
 
-def test_it_speaks_plain_text_and_says_so() -> None:
-    encrypted = next(c for c in analyze(new(wish())).conditions if c.type == "Encrypted")
+def test_plain_http_is_used_and_reported() -> None:
+    encrypted = next(c for c in analyze(new(opensearch())).conditions if c.type == "Encrypted")
     assert encrypted.status == "False"
-    assert "security plugin of OpenSearch" in encrypted.message
+    assert "OpenSearch security plugin" in encrypted.message
 
 
 @pytest.mark.parametrize(
     ("spec", "code"),
     [
-        (wish("8.19.0"), "VersionUnknown"),
-        (wish("0.9.0"), "VersionUnknown"),
+        (opensearch("8.19.0"), "VersionUnknown"),
+        (opensearch("0.9.0"), "VersionUnknown"),
         (spec_of(version="2.19.1"), "VersionTooOld"),
-        (wish("2.19.1", node_set(roles=["master", "data_hot"])), "RoleUnknown"),
-        (wish("2.19.1", node_set(roles=["master", "data", "transform"])), "RoleUnknown"),
-        (wish(config={"cluster.initial_cluster_manager_nodes": ["x"]}), "SettingReserved"),
+        (opensearch("2.19.1", node_set(roles=["master", "data_hot"])), "RoleUnknown"),
+        (opensearch("2.19.1", node_set(roles=["master", "data", "transform"])), "RoleUnknown"),
+        (opensearch(config={"cluster.initial_cluster_manager_nodes": ["x"]}), "SettingReserved"),
     ],
 )
-def test_what_only_the_other_one_has_is_refused(spec: dict[str, Any], code: str) -> None:
+def test_elasticsearch_only_features_are_refused(spec: dict[str, Any], code: str) -> None:
     with pytest.raises(Refused) as refused:
         analyze(new(spec))
     assert refused.value.reason.code == code
@@ -103,7 +103,7 @@ def test_what_only_the_other_one_has_is_refused(spec: dict[str, Any], code: str)
         ("3.2.0", "4.0.0", False),
     ],
 )
-def test_its_ladder(oldest: str, wanted: str, allowed: bool) -> None:
+def test_upgrade_path(oldest: str, wanted: str, allowed: bool) -> None:
     from_, to = parse_version(oldest), parse_version(wanted)
     assert from_ is not None
     assert to is not None
@@ -115,15 +115,15 @@ def test_its_ladder(oldest: str, wanted: str, allowed: bool) -> None:
 @pytest.mark.parametrize(
     ("created", "wanted", "opens"),
     [
-        (136408427, "3.2.0", True),  # by 2.19.6
-        (135248027, "3.2.0", False),  # by 1.3.2
+        (136408427, "3.2.0", True),  # via 2.19.6
+        (135248027, "3.2.0", False),  # via 1.3.2
         (135248027, "2.19.1", True),
         (7100299, "2.19.1", True),
         (7100299, "3.2.0", False),
         (6082399, "2.19.1", False),
     ],
 )
-def test_which_indices_the_next_major_opens(created: int, wanted: str, opens: bool) -> None:
+def test_index_compatibility_with_the_next_major(created: int, wanted: str, opens: bool) -> None:
     to = parse_version(wanted)
     assert to is not None
     assert _is_compatible({"index.version.created": str(created)}, to) is opens

@@ -1,4 +1,4 @@
-"""The real rules live through random faults; many more seeds by `make world` and `make chaos`."""
+"""Runs the real rules against random faults. `make world` and `make chaos` run many more seeds."""
 
 from __future__ import annotations
 

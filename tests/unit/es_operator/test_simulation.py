@@ -93,6 +93,8 @@ ticks = st.tuples(st.just("tick"))
 @settings(max_examples=100, deadline=None)
 # Nodes start on a version that is no longer in the spec.
 @example([("rename", "e"), ("version", "8.19.4"), ("reconcile", None), ("rename", "d"), ("version", "8.18.0")])
+# All master pods die before the cluster UUID is recorded.
+@example([("kill", 0), ("edit", 1, 2, 0), ("kill", 2), ("kill", 2), ("kill", 2)])
 @given(st.lists(st.one_of(edits, renames, versions, reconciles, reconciles, kills, ticks, ticks), max_size=40))
 def test_any_order_of_edits_pod_kills_and_interrupted_reconciles(events: list[tuple[object, ...]]) -> None:
     world = bootstrapped()

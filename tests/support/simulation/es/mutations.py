@@ -1,4 +1,4 @@
-"""Each lesson forgotten, one at a time: what the operator would be without it."""
+"""Mutations that each remove one safeguard from the operator. The simulation must detect every one."""
 
 from __future__ import annotations
 
@@ -47,14 +47,14 @@ mutation = MUTATIONS.add
 
 
 def instead_of(stack: ExitStack, rule: Rule, replacement: Rule | None) -> None:
-    """Put another rule in the place of one, or none."""
+    """Replace a rule, or remove it if `replacement` is None."""
     assert rule in analyze.RULES
     order = [replacement if r is rule else r for r in analyze.RULES]
     stack.enter_context(patch.object(analyze, "RULES", tuple(r for r in order if r is not None)))
 
 
 def without(stack: ExitStack, *names: str) -> None:
-    """Restart nodes without these predicates of rollout_predicates.py."""
+    """Disable these predicates of rollout_predicates.py."""
     assert set(names) <= {
         rule.__name__ for rule in (*rollout_predicates.CLUSTER_PREDICATES, *rollout_predicates.POD_PREDICATES)
     }
@@ -112,7 +112,7 @@ def leave_allocation_on_primaries(stack: ExitStack) -> None:
     instead_of(stack, cluster_settings.enable_allocation, None)
 
 
-# Taking nodes away.
+# Node removal.
 
 
 @mutation
@@ -198,7 +198,7 @@ def forget_the_version_with_the_crd(stack: ExitStack) -> None:
     stack.enter_context(patch.object(Observation, "surviving_record", property(lambda observed: observed.record)))
 
 
-# The rest.
+# Bootstrap, storage and reconciliation.
 
 
 @mutation
@@ -260,6 +260,6 @@ def write_at_every_look(stack: ExitStack) -> None:
 
 
 def _analyzing(stack: ExitStack, change: Callable[[Plan, Observation], Plan]) -> None:
-    """The operator's wiring, with something changed in each plan."""
+    """Apply `change` to every plan that the operator makes."""
     changed = replace(OPERATOR, analyze=lambda observed: change(OPERATOR.analyze(observed), observed))
     stack.enter_context(patch.object(world, "OPERATOR", changed))

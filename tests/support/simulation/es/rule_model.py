@@ -25,6 +25,7 @@ from es_operator.observation.calls import (
     ExcludeFromVoting,
     Flush,
     LowerReplicas,
+    RecordOnClaims,
     ReplaceBrokenPod,
     ReplaceShutOutNode,
     RestartNode,
@@ -34,7 +35,7 @@ from es_operator.observation.elasticsearch import ClusterState, Health, Node, Sh
 from es_operator.observation.settings import ALLOCATION_SETTING, EXCLUDE_SETTING, Exclusions
 from es_operator.observation.state import INITIAL_MASTERS_KEY, UUID_KEY, VERSION_KEY, ClusterRecord
 from es_operator.observation.upgrade import UpgradeObservation
-from es_operator.observation.workloads import Pod, Workload
+from es_operator.observation.workloads import Pod, Pvc, Workload
 from tests.support.es.observations import NOW, UUID, new, node_set, replaced, spec_of
 
 STARTS_AFTER = 2  # ticks from a pod's creation until its node has joined
@@ -129,9 +130,19 @@ class RuleModel:
                 )
                 for name, p in sorted(self.pods.items())
             ),
+            claims=self._master_pvcs(),
             cluster=self._cluster(),
             now=self.now,
         )  # fmt: skip
+
+    def _master_pvcs(self) -> tuple[Pvc, ...]:
+        """Until the cluster UUID is recorded, a bound PVC is the only evidence that a master without a pod has run."""
+        nodes = [f"c-es-m-{i}" for i in range(self.replicas.get("c-es-m", 0))]
+        return tuple(
+            Pvc(name=f"data-{n}", uid=f"pvc-{n}", group="c-es-m", node=n, requested=10 << 30, capacity=10 << 30)
+            for n in nodes
+            if n in self.volumes
+        )
 
     @property
     def joined(self) -> list[str]:
@@ -244,7 +255,7 @@ class RuleModel:
                 assert self.voters, "no master is left to elect"
             case ClearVotingExclusions():
                 self.exclusions.clear()
-            case Flush():
+            case Flush() | RecordOnClaims():
                 pass
             case RestartNode(pod=name, uid=uid):
                 return self._restart(name, uid)

@@ -13,7 +13,7 @@ def follow_status(world: EsWorld) -> None:
     """Take the manual action that the status asks for. Replicas are lowered only while no node is missing."""
     messages = {c["reason"]: c["message"] for c in world.conditions.values() if c["message"]}
     if "DrainImpossible" in messages and not any(node.ended for node in world.es.members.values()):
-        found = re.search(r"index (\S+) keeps .* lower its number_of_replicas to (\d+)", messages["DrainImpossible"])
+        found = re.search(r"Index (\S+) has .* Lower its number_of_replicas to (\d+)", messages["DrainImpossible"])
         assert found is not None, messages["DrainImpossible"]
         for shard in world.es.shards:
             if shard.index == found[1]:
@@ -28,7 +28,7 @@ def follow_status(world: EsWorld) -> None:
     if "SettingRefused" in messages and world.spec.get("config"):
         world.trace.log("** spec.config is emptied, as the status advises")
         world.edit_spec(config={})
-    elif back := next((text for text in messages.values() if "put its node set back" in text), ""):
+    elif back := next((text for text in messages.values() if "Add its node set back" in text), ""):
         name = next(n for n in world.removed_sets if back.startswith(f"{NAME}-es-{n}-"))
         world.trace.log("** the node set {} is added again, as the status advises", name)
         world.edit_spec(nodeSets=[*world.spec["nodeSets"], world.removed_sets.pop(name)])
@@ -37,6 +37,6 @@ def follow_status(world: EsWorld) -> None:
         if sets != world.spec["nodeSets"]:
             world.trace.log("** {} gets the data role again, as the status advises", found[1])
             world.edit_spec(nodeSets=sets)
-    if found := re.search(r"set the version to (\S+) to go on", messages.get("DowngradeRefused", "")):
+    if found := re.search(r"Set the version to (\S+) to continue", messages.get("DowngradeRefused", "")):
         world.trace.log("** spec.version: {}, as the status advises", found[1])
         world.edit_spec(version=found[1])

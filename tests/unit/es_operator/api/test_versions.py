@@ -20,7 +20,7 @@ from es_operator.api.versions import Version, image_tag, parse_version, upgrade_
         ("-8.19.0", None),
     ],
 )
-def test_a_version_is_three_numbers_and_whatever_follows(text: str, version: Version | None) -> None:
+def test_version_is_three_numbers_with_an_optional_suffix(text: str, version: Version | None) -> None:
     assert parse_version(text) == version
 
 
@@ -35,12 +35,12 @@ def test_a_version_is_three_numbers_and_whatever_follows(text: str, version: Ver
         ("upmcenterprises/docker-elasticsearch-kubernetes:6.1.3_0", "6.1.3_0"),
     ],
 )
-def test_the_tag_is_not_the_registrys_port(image: str, tag: str) -> None:
+def test_registry_port_is_not_a_tag(image: str, tag: str) -> None:
     assert image_tag(image) == tag
 
 
 @pytest.mark.parametrize(
-    ("oldest", "wanted"),
+    ("oldest", "desired"),
     [
         ("6.8.23", "7.17.29"),
         ("6.8.0", "7.0.0"),
@@ -55,36 +55,36 @@ def test_the_tag_is_not_the_registrys_port(image: str, tag: str) -> None:
         ("8.19.14", "9.9.0"),
     ],
 )
-def test_the_rungs_of_the_ladder_are_allowed(oldest: str, wanted: str) -> None:
-    assert upgrade_error(at(oldest), at(wanted)) == ""
+def test_supported_upgrades_are_allowed(oldest: str, desired: str) -> None:
+    assert upgrade_error(at(oldest), at(desired)) == ""
 
 
 @pytest.mark.parametrize(
-    ("oldest", "wanted", "says"),
+    ("oldest", "desired", "expected"),
     [
-        ("6.8.23", "9.2.0", "go by 7.17.29 -> 8.19.6 -> 9.2.0"),
-        ("6.8.23", "9.0.8", "go by 7.17.29 -> 8.18.8 -> 9.0.8"),
-        ("6.1.3", "7.17.29", "go by 6.8.23 -> 7.17.29"),
-        ("5.0.0", "7.0.0", "go by 5.6.16 -> 6.8.23 -> 7.0.0"),
-        ("7.16.3", "8.0.0", "go by 7.17.29 -> 8.0.0"),
-        ("8.17.0", "9.1.0", "go by 8.19.0 -> 9.1.0"),
-        ("8.19.0", "9.0.8", "ask for 9.1 or later"),
-        ("8.19.9", "9.2.0", "ask for 9.2.3 or later"),
-        ("8.19.0", "8.18.8", "never goes back"),
-        ("9.2.0", "8.19.14", "never goes back"),
-        ("9.2.0", "10.0.0", "does not know the way"),
+        ("6.8.23", "9.2.0", "use 7.17.29 -> 8.19.6 -> 9.2.0"),
+        ("6.8.23", "9.0.8", "use 7.17.29 -> 8.18.8 -> 9.0.8"),
+        ("6.1.3", "7.17.29", "use 6.8.23 -> 7.17.29"),
+        ("5.0.0", "7.0.0", "use 5.6.16 -> 6.8.23 -> 7.0.0"),
+        ("7.16.3", "8.0.0", "use 7.17.29 -> 8.0.0"),
+        ("8.17.0", "9.1.0", "use 8.19.0 -> 9.1.0"),
+        ("8.19.0", "9.0.8", "use 9.1 or later"),
+        ("8.19.9", "9.2.0", "use 9.2.3 or later"),
+        ("8.19.0", "8.18.8", "cannot be downgraded"),
+        ("9.2.0", "8.19.14", "cannot be downgraded"),
+        ("9.2.0", "10.0.0", "does not support upgrades"),
     ],
 )
-def test_a_jump_is_refused_with_the_way_to_go(oldest: str, wanted: str, says: str) -> None:
-    assert says in upgrade_error(at(oldest), at(wanted))
+def test_unsupported_upgrade_is_refused_with_advice(oldest: str, desired: str, expected: str) -> None:
+    assert expected in upgrade_error(at(oldest), at(desired))
 
 
-def test_every_rung_that_is_named_is_allowed() -> None:
+def test_every_suggested_step_is_allowed() -> None:
     for oldest in ("5.0.0", "6.1.3", "6.8.23", "7.0.0", "7.17.29", "8.0.0"):
-        for wanted in ("6.8.23", "7.17.29", "8.18.8", "8.19.14", "9.0.8", "9.1.10", "9.2.8", "9.3.3"):
-            if at(wanted) <= at(oldest):
+        for desired in ("6.8.23", "7.17.29", "8.18.8", "8.19.14", "9.0.8", "9.1.10", "9.2.8", "9.3.3"):
+            if at(desired) <= at(oldest):
                 continue
-            way = [oldest, *upgrade_path(at(oldest), at(wanted))]
+            way = [oldest, *upgrade_path(at(oldest), at(desired))]
             assert [upgrade_error(at(one), at(other)) for one, other in pairwise(way)] == [""] * (len(way) - 1), way
 
 

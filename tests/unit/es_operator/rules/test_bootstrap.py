@@ -1,4 +1,4 @@
-"""A brand-new cluster is formed once, by a list that is frozen before the first pod exists."""
+"""A new cluster is bootstrapped once, from a list of masters that is frozen before the first pod exists."""
 
 import msgspec
 import pytest
@@ -53,20 +53,18 @@ def _data(observed: Observation) -> dict[str, str]:
     return data
 
 
-def test_a_new_cluster_names_its_first_masters() -> None:
+def test_new_cluster_lists_its_initial_masters() -> None:
     assert initial_masters(new()) == THREE
     assert "cluster.initial_master_nodes" in settings(new())
 
 
-def test_what_is_frozen_stays_whatever_the_resource_asks_for_meanwhile() -> None:
+def test_frozen_list_survives_spec_changes() -> None:
     observed = replaced(asks_for(new(), spec_of(node_set(count=5))), record=ClusterRecord(THREE))
     assert initial_masters(observed) == THREE
 
 
-def test_masters_that_never_ran_and_are_not_wanted_any_more_are_listed_no_more() -> None:
-    """A zone without a machine is mended by naming another one. The masters there have other names, and waited for
-    those of the list for ever.
-    """
+def test_removed_masters_that_never_ran_are_unlisted() -> None:
+    """Correcting a zone renames the masters, which would otherwise wait forever for the listed ones."""
     first, mended = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names = new(first).layout.masters
     never = tuple(pod(name, "c-es-all-eu-1", ready=False, started=False, trouble="Unschedulable: …") for name in names)
@@ -85,19 +83,21 @@ def test_masters_that_never_ran_and_are_not_wanted_any_more_are_listed_no_more()
         {"pods": (pod(names[0], "c-es-all-eu-1", ready=False), *never[1:])},
         {"claims": (Pvc(name="data", uid="u", node=names[0], capacity=1),)},
     ):
-        assert initial_masters(replaced(observed, **ran)) == names, "it may have formed a cluster that nobody saw yet"
+        assert initial_masters(replaced(observed, **ran)) == names, (
+            "it may have formed a cluster that was never observed"
+        )
         assert not [s for s in analyze(replaced(observed, **ran)).steps if isinstance(s.action, GiveUpMasters)]
 
 
 @pytest.mark.parametrize("trouble", ["Unschedulable: …", ""])
-def test_a_volume_that_was_made_at_once_is_no_sign_of_a_master_that_ran(trouble: str) -> None:
-    """Also where pods hang in ContainerCreating. The cluster had to be deleted and made anew."""
+def test_immediately_bound_volume_does_not_prove_that_a_master_ran(trouble: str) -> None:
+    """This includes pods stuck in ContainerCreating. Otherwise the cluster would have to be recreated."""
     first, mended = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
-    names, made = new(first).layout.masters, NOW - 3600
+    names, created = new(first).layout.masters, NOW - 3600
     never = tuple(
-        pod(name, "c-es-all-eu-1", created=made + 1, ready=False, started=False, trouble=trouble) for name in names
+        pod(name, "c-es-all-eu-1", created=created + 1, ready=False, started=False, trouble=trouble) for name in names
     )
-    claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, capacity=1, created=made) for name in names)
+    claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, capacity=1, created=created) for name in names)
     observed = replaced(
         asks_for(running(first), mended), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
     )
@@ -106,24 +106,24 @@ def test_a_volume_that_was_made_at_once_is_no_sign_of_a_master_that_ran(trouble:
     assert isinstance(noted, Apply)
     assert noted.object["data"][INITIAL_MASTERS_KEY] == noted.object["data"][ABANDONED_MASTERS_KEY] == ",".join(names)
     left = replaced(observed, workloads=(), pods=())
-    assert initial_masters(left) == names, "a volume whose pod has gone may hold anything"
+    assert initial_masters(left) == names, "a volume without a pod may hold data"
     known = replaced(left, record=ClusterRecord(names, given_up=names))
     assert initial_masters(known) == new(mended).layout.masters
     assert ABANDONED_MASTERS_KEY not in _data(known)
-    later = tuple(msgspec.structs.replace(p, created=made + 60) for p in never)
+    later = tuple(msgspec.structs.replace(p, created=created + 60) for p in never)
     assert initial_masters(replaced(observed, pods=later)) == names
     assert not [s for s in analyze(replaced(observed, pods=later)).steps if isinstance(s.action, GiveUpMasters)]
 
 
-def test_a_container_that_was_restarted_has_run_though_nothing_else_tells_of_it() -> None:
+def test_restarted_container_counts_as_having_run() -> None:
     for restarts in (0, 1):
         waits = {"name": "elasticsearch", "restartCount": restarts, "state": {"waiting": {"reason": "Creating"}}}
         found = msgspec.convert({"metadata": {"name": "c-0"}, "status": {"containerStatuses": [waits]}}, KubePod)
         assert parse_pod(found).started is (restarts > 0)
 
 
-def test_an_edit_in_the_first_second_takes_no_master_away_that_is_about_to_start() -> None:
-    """Its volume came all the same. Taken for one that had run, its name stayed on the list, and none was elected."""
+def test_early_edit_does_not_remove_a_master_that_is_about_to_start() -> None:
+    """Its volume could still be bound. It would then count as having run, stay listed and block the election."""
     starting = tuple(pod(name, "c-es-all", ready=False, started=False, created=NOW - 3) for name in THREE)
     observed = replaced(running(), pods=starting, record=ClusterRecord(THREE), cluster=None)
     plan = analyze(asks_for(observed, spec_of(node_set(count=1))))
@@ -131,8 +131,8 @@ def test_an_edit_in_the_first_second_takes_no_master_away_that_is_about_to_start
     assert plan.requeue_after
 
 
-def test_a_cluster_that_was_to_be_one_of_6_gets_its_list_with_another_version() -> None:
-    """It was never written, as 6 has none, and the masters waited for it for ever."""
+def test_cluster_created_as_6_gets_a_list_when_its_version_changes() -> None:
+    """6.x has no list, so the masters would otherwise wait for one forever."""
     never = tuple(pod(name, "c-es-all", ready=False, started=False, trouble="ImagePullBackOff: …") for name in THREE)
     of_6 = replaced(running(spec_of(version="6.8.99")), pods=never, cluster=None, record=ClusterRecord())
     observed = asks_for(of_6, spec_of(node_set(count=5), version="8.19.0"))
@@ -147,18 +147,18 @@ def test_a_cluster_that_was_to_be_one_of_6_gets_its_list_with_another_version() 
         assert initial_masters(other) == ()
 
 
-def test_volumes_from_before_the_resource_are_of_a_former_cluster() -> None:
+def test_volumes_older_than_the_resource_belong_to_a_previous_cluster() -> None:
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
     found = resource(spec_of())
     born = msgspec.structs.replace(found.metadata, creation_timestamp="2026-01-02T00:00:00Z")
     found = msgspec.structs.replace(found, metadata=born)
     for day, kept in (("03", False), ("01", True)):
-        made = msgspec.structs.replace(_left("data-c-es-all-0"), creation_timestamp=f"2026-01-{day}T00:00:00Z")
-        world.store(PVC).put(KubeClaim(metadata=made))
+        metadata = msgspec.structs.replace(_left("data-c-es-all-0"), creation_timestamp=f"2026-01-{day}T00:00:00Z")
+        world.store(PVC).put(KubeClaim(metadata=metadata))
         assert observe_cached(new().key, found, world).around.has_retained_volumes == kept
 
 
-def test_no_master_joins_while_the_first_election_is_on() -> None:
+def test_no_master_is_added_during_the_first_election() -> None:
     started = replaced(running(), record=ClusterRecord(THREE), cluster=ClusterState(uuid=NO_CLUSTER_UUID))
     asked = asks_for(started, spec_of(node_set(count=5)))
     assert next_replicas(asked, asked.layout.groups[0]) == 3
@@ -166,28 +166,28 @@ def test_no_master_joins_while_the_first_election_is_on() -> None:
     assert next_replicas(formed, formed.layout.groups[0]) == 5
 
 
-def test_once_the_uuid_is_known_the_list_is_gone_for_ever() -> None:
+def test_list_is_removed_once_the_uuid_is_known() -> None:
     observed = replaced(running(), record=ClusterRecord(THREE))
     data = _data(observed)
     assert (data[UUID_KEY], INITIAL_MASTERS_KEY in data) == (UUID, False)
     assert "initial_master_nodes" not in settings(observed)
 
 
-def test_the_status_remembers_where_the_record_was_deleted() -> None:
+def test_status_keeps_the_uuid_if_the_record_is_deleted() -> None:
     observed = replaced(running(), record=None, cluster=None, reported_uuid=UUID)
     assert initial_masters(observed) == ()
     assert _data(observed)[UUID_KEY] == UUID
 
 
-def test_volumes_of_a_former_cluster_are_never_bootstrapped_over() -> None:
-    """They may hold a part of its state only, and two halves would both take writes."""
+def test_volumes_of_a_previous_cluster_are_never_bootstrapped() -> None:
+    """They may hold only part of its state, and two clusters would both accept writes."""
     found = replaced(new(), claims=(Pvc(name="data-c-es-all-0", uid="u"),))
     assert initial_masters(found) == ()
     answering = replaced(running(), record=ClusterRecord(), cluster=ClusterState(uuid=""))
     assert waits_for(answering) == "NothingToFormFrom"
 
 
-def test_a_lost_record_beside_existing_workloads_is_no_new_cluster() -> None:
+def test_lost_record_with_existing_workloads_is_not_a_new_cluster() -> None:
     assert initial_masters(replaced(running(), record=None, cluster=None)) == ()
 
 
@@ -203,7 +203,7 @@ def test_the_record_is_written_before_the_first_pod_can_exist() -> None:
     assert not any(s.alone for s in others)
 
 
-def test_a_cluster_that_forms_is_waited_for() -> None:
+def test_forming_cluster_is_waited_for() -> None:
     observed = replaced(running(), record=ClusterRecord(THREE), cluster=ClusterState(uuid=NO_CLUSTER_UUID))
     assert waits_for(observed) == "Forming"
     assert waits_for(with_cluster(running(), health=None)) == "NoMaster"
@@ -215,25 +215,29 @@ def _left(name: str, *owners: OwnerReference, going: bool = False) -> ObjectMeta
     return ObjectMeta(name=name, namespace="ns", labels=labels, owner_references=owners, deletion_timestamp=gone)
 
 
-FORMER = OwnerReference("data.triad.dev/v1", "ElasticsearchCluster", "c", "u-0", controller=True)
+PREVIOUS_OWNER = OwnerReference("data.triad.dev/v1", "ElasticsearchCluster", "c", "u-0", controller=True)
 ITS_SET = OwnerReference("apps/v1", "StatefulSet", "c-es-all", "s-0", controller=True)
 
 
 @pytest.mark.parametrize(
     ("kind", "there", "waits"),
     [
-        (CONFIG_MAP, RawObject(metadata=_left("c-es-config", FORMER), data=Raw(b'{"cluster-uuid": "U"}')), True),
-        (STATEFUL_SET, StatefulSet(metadata=_left("c-es-all", FORMER)), True),
+        (
+            CONFIG_MAP,
+            RawObject(metadata=_left("c-es-config", PREVIOUS_OWNER), data=Raw(b'{"cluster-uuid": "U"}')),
+            True,
+        ),
+        (STATEFUL_SET, StatefulSet(metadata=_left("c-es-all", PREVIOUS_OWNER)), True),
         (PVC, KubeClaim(metadata=_left("data-c-es-all-0", ITS_SET)), True),
         (PVC, KubeClaim(metadata=_left("data-c-es-all-0", going=True)), True),
         (PVC, KubeClaim(metadata=_left("data-c-es-all-0")), False),
     ],
     ids=["record", "workload", "claim-to-collect", "claim-going", "claim-that-stays"],
 )
-def test_what_goes_with_a_deleted_cluster_of_the_name_is_waited_for(
+def test_objects_of_a_deleted_cluster_with_the_same_name_are_waited_for(
     kind: object, there: RawObject, waits: bool
 ) -> None:
-    """Taken for volumes that stay, claims on their way out kept the one made right after it from ever forming."""
+    """PVCs that are about to be deleted would be mistaken for retained ones and prevent the bootstrap."""
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
     world.store(kind).put(there)
     found = resource(spec_of())

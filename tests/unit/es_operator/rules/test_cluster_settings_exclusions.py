@@ -1,4 +1,4 @@
-"""Nodes that a person keeps shards away from, beside those that the operator empties."""
+"""Manual allocation exclusions alongside those of the operator."""
 
 from es_operator.analyze import analyze
 from es_operator.observation.calls import ExcludeFromAllocation, RestartNode
@@ -16,32 +16,32 @@ from tests.support.es.observations import (
 from tests.unit.es_operator.rules.test_drain import DATA, FULL, MASTERS, shrinking
 
 
-def test_a_node_that_a_person_excluded_stays_so() -> None:
-    """He drained a machine by Elasticsearch's guide, and a minute later shards came back to it."""
+def test_manual_exclusion_is_kept() -> None:
+    """Otherwise shards would return to a node that the user drained by following Elastic's guide."""
     by_hand = {EXCLUDE_SETTING: "c-es-d-0"}
     observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=by_hand, copies=FULL)
     assert next_calls(observed) == []
     assert "c-es-d-0" in next(c.message for c in analyze(observed).conditions if c.reason == "ExcludedByHand")
     moving = with_cluster(observed, health=health("green", relocating_shards=1))
-    assert waits_for(outdated(moving, "c-es-d-0")) == "Draining", "a restart would strand what is on it"
+    assert waits_for(outdated(moving, "c-es-d-0")) == "Draining", "a restart would strand its shards"
     assert next_calls(with_cluster(outdated(observed, "c-es-d-0"), copies=()))[-1] == RestartNode(
         "c-es-d-0", "uid-c-es-d-0"
     )
-    both = with_cluster(shrinking(held=FULL), settings=by_hand)
+    both = with_cluster(shrinking(placed=FULL), settings=by_hand)
     assert next_calls(both) == [ExcludeFromAllocation(("c-es-d-3",))]
     held = copies("wide", "c-es-d-3", "c-es-d-2", "c-es-d-1")
-    assert waits_for(with_cluster(both, copies=held)) == "DrainImpossible", "it takes none of them"
+    assert waits_for(with_cluster(both, copies=held)) == "DrainImpossible", "the excluded node takes no shards"
 
 
-def test_a_restart_that_waits_for_an_exclusion_by_hand_is_told_of() -> None:
-    """Its shards had no other place. The new version never came, and the status found that as expected."""
+def test_restart_blocked_by_a_manual_exclusion_is_reported() -> None:
+    """If the shards have nowhere to go, the upgrade never finishes, and the status must say so."""
     observed = with_cluster(running(spec_of(MASTERS, DATA)), settings={EXCLUDE_SETTING: "c-es-d-0"}, copies=FULL)
     plan = analyze(outdated(observed, "c-es-d-0"))
     assert [c.reason for c in plan.conditions if c.type == "Degraded"] == ["ExcludedByHand"]
 
 
-def test_an_index_does_not_go_away_for_an_exclusion_by_hand() -> None:
-    """Its replica may not come back to the excluded node: with the other one gone for a restart it would be red."""
+def test_manual_exclusion_does_not_make_an_index_unavailable() -> None:
+    """The replica cannot return to the excluded node, so restarting the other node would turn the index red."""
     held = copies("i", "c-es-d-1", "")
     yellow = health("yellow", unassigned_shards=1)
     by_hand = {EXCLUDE_SETTING: "c-es-d-0,c-es-d-2,c-es-d-3"}
@@ -49,11 +49,9 @@ def test_an_index_does_not_go_away_for_an_exclusion_by_hand() -> None:
     assert waits_for(outdated(observed, "c-es-d-1")) == "LastShardCopy"
 
 
-def test_what_is_ours_in_the_list_is_told_from_what_is_not() -> None:
+def test_operator_exclusions_are_distinguished_from_manual_ones() -> None:
     assert parse_exclusions("a,b-*").with_drained(["d"]) == "a,b-*,triad.dev,d"
     assert parse_exclusions("a,b-*,triad.dev,d").with_drained([]) == "a,b-*"
     assert parse_exclusions("triad.dev,d").with_drained([]) is None
-    assert parse_exclusions("a,d").with_drained(["d"]) == "a,triad.dev,d", (
-        "whoever is taken away is not wanted back by anybody"
-    )
+    assert parse_exclusions("a,d").with_drained(["d"]) == "a,triad.dev,d", "the operator takes over a removed node"
     assert parse_exclusions("b-*").is_manual("b-0")

@@ -1,4 +1,4 @@
-"""Indices that take no writes since a disk was nearly full: said, and on old versions mended when there is room."""
+"""Flood-stage write blocks are reported, and on old versions removed once the disks have space."""
 
 from __future__ import annotations
 
@@ -11,20 +11,20 @@ from tests.support.es.observations import next_calls, running, spec_of, with_clu
 from tests.unit.es_operator.client.test_cluster import Transport
 
 
-def test_it_is_said_which_indices_take_no_writes() -> None:
+def test_blocked_indices_are_reported() -> None:
     """Their health stays green."""
     shown = {c.type: c.message for c in analyze(with_cluster(running(), full=("logs-1", "logs-2"))).conditions}
-    assert "logs-1, logs-2 takes no writes" in shown["DisksHaveRoom"]
+    assert "Writes to logs-1, logs-2 are blocked" in shown["DisksHaveRoom"]
     assert "DisksHaveRoom" not in {c.type for c in analyze(running()).conditions}
 
 
 @pytest.mark.parametrize("has_room", [True, False])
-def test_they_may_be_written_to_as_soon_as_no_disk_is_full(has_room: bool) -> None:
+def test_block_is_removed_once_no_disk_is_full(has_room: bool) -> None:
     observed = with_cluster(running(spec_of(version="7.3.2")), full=("logs",), has_room_again=has_room)
     assert next_calls(observed) == [LetWriteAgain()] * has_room
 
 
-async def test_the_cluster_state_tells_them() -> None:
+async def test_blocked_indices_are_read_from_the_cluster_state() -> None:
     blocks = {"indices": {"logs-2": {"12": {"retryable": False}}, "logs-1": {"12": {"retryable": False}}}}
     full = await Client(Transport({"cluster_uuid": "u", "blocks": blocks})).state()
     assert full == ClusterMetadata("u", full=("logs-1", "logs-2"))

@@ -1,4 +1,4 @@
-"""Nodes go only when they are empty: shards, then the vote, then the pod, then the volume."""
+"""Nodes are removed only when empty: first the shards, then the vote, the pod and the volume."""
 
 import msgspec
 
@@ -39,19 +39,19 @@ MASTERS, DATA = node_set("m", 3, roles=["master"]), node_set("d", 4, roles=["dat
 FULL = copies("i", "c-es-d-3", "c-es-d-0")
 
 
-def shrinking(to: int = 3, held: tuple[ShardCopy, ...] = (), excluded: str = "c-es-d-3") -> Observation:
-    """Four data nodes of which fewer are wanted; `held` is where shards are."""
+def shrinking(to: int = 3, placed: tuple[ShardCopy, ...] = (), excluded: str = "c-es-d-3") -> Observation:
+    """Return four data nodes that are being scaled down, with these shard copies."""
     observed = asks_for(running(spec_of(MASTERS, DATA)), spec_of(MASTERS, {**DATA, "count": to}))
-    return with_cluster(observed, copies=held, settings=emptying(*excluded.split(",")) if excluded else {})
+    return with_cluster(observed, copies=placed, settings=emptying(*excluded.split(",")) if excluded else {})
 
 
-def test_first_its_shards_are_sent_away() -> None:
-    observed = shrinking(held=FULL, excluded="")
+def test_shards_are_moved_first() -> None:
+    observed = shrinking(placed=FULL, excluded="")
     assert next_calls(observed) == [ExcludeFromAllocation(("c-es-d-3",))]
 
 
-def test_the_stateful_set_keeps_its_size_meanwhile() -> None:
-    observed = shrinking(held=FULL)
+def test_stateful_set_keeps_its_size_during_the_drain() -> None:
+    observed = shrinking(placed=FULL)
     assert observed.version is not None
     sizes = {
         w["metadata"]["name"]: w["spec"]["replicas"] for w in desired_workloads(observed, target_release(observed))
@@ -60,37 +60,39 @@ def test_the_stateful_set_keeps_its_size_meanwhile() -> None:
 
 
 def test_a_node_with_a_shard_stays() -> None:
-    assert waits_for(shrinking(held=FULL)) == "Draining"
+    assert waits_for(shrinking(placed=FULL)) == "Draining"
 
 
-def test_a_copy_on_its_way_still_counts() -> None:
+def test_relocating_copy_still_counts() -> None:
     moving = copies("i", "c-es-d-3", state="RELOCATING")
-    assert waits_for(shrinking(held=moving)) == "Draining"
+    assert waits_for(shrinking(placed=moving)) == "Draining"
 
 
-def test_a_node_that_a_shard_moves_to_stays() -> None:
-    """Of one just added and given up again: the shard would arrive right before the pod and its volume go."""
-    assert waits_for(shrinking(held=(ShardCopy("i", "0", "RELOCATING", "c-es-d-0", target="c-es-d-3"),))) == "Draining"
+def test_relocation_target_is_not_removed() -> None:
+    """On a node that was added and removed again, the shard would arrive just before its volume is deleted."""
+    assert (
+        waits_for(shrinking(placed=(ShardCopy("i", "0", "RELOCATING", "c-es-d-0", target="c-es-d-3"),))) == "Draining"
+    )
 
 
-def test_an_empty_node_goes() -> None:
-    assert next_calls(shrinking(held=copies("i", "c-es-d-0"))) == [
+def test_empty_node_is_removed() -> None:
+    assert next_calls(shrinking(placed=copies("i", "c-es-d-0"))) == [
         LowerReplicas("c-es-d", "uid-c-es-d", "7", 3, ("c-es-d-3",))
     ]
 
 
-def test_empty_data_nodes_go_together_and_never_past_one_that_is_not() -> None:
+def test_empty_data_nodes_are_removed_together_down_to_the_first_with_shards() -> None:
     excluded = "c-es-d-1,c-es-d-2,c-es-d-3"
     observed = shrinking(1, copies("i", "c-es-d-1"), excluded)
     assert next_calls(observed) == [LowerReplicas("c-es-d", "uid-c-es-d", "7", 2, ("c-es-d-3", "c-es-d-2"))]
 
 
-def test_taking_the_edit_back_ends_the_drain() -> None:
+def test_reverting_the_edit_cancels_the_drain() -> None:
     observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=emptying("c-es-d-3"), copies=FULL)
     assert next_calls(observed) == [ExcludeFromAllocation(())]
 
 
-def test_a_drain_that_cannot_end_is_not_begun() -> None:
+def test_impossible_drain_is_not_started() -> None:
     """Three copies cannot be on two nodes."""
     held = copies("wide", "c-es-d-0", "c-es-d-1", "c-es-d-2")
     observed = shrinking(2, held, excluded="")
@@ -98,17 +100,17 @@ def test_a_drain_that_cannot_end_is_not_begun() -> None:
     assert "number_of_replicas to 1" in analyze(observed).reasons[0].message
 
 
-def test_replicas_that_follow_the_number_of_nodes_are_in_nobodys_way() -> None:
-    """Of Kibana's indices each has one as soon as there are two nodes: two never became one."""
+def test_auto_expanding_replicas_do_not_block_a_drain() -> None:
+    """Kibana's indices have a replica whenever there are two nodes, which would block scaling from two to one."""
     held = copies(".kibana_1", "c-es-d-0", "c-es-d-1", "c-es-d-2")
     observed = with_cluster(shrinking(2, held, excluded=""), least_copies={".kibana_1": 1})
     assert next_calls(observed) == [ExcludeFromAllocation(("c-es-d-2", "c-es-d-3"))]
     assert waits_for(with_cluster(observed, least_copies={".kibana_1": 3})) == "DrainImpossible"
 
 
-def test_no_node_with_data_goes_while_an_index_is_closed_that_is_not_moved() -> None:
-    """Before 7.2 nobody looks after closed indices: the node seems empty, and its volume had the last copy."""
-    observed = shrinking(held=(*copies("i", "c-es-d-0"), ShardCopy("archive", "", CLOSED)))
+def test_no_data_node_is_removed_while_an_unmovable_index_is_closed() -> None:
+    """Before 7.2 closed indices are not tracked, so a node can appear empty while it holds the last copy."""
+    observed = shrinking(placed=(*copies("i", "c-es-d-0"), ShardCopy("archive", "", CLOSED)))
     assert next_calls(observed) == [ExcludeFromAllocation(())]
     undone = with_cluster(observed, settings={})
     assert waits_for(undone) == "DrainImpossible"
@@ -117,14 +119,14 @@ def test_no_node_with_data_goes_while_an_index_is_closed_that_is_not_moved() -> 
     assert next_calls(masters) == [ExcludeFromVoting("c-es-m-2")]
 
 
-def test_a_drain_that_turned_out_to_be_impossible_is_undone() -> None:
+def test_drain_that_becomes_impossible_is_cancelled() -> None:
     held = copies("wide", "c-es-d-0", "c-es-d-1", "c-es-d-2")
     assert next_calls(shrinking(2, held, excluded="c-es-d-2,c-es-d-3")) == [ExcludeFromAllocation(())]
 
 
 def test_no_room_below_the_watermark() -> None:
     observed = with_cluster(
-        shrinking(held=FULL, excluded=""),
+        shrinking(placed=FULL, excluded=""),
         disks=(disk("c-es-d-3", used_by_shards=50), *(disk(f"c-es-d-{i}", used=80) for i in range(3))),
     )
     assert waits_for(observed) == "DrainImpossible"
@@ -132,21 +134,21 @@ def test_no_room_below_the_watermark() -> None:
     assert next_calls(roomy) == [ExcludeFromAllocation(("c-es-d-3",))]
 
 
-def test_a_drain_that_has_begun_needs_no_room_twice() -> None:
-    """What had arrived took room on the one side and counted as still to move on the other: all of it went back."""
+def test_started_drain_does_not_count_disk_space_twice() -> None:
+    """A moving shard uses space on both nodes. Counting it twice would cancel the drain."""
     began = with_cluster(
-        shrinking(held=FULL, excluded=""),
+        shrinking(placed=FULL, excluded=""),
         disks=(disk("c-es-d-3", used_by_shards=40), disk("c-es-d-0", used=40)),
     )
     assert next_calls(began) == [ExcludeFromAllocation(("c-es-d-3",))]
     half_way = with_cluster(
-        shrinking(held=FULL), disks=(disk("c-es-d-3", used_by_shards=40), disk("c-es-d-0", used=60))
+        shrinking(placed=FULL), disks=(disk("c-es-d-3", used_by_shards=40), disk("c-es-d-0", used=60))
     )
     assert waits_for(half_way) == "Draining"
 
 
 def test_nodes_of_a_renamed_set_are_waited_for() -> None:
-    """Until the first had joined, people were told to do without replicas."""
+    """Otherwise the user would be told to drop replicas until the first new node joins."""
     renamed = asks_for(running(spec_of(MASTERS, DATA)), spec_of(MASTERS, {**DATA, "name": "hot"}))
     observed = with_cluster(renamed, copies=FULL)
     assert waits_for(observed) == "NodesStart"
@@ -156,8 +158,8 @@ def test_nodes_of_a_renamed_set_are_waited_for() -> None:
     assert waits_for(replaced(observed, pods=(*observed.pods, nowhere))) == "NodesMissing"
 
 
-def test_a_drain_goes_on_while_one_that_takes_the_shards_restarts() -> None:
-    """Two of three stay, for indices with two copies: all that had moved went back when one of them restarted."""
+def test_drain_continues_while_a_target_restarts() -> None:
+    """With two nodes left for two copies, restarting one of them must not send the moved shards back."""
     three = {**DATA, "count": 3}
     observed = asks_for(running(spec_of(MASTERS, three)), spec_of(MASTERS, {**DATA, "count": 2}))
     observed = with_cluster(observed, copies=copies("i", "c-es-d-2", "c-es-d-1"), settings=emptying("c-es-d-2"))
@@ -165,41 +167,41 @@ def test_a_drain_goes_on_while_one_that_takes_the_shards_restarts() -> None:
     away = with_cluster(observed, nodes=tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-0"))
     assert next_calls(away) == []
     for_long = tuple(msgspec.structs.replace(p, ready_since=NOW - 3600) for p in away.pods)
-    assert next_calls(replaced(away, pods=for_long)) == [ExcludeFromAllocation(())], "a second copy needs a place"
+    assert next_calls(replaced(away, pods=for_long)) == [ExcludeFromAllocation(())], "the second copy needs a node"
 
 
-def test_masters_that_are_to_hold_data_restart_before_the_data_nodes_can_go() -> None:
-    """Both were asked for at once. No node was left that could take the shards, and none got the role."""
+def test_masters_gain_the_data_role_before_data_nodes_are_removed() -> None:
+    """If one edit requests both, no node can take the shards until the masters have restarted."""
     both = node_set("m", 3, roles=["master", "data"])
     observed = asks_for(running(spec_of(MASTERS, DATA)), spec_of(both))
     observed = outdated(with_cluster(observed, copies=FULL), "c-es-m-0", "c-es-m-1", "c-es-m-2")
     assert next_calls(observed)[-1] == RestartNode("c-es-m-2", "uid-c-es-m-2")
 
 
-def test_data_nodes_that_are_to_be_masters_restart_before_the_masters_can_go() -> None:
-    """Both were asked for at once. All masters but one went, and that one could never go."""
+def test_data_nodes_become_masters_before_masters_are_removed() -> None:
+    """If one edit requests both, the last old master could otherwise never be removed."""
     observed = asks_for(running(spec_of(MASTERS, DATA)), spec_of({**DATA, "roles": ["master", "data"]}))
     observed = outdated(observed, *(f"c-es-d-{i}" for i in range(4)))
     assert next_calls(observed)[-1] == RestartNode("c-es-d-3", "uid-c-es-d-3")
 
 
-def test_what_elasticsearch_says_of_a_shard_that_stays_is_passed_on() -> None:
-    observed = with_cluster(shrinking(held=FULL), explanation="i[0] may go nowhere; c-es-d-0: too many shards")
+def test_allocation_explanation_is_reported() -> None:
+    observed = with_cluster(shrinking(placed=FULL), explanation="i[0] may go nowhere; c-es-d-0: too many shards")
     assert waits_for(observed) == "DrainStuck"
     assert "too many shards" in analyze(observed).reasons[0].message
 
 
-def test_a_drain_that_is_stuck_waits_for_masters_that_have_other_settings_to_read() -> None:
-    """Such as that copies are spread over zones no more: nodes without a zone got no shard, for ever."""
-    stuck = with_cluster(shrinking(held=FULL), explanation="i[0] may go nowhere; …")
+def test_stuck_drain_waits_for_masters_to_restart_with_new_settings() -> None:
+    """For example, a master that still has zone awareness allocates nothing to nodes without a zone."""
+    stuck = with_cluster(shrinking(placed=FULL), explanation="i[0] may go nowhere; …")
     restarts = outdated(stuck, "c-es-m-0", "c-es-m-1", "c-es-m-2")
     assert next_calls(restarts)[-1] == RestartNode("c-es-m-2", "uid-c-es-m-2")
     newer = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
-    assert waits_for(asks_for(restarts, newer)) == "DrainStuck", "the node that leaves would be shut out"
+    assert waits_for(asks_for(restarts, newer)) == "DrainStuck", "the leaving node could not rejoin"
 
 
-def test_an_elected_master_that_is_to_go_hands_over_when_its_drain_is_stuck() -> None:
-    """It knows the zones that its node set had, for ever: the new nodes, which have none, got no shard."""
+def test_leaving_elected_master_steps_down_when_its_drain_is_stuck() -> None:
+    """It keeps its node set's old zones, so it would never allocate to the new nodes, which have none."""
     before, wanted = node_set("zoned", 3), node_set("plain", 3)
     observed = asks_for(running(spec_of(before, wanted)), spec_of(wanted))
     going = tuple(n.name for n in observed.cluster.nodes if n.name.startswith("c-es-zoned")) if observed.cluster else ()
@@ -211,8 +213,8 @@ def test_an_elected_master_that_is_to_go_hands_over_when_its_drain_is_stuck() ->
     assert next_calls(stuck) == [ExcludeFromVoting(elected)]
 
 
-def test_a_node_stays_while_the_master_still_knows_what_it_was_before_it_lost_its_volume() -> None:
-    """Its node set had got another role since: by the node of the same name that was gone, it had no vote."""
+def test_node_stays_while_the_master_still_lists_its_previous_identity() -> None:
+    """Its role has changed since it lost its volume, so the stale entry wrongly suggests that it has no vote."""
     observed = shrinking()
     assert observed.cluster is not None
     (now,) = [n for n in observed.cluster.nodes if n.name == "c-es-d-3"]
@@ -223,8 +225,8 @@ def test_a_node_stays_while_the_master_still_knows_what_it_was_before_it_lost_it
     )
 
 
-def test_an_absent_node_does_not_go_while_a_shard_is_missing() -> None:
-    observed = shrinking(held=copies("i", ""))
+def test_absent_node_is_not_removed_while_a_shard_is_missing() -> None:
+    observed = shrinking(placed=copies("i", ""))
     assert observed.cluster is not None
     without = tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-3")
     broken = pod("c-es-d-3", "c-es-d", ready=False, trouble="CrashLoopBackOff: ")
@@ -232,14 +234,14 @@ def test_an_absent_node_does_not_go_while_a_shard_is_missing() -> None:
     assert waits_for(with_cluster(observed, nodes=without, health=health("red"))) == "Red"
 
 
-def test_on_red_no_data_node_goes_though_it_seems_empty() -> None:
-    """It has just come back, and the master has yet to find on its volume what is missing."""
-    observed = with_cluster(shrinking(held=copies("i", "")), health=health("red"))
+def test_no_data_node_is_removed_on_red_even_if_it_appears_empty() -> None:
+    """It has just rejoined, and the master has not yet found the missing shard on its volume."""
+    observed = with_cluster(shrinking(placed=copies("i", "")), health=health("red"))
     assert waits_for(observed) == "Red"
 
 
-def test_a_node_that_restarts_is_waited_for_and_stays_on_the_list() -> None:
-    observed = shrinking(held=copies("i", "c-es-d-0"))
+def test_restarting_node_is_waited_for_and_stays_excluded() -> None:
+    observed = shrinking(placed=copies("i", "c-es-d-0"))
     assert observed.cluster is not None
     without = with_cluster(observed, nodes=tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-3"))
     assert waits_for(without) == "Draining"
@@ -248,9 +250,9 @@ def test_a_node_that_restarts_is_waited_for_and_stays_on_the_list() -> None:
     assert next_calls(stuck) == [LowerReplicas("c-es-d", "uid-c-es-d", "7", 3, ("c-es-d-3",))]
 
 
-def test_a_node_whose_pod_was_never_let_in_goes() -> None:
-    """Where a quota allows three pods, four that became three again stayed four, and waited for the fourth."""
-    observed = shrinking(held=copies("i", "c-es-d-0"), excluded="")
+def test_node_whose_pod_was_never_admitted_is_removed() -> None:
+    """With a quota of three pods, scaling from four back to three must not wait for the fourth."""
+    observed = shrinking(placed=copies("i", "c-es-d-0"), excluded="")
     assert observed.cluster is not None
     away = tuple(n for n in observed.cluster.nodes if n.name != "c-es-d-3")
     unmade = with_cluster(replaced(observed, pods=tuple(p for p in observed.pods if p.name != "c-es-d-3")), nodes=away)
@@ -273,8 +275,8 @@ def test_a_master_that_cannot_start_loses_its_vote_too() -> None:
     assert next_calls(stuck) == [ExcludeFromVoting("c-es-m-2")]
 
 
-def test_nothing_goes_while_a_pod_is_on_its_way_out() -> None:
-    observed = shrinking(held=())
+def test_nothing_is_removed_while_a_pod_is_terminating() -> None:
+    observed = shrinking(placed=())
     pods = tuple(p if p.name != "c-es-d-2" else pod(p.name, p.group, leaving=True) for p in observed.pods)
     assert waits_for(replaced(observed, pods=pods)) == "WaitingForPodToGo"
 
@@ -285,8 +287,8 @@ def fewer_masters(to: int, **changes: object) -> Observation:
     return with_cluster(observed, **changes) if changes else observed
 
 
-def test_a_master_that_never_comes_back_goes_before_others_become_masters() -> None:
-    """Those restart only when nobody is missing."""
+def test_lost_master_is_removed_before_others_become_masters() -> None:
+    """The others restart only when no node is missing."""
     both = node_set("a", 3, roles=["master", "data"])
     before = running(spec_of(both, node_set("b", 2, roles=["data"])))
     observed = asks_for(before, spec_of({**both, "count": 2}, node_set("b", 2, roles=["master", "data"])))
@@ -300,7 +302,7 @@ def test_a_master_that_never_comes_back_goes_before_others_become_masters() -> N
     assert next_calls(observed) == [ExcludeFromVoting("c-es-a-2")]
 
 
-def test_a_lost_data_node_costs_no_master() -> None:
+def test_lost_data_node_does_not_cause_a_master_to_be_removed() -> None:
     wide = node_set("d", 3, roles=["master", "data"])
     before = running(spec_of(MASTERS, {**DATA, "count": 3}, node_set("z", 2, roles=["data"])))
     observed = asks_for(before, spec_of(wide, node_set("z", 1, roles=["data"])))
@@ -316,7 +318,7 @@ def test_a_lost_data_node_costs_no_master() -> None:
     assert call.nodes == ("c-es-z-1",)
 
 
-def test_a_node_set_that_is_not_wanted_goes_when_it_is_empty() -> None:
+def test_removed_node_set_is_deleted_once_empty() -> None:
     observed = asks_for(running(spec_of(node_set(), DATA)), spec_of(node_set()))
     all_of_it = tuple(f"c-es-d-{i}" for i in range(4))
     assert next_calls(with_cluster(observed, copies=FULL)) == [ExcludeFromAllocation(all_of_it)]
@@ -328,8 +330,8 @@ def test_a_node_set_that_is_not_wanted_goes_when_it_is_empty() -> None:
 
 
 def test_a_leaving_node_that_is_newer_than_the_rest_waits_for_their_upgrade() -> None:
-    """No shard goes from a newer node to an older one, so the upgrade must not wait for the drain."""
+    """Shards never move from a newer node to an older one, so the upgrade must not wait for the drain."""
     wanted = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
-    observed = asks_for(outdated(shrinking(held=FULL), "c-es-d-0", "c-es-d-1", "c-es-d-2"), wanted)
+    observed = asks_for(outdated(shrinking(placed=FULL), "c-es-d-0", "c-es-d-1", "c-es-d-2"), wanted)
     assert waits_for(observed) == "Draining"
     assert next_calls(on(observed, "8.19.4", "c-es-d-3"))[-1] == RestartNode("c-es-d-2", "uid-c-es-d-2")

@@ -1,4 +1,4 @@
-"""Who votes on the master while one of them is taken away."""
+"""The voting configuration while a master is being removed."""
 
 import msgspec
 
@@ -25,46 +25,46 @@ from tests.support.es.observations import (
 from tests.unit.es_operator.rules.test_drain import DATA, MASTERS, fewer_masters
 
 
-def test_a_master_gives_up_its_vote_before_it_goes() -> None:
+def test_master_is_excluded_from_voting_before_removal() -> None:
     assert next_calls(fewer_masters(1)) == [ExcludeFromVoting("c-es-m-2")]
 
 
-def test_masters_go_one_at_a_time() -> None:
+def test_masters_are_removed_one_at_a_time() -> None:
     observed = fewer_masters(1, votes=VotingConfiguration((("c-es-m-2", "id-c-es-m-2"),)))
     assert next_calls(observed) == [LowerReplicas("c-es-m", "uid-c-es-m", "7", 2, ("c-es-m-2",))]
 
 
-def test_a_master_that_came_back_on_a_new_volume_gives_up_its_vote_again() -> None:
-    """It has another ID: the exclusion of the former one does not count for it."""
+def test_master_on_a_new_volume_is_excluded_again() -> None:
+    """It has a new node ID, which the previous exclusion does not cover."""
     observed = fewer_masters(1, votes=VotingConfiguration((("c-es-m-2", "id-before"),)))
     assert next_calls(observed) == [ExcludeFromVoting("c-es-m-2")]
 
 
-def test_a_master_that_still_votes_does_not_go_though_it_is_excluded() -> None:
-    """The call that excludes it ran out of time: the others could not decide without it."""
+def test_excluded_master_is_not_removed_while_it_still_votes() -> None:
+    """The exclusion request timed out because the others have no quorum without it."""
     votes = VotingConfiguration((("c-es-m-2", "id-c-es-m-2"),), frozenset({"id-c-es-m-2"}))
     assert next_calls(fewer_masters(1, votes=votes)) == [ExcludeFromVoting("c-es-m-2")]
 
 
-def test_no_master_goes_while_another_is_missing() -> None:
+def test_no_master_is_removed_while_another_is_missing() -> None:
     observed = fewer_masters(2)
     assert observed.cluster is not None
     absent = tuple(n for n in observed.cluster.nodes if n.name != "c-es-m-0")
     assert waits_for(with_cluster(observed, nodes=absent)) == "MastersMissing"
 
 
-def test_exclusions_from_voting_end_when_the_node_is_gone_or_wanted_again() -> None:
+def test_voting_exclusions_are_cleared_when_the_node_is_gone_or_back_in_the_spec() -> None:
     gone = with_cluster(running(spec_of(MASTERS, DATA)), votes=VotingConfiguration((("c-es-m-3", "id-c-es-m-3"),)))
     assert next_calls(gone) == [ClearVotingExclusions()]
     back = with_cluster(running(spec_of(MASTERS, DATA)), votes=VotingConfiguration((("c-es-m-2", "id-c-es-m-2"),)))
     assert next_calls(back) == [ClearVotingExclusions()]
     no_master = with_cluster(running(spec_of(MASTERS, DATA)), votes=VotingConfiguration((("c-es-d-0", "_absent_"),)))
-    assert next_calls(no_master) == [ClearVotingExclusions()], "of an absent node nobody knew that it has no vote"
+    assert next_calls(no_master) == [ClearVotingExclusions()], "an absent data node was excluded in case it had a vote"
     ending = replaced(gone, pods=(*gone.pods, pod("c-es-m-3", "c-es-m", leaving=True)))
     assert ClearVotingExclusions() not in next_calls(ending)
 
 
-def test_before_7_no_vote_is_excluded_but_counted_by_hand() -> None:
+def test_before_7_minimum_masters_replaces_voting_exclusions() -> None:
     data = node_set("d", 2, roles=["data"])
     old = running(spec_of(MASTERS, data, version="6.8.23"))
     observed = asks_for(old, spec_of({**MASTERS, "count": 2}, data, version="6.8.23"))
@@ -73,7 +73,7 @@ def test_before_7_no_vote_is_excluded_but_counted_by_hand() -> None:
 
 
 def test_before_7_masters_count_until_they_have_restarted_into_another_role() -> None:
-    """Six may vote, and two of them would have been enough to elect a second master."""
+    """Six nodes can vote, so a quorum of two would allow a second master to be elected."""
     wanted = spec_of(MASTERS, DATA, version="6.8.23")
     observed = running(wanted)
     assert observed.cluster is not None
@@ -83,8 +83,8 @@ def test_before_7_masters_count_until_they_have_restarted_into_another_role() ->
     assert not [c for c in next_calls(observed) if isinstance(c, SetMinimumMasters)]
 
 
-def test_before_7_the_last_of_two_masters_may_decide_alone_before_the_other_goes() -> None:
-    """Without a master nobody could change the number any more."""
+def test_before_7_the_quorum_drops_to_one_before_the_second_master_is_removed() -> None:
+    """The setting cannot be changed without a master."""
     data = node_set("d", 2, roles=["data"])
     two = running(spec_of({**MASTERS, "count": 2}, data, version="6.8.23"))
     observed = with_cluster(two, settings={"discovery.zen.minimum_master_nodes": "2"})
@@ -93,8 +93,8 @@ def test_before_7_the_last_of_two_masters_may_decide_alone_before_the_other_goes
     assert SetMinimumMasters(1) not in next_calls(with_cluster(observed, copies=copies("i", "c-es-m-1", "c-es-d-0")))
 
 
-def test_the_vote_of_a_master_that_cannot_start_ends_before_its_volume_goes() -> None:
-    """It is excluded by name alone. Of three voters one had no volume any more, and the loss of another was the end."""
+def test_master_that_cannot_start_loses_its_vote_before_its_volume() -> None:
+    """It is excluded by name only. If one of three voters had no volume, the next failure would cost the quorum."""
     observed = fewer_masters(2)
     assert observed.cluster is not None
     broken = pod("c-es-m-2", "c-es-m", ready=False, trouble="CrashLoopBackOff: ")
@@ -106,7 +106,7 @@ def test_the_vote_of_a_master_that_cannot_start_ends_before_its_volume_goes() ->
     three = frozenset({first, "id-c-es-m-1", "id-c-es-m-2"})
     old = tuple(msgspec.structs.replace(n, version="7.7.1") for n in away)
     unnamed = next_calls(with_cluster(stuck, nodes=old, votes=VotingConfiguration((), three)))
-    assert unnamed == [ExcludeFromVoting("c-es-m-1")], "before 7.8 nobody is excluded who is not there"
+    assert unnamed == [ExcludeFromVoting("c-es-m-1")], "before 7.8 an absent node cannot be excluded"
     assert next_calls(with_cluster(stuck, votes=VotingConfiguration((by_name,), three))) == [
         ExcludeFromVoting("c-es-m-1")
     ]

@@ -1,4 +1,4 @@
-"""The user's own entries of the keystore."""
+"""The user's own keystore entries."""
 
 from __future__ import annotations
 
@@ -19,24 +19,24 @@ SPEC = spec_of(secureSettings=["s3"])
 
 
 async def kept(there: Stage, **settings: str) -> tuple[dict[str, str], str]:
-    """The keystore's entries once the Secret has these, and their digest."""
+    """Return the keystore's entries and their digest after the Secret is set to these values."""
     await there.give(**settings)
     entries, _ = await there.keep()
     del entries[SEED_ENTRY]
     return entries, state.decode_keystore_state((await there.secret()).metadata.annotations).settings.digest
 
 
-def test_no_template_is_applied_before_the_keystore_has_them() -> None:
+def test_no_template_is_applied_before_the_keystore_is_written() -> None:
     secrets = (("s3", "2"),)
     observed = new(SPEC, around=Environment(secure_settings=secrets))
     assert calls_and_kinds(observed) == ["KeepKeys"]
     written = replaced(observed, keystore=replace(KEYSTORE, settings=SecureSettingsState(secrets, "abc")))
     assert "KeepKeys" not in calls_and_kinds(written)
-    (made,) = desired_workloads(written, target_release(written))
-    assert made["spec"]["template"]["metadata"]["annotations"]["triad.dev/secure-settings"] == "abc"
+    (manifest,) = desired_workloads(written, target_release(written))
+    assert manifest["spec"]["template"]["metadata"]["annotations"]["triad.dev/secure-settings"] == "abc"
 
 
-async def test_only_other_values_restart_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_only_changed_values_restart_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as there:
         there.resource = resource(SPEC)
         entries, first = await kept(there, password='a "b"\n')
@@ -48,7 +48,7 @@ async def test_only_other_values_restart_nodes(monkeypatch: pytest.MonkeyPatch) 
         assert await kept(there, password="c") == ({}, "")
 
 
-async def test_no_keystore_is_written_without_a_secret_that_is_gone(monkeypatch: pytest.MonkeyPatch) -> None:
+async def test_keystore_is_not_written_while_a_secret_is_missing(monkeypatch: pytest.MonkeyPatch) -> None:
     async with stage(monkeypatch) as there:
         there.resource = resource(SPEC)
         with pytest.raises(Conflict, match="secureSettings"):

@@ -1,4 +1,4 @@
-"""One node at a time, and none that a shard needs now."""
+"""Nodes restart one at a time, and never while a shard depends on them."""
 
 import msgspec
 import pytest
@@ -29,23 +29,23 @@ from tests.support.es.observations import (
 
 
 def restarted(observed: Observation) -> str:
-    """The pod that is restarted next."""
+    """Return the pod that is restarted next."""
     held, flush, restart = next_calls(observed)
     assert (held, flush) == (EnableAllocation("primaries"), Flush())
     assert isinstance(restart, RestartNode)
     return restart.pod
 
 
-def test_shards_are_held_and_flushed_before_a_node_stops() -> None:
+def test_allocation_is_limited_and_shards_are_flushed_before_a_restart() -> None:
     assert restarted(outdated(running())) == "c-es-all-2"
 
 
-def test_the_elected_master_goes_last() -> None:
+def test_elected_master_restarts_last() -> None:
     assert restarted(outdated(running(), "c-es-all-0", "c-es-all-1")) == "c-es-all-1"
     assert restarted(outdated(running(), "c-es-all-0")) == "c-es-all-0"
 
 
-def test_data_before_the_rest_before_masters_and_cold_before_hot() -> None:
+def test_restart_order_is_cold_then_hot_then_other_nodes_then_masters() -> None:
     spec = spec_of(
         node_set("m", 3, roles=["master"]), node_set("i", 1, roles=["ingest"]),
         node_set("hot", 1, roles=["data_hot", "data_content"]), node_set("cold", 1, roles=["data_cold"]),
@@ -73,16 +73,16 @@ def test_data_before_the_rest_before_masters_and_cold_before_hot() -> None:
         ("yellow", {"number_of_in_flight_fetch": 1}, "Recovering"),
     ],
 )
-def test_it_waits_for_what_gets_better_by_itself(status: str, numbers: dict[str, int], reason: str) -> None:
+def test_restart_waits_for_recovery(status: str, numbers: dict[str, int], reason: str) -> None:
     assert waits_for(with_cluster(outdated(running()), health=health(status, **numbers))) == reason
 
 
-def test_a_yellow_that_stays_is_no_reason_to_wait_for_ever() -> None:
+def test_stable_yellow_does_not_block_a_restart() -> None:
     assert restarted(with_cluster(outdated(running()), health=health("yellow", unassigned_shards=3)))
 
 
-def test_a_single_node_restarts_though_its_replicas_have_no_place() -> None:
-    """An index has a replica unless somebody says otherwise: no edit ever reached such a cluster."""
+def test_single_node_restarts_with_unassigned_replicas() -> None:
+    """Indices have a replica by default, so no edit would otherwise reach a one-node cluster."""
     observed = outdated(running(spec_of(node_set(count=1))))
     only = with_cluster(observed, copies=copies("i", "c-es-all-0", ""), health=health("yellow", unassigned_shards=1))
     assert restarted(only) == "c-es-all-0"
@@ -94,11 +94,13 @@ def test_the_last_started_copy_is_not_stopped() -> None:
         outdated(running(), "c-es-all-2"), copies=only, health=health("yellow", unassigned_shards=1)
     )
     assert waits_for(observed) == "LastShardCopy"
-    assert restarted(with_cluster(outdated(running()), copies=only)) == "c-es-all-1", "another one may go meanwhile"
+    assert restarted(with_cluster(outdated(running()), copies=only)) == "c-es-all-1", (
+        "another node may restart in the meantime"
+    )
 
 
-def test_the_only_node_of_a_tier_restarts_though_its_replicas_have_no_place() -> None:
-    """An index that becomes warm keeps its replica, and there was one warm node: no edit ever reached it."""
+def test_only_node_of_a_tier_restarts_with_unassigned_replicas() -> None:
+    """An index keeps its replica when it moves to the warm tier, which must not block the only warm node."""
     sets = (node_set("hot", 2, roles=["master", "data_hot", "data_content"]), node_set("warm", 1, roles=["data_warm"]))
     observed = outdated(running(spec_of(*sets)), "c-es-warm-0")
     assert observed.cluster is not None
@@ -107,18 +109,20 @@ def test_the_only_node_of_a_tier_restarts_though_its_replicas_have_no_place() ->
     alone = with_cluster(
         observed, nodes=nodes, copies=copies("i", "c-es-warm-0", ""), health=health("yellow", unassigned_shards=1)
     )
-    assert waits_for(alone) == "LastShardCopy", "it may be anywhere"
+    assert waits_for(alone) == "LastShardCopy", "the replica can be allocated to any node"
     assert restarted(with_cluster(alone, tiers={"i": ("data_warm", "data_hot")})) == "c-es-warm-0"
     assert waits_for(with_cluster(alone, tiers={"i": ("data_cold", "data_hot")})) == "LastShardCopy"
 
 
-def test_the_last_node_that_stays_restarts_though_others_are_yet_to_go() -> None:
-    """Of three data nodes one was to stay and to become a master. It waited for a replica, and the others for it."""
+def test_last_remaining_node_restarts_before_the_others_are_removed() -> None:
+    """One of three data nodes stays and becomes a master. It must not wait for a replica while the
+    others wait for it.
+    """
     data = node_set("d", 3, roles=["data"])
     one = node_set("m", 1, roles=["master"])
     observed = asks_for(running(spec_of(one, data)), spec_of(one, {**data, "count": 1, "roles": ["master", "data"]}))
     assert observed.cluster is not None
-    # the two that go restarted for their new role before they were told to go
+    # the two leaving nodes got their new role before the scale-down
     roles = {"c-es-d-1": "md", "c-es-d-2": "md"}
     nodes = tuple(msgspec.structs.replace(n, roles=roles.get(n.name, n.roles)) for n in observed.cluster.nodes)
     stuck = with_cluster(
@@ -128,18 +132,18 @@ def test_the_last_node_that_stays_restarts_though_others_are_yet_to_go() -> None
     assert restarted(stuck) == "c-es-d-0"
 
 
-def test_a_copy_that_moves_is_not_counted() -> None:
+def test_relocating_copy_is_not_counted() -> None:
     moving = (*copies("i", "c-es-all-2"), *copies("i", "c-es-all-1", state="RELOCATING"))
     observed = with_cluster(outdated(running(), "c-es-all-2"), copies=moving)
     assert waits_for(observed) == "LastShardCopy"
 
 
-def test_an_index_without_replicas_may_be_away_for_a_moment() -> None:
+def test_index_without_replicas_may_be_briefly_unavailable() -> None:
     observed = with_cluster(outdated(running(), "c-es-all-2"), copies=copies("i", "c-es-all-2"))
     assert restarted(observed) == "c-es-all-2"
 
 
-def test_nothing_else_goes_until_the_node_is_back() -> None:
+def test_nothing_else_restarts_until_the_node_is_back() -> None:
     observed = outdated(running(), "c-es-all-0", "c-es-all-1")
     assert observed.cluster is not None
     away = tuple(n for n in observed.cluster.nodes if n.name != "c-es-all-2")
@@ -155,48 +159,48 @@ def test_nothing_else_goes_until_the_node_is_back() -> None:
     assert waits_for(between_two_pods) == "NodesStart"
 
 
-def test_the_next_node_waits_until_the_last_one_serves_its_clients_again() -> None:
+def test_next_restart_waits_until_the_previous_pod_is_ready() -> None:
     observed = outdated(running(), "c-es-all-0", "c-es-all-1")
     joined = tuple(msgspec.structs.replace(p, ready=not p.name.endswith("2")) for p in observed.pods)
     assert waits_for(replaced(observed, pods=joined)) == "PodsNotReady"
 
 
-def test_a_node_that_has_just_ended_is_still_listed_by_the_master() -> None:
-    """Of three masters a second one was restarted before anybody had noticed that the first was gone."""
+def test_node_that_just_exited_is_still_listed_by_the_master() -> None:
+    """A second of three masters must not restart before the cluster notices that the first is gone."""
     observed = outdated(running())
     ended = msgspec.structs.replace(observed.pods[1], ready=False, ready_since=NOW - 10)
     assert waits_for(replaced(observed, pods=(observed.pods[0], ended, observed.pods[2]))) == "PodsNotReady"
 
 
-def test_a_pod_that_is_not_ready_and_outdated_may_be_what_the_change_mends() -> None:
+def test_unready_outdated_pod_does_not_block_the_change_that_may_fix_it() -> None:
     observed = outdated(running(), "c-es-all-1")
     unready = tuple(msgspec.structs.replace(p, ready=not p.name.endswith("1")) for p in observed.pods)
     assert restarted(replaced(observed, pods=unready)) == "c-es-all-1"
 
 
-def test_allocation_is_put_back_once_the_node_is_there() -> None:
+def test_allocation_is_enabled_once_the_node_is_back() -> None:
     observed = with_cluster(running(), settings={ALLOCATION_SETTING: "primaries"})
     assert next_calls(observed) == [EnableAllocation(None)]
     rolling = with_cluster(outdated(running()), settings={ALLOCATION_SETTING: "primaries"}, health=health("yellow"))
     assert next_calls(rolling) == [EnableAllocation(None)]
 
 
-def test_an_operator_that_comes_back_before_a_restart_goes_on_with_it() -> None:
-    """Killed after every few writes, it would else put back and hold back for ever."""
+def test_restarted_operator_continues_with_the_next_restart() -> None:
+    """An operator that is killed every few writes would otherwise toggle allocation forever."""
     begun = with_cluster(outdated(running()), settings={ALLOCATION_SETTING: "primaries"})
     assert next_calls(begun) == [Flush(), RestartNode("c-es-all-2", "uid-c-es-all-2")]
     assert next_calls(asks_for(begun, spec_of(node_set(count=2)))) != next_calls(begun)
 
 
-def test_allocation_is_put_back_when_the_node_stays_away() -> None:
+def test_allocation_is_enabled_if_the_node_stays_away() -> None:
     observed = with_cluster(running(), settings={ALLOCATION_SETTING: "primaries"})
     assert observed.cluster is not None
     away = tuple(n for n in observed.cluster.nodes if n.name != "c-es-all-2")
     assert next_calls(with_cluster(observed, nodes=away)) == [EnableAllocation(None)]
 
 
-def test_allocation_is_put_back_though_a_mistake_in_the_resource_ended_the_roll() -> None:
-    """Until it was mended, which may take days, no replica came back to the node that had just restarted."""
+def test_allocation_is_enabled_when_an_invalid_spec_stops_the_rollout() -> None:
+    """Otherwise no replica returns to the restarted node until the spec is fixed, which may take days."""
     begun = asks_for(
         outdated(running(), "c-es-all-0"), spec_of(node_set(heap="2g", resources={"limits": {"memory": "1Gi"}}))
     )
@@ -210,10 +214,10 @@ def test_allocation_is_put_back_though_a_mistake_in_the_resource_ended_the_roll(
     )
     waiting = analyze(starts)
     assert (waiting.refused, waiting.steps, waiting.requeue_after) == (True, (), 10.0)
-    assert analyze(replaced(starts, cluster=None)).requeue_after == 10.0, "nobody could say what is set"
+    assert analyze(replaced(starts, cluster=None)).requeue_after == 10.0, "the current setting is unknown"
 
 
-def test_what_a_person_turned_off_is_left_off() -> None:
+def test_allocation_disabled_by_the_user_stays_disabled() -> None:
     observed = with_cluster(outdated(running()), settings={ALLOCATION_SETTING: "none"})
     assert waits_for(observed) == "AllocationDisabled"
 
@@ -238,8 +242,8 @@ def test_a_pod_that_cannot_start_is_replaced_without_the_checks() -> None:
     assert ReplaceBrokenPod("c-es-all-1", "uid-c-es-all-1") not in next_calls(still_answering)
 
 
-def test_a_pod_that_cannot_start_is_replaced_also_when_it_is_to_go() -> None:
-    """What it holds can leave its volume only when it runs."""
+def test_leaving_pod_that_cannot_start_is_replaced_too() -> None:
+    """Its shards can move only while it runs."""
     observed = asks_for(outdated(running(), "c-es-all-2"), spec_of(node_set(count=2)))
     broken = pod("c-es-all-2", "c-es-all", revision=OLD, ready=False, trouble="CrashLoopBackOff: …")
     assert observed.cluster is not None
@@ -248,7 +252,7 @@ def test_a_pod_that_cannot_start_is_replaced_also_when_it_is_to_go() -> None:
 
 
 def test_a_pod_whose_settings_were_deleted_is_replaced() -> None:
-    """It waits for a file that nobody writes any more, and says nothing of it."""
+    """It waits silently for a file that is no longer written."""
     observed = outdated(running(), "c-es-all-1")
     waiting = pod("c-es-all-1", "c-es-all", revision=OLD, ready=False, started=False, config="0ld", created=NOW)
     assert observed.cluster is not None
@@ -264,13 +268,13 @@ def test_a_pod_whose_settings_were_deleted_is_replaced() -> None:
     assert next_calls(there) == []
 
 
-def test_a_pod_that_just_starts_is_not_broken() -> None:
+def test_starting_pod_is_not_broken() -> None:
     observed = outdated(running(), "c-es-all-1")
     starting = tuple(pod(p.name, p.group, revision=p.revision, ready=False) for p in observed.pods)
     assert waits_for(replaced(observed, pods=starting, cluster=None)) == "WaitingForPods"
 
 
-def test_a_healthy_cluster_is_looked_at_once_a_minute() -> None:
+def test_healthy_cluster_is_polled_once_a_minute() -> None:
     plan = analyze(running())
     assert plan.requeue_after == 60.0
     assert plan.reasons == ()

@@ -1,4 +1,4 @@
-"""Several nodes at a time, where the budget allows it and no shard minds."""
+"""Several nodes restart together if maxUnavailable and the shard placement allow it."""
 
 from __future__ import annotations
 
@@ -21,22 +21,22 @@ def restarted(observed: Observation) -> list[str]:
     return [name.removeprefix("c-es-") for name in (call.pod, *call.along)]
 
 
-def test_as_many_go_as_the_budget_allows_and_one_of_a_tier_stays() -> None:
+def test_batch_fills_max_unavailable_but_keeps_one_node_of_the_tier() -> None:
     assert restarted(edited(1)) == ["d-3"]
     assert restarted(edited(2)) == ["d-3", "d-2"]
     assert restarted(edited(9)) == ["d-3", "d-2", "d-1"]
 
 
-def test_two_that_share_a_shard_never_go_together() -> None:
+def test_nodes_that_share_a_shard_never_restart_together() -> None:
     placed = copies("a", "c-es-d-3", "c-es-d-2") + copies("b", "c-es-d-1", "c-es-d-0")
     assert restarted(edited(3, copies=placed)) == ["d-3", "d-1"]
 
 
-def test_masters_go_alone() -> None:
+def test_masters_restart_alone() -> None:
     assert restarted(edited(3, "c-es-m-3", "c-es-m-4")) == ["m-4"]
     assert restarted(edited(3, "c-es-m-4", "c-es-d-0")) == ["d-0"]
 
 
-def test_one_at_a_time_while_a_copy_is_missing_or_moves() -> None:
+def test_no_batch_while_a_copy_is_missing_or_relocating() -> None:
     assert restarted(edited(3, health=health("yellow"))) == ["d-3"]
     assert restarted(edited(3, health=health("green", relocating_shards=1))) == ["d-3"]

@@ -1,4 +1,4 @@
-"""What holds a node back from its restart: each rule by name, as it stands in status beside that node."""
+"""The predicates that block a restart, and how status.pendingNodes reports them."""
 
 from __future__ import annotations
 
@@ -44,16 +44,16 @@ APART = (node_set("m", 3, roles=["master"]), node_set("d", 2, roles=["data"]))
 
 
 def pending(observed: Observation) -> dict[str, str]:
-    """What each node waits for, by its status."""
+    """Return what blocks each node, according to the status."""
     return {n["name"]: n["heldBy"] for n in analyze(observed).status["pendingNodes"]}
 
 
 def upgrading(*node_sets: dict[str, object]) -> Observation:
-    """All nodes are to go from 8.19 to 9.2, and none has."""
+    """Return a cluster at the start of an upgrade from 8.19 to 9.2."""
     return outdated(templates(asks_for(running(spec_of(*node_sets)), spec_of(*node_sets, version="9.2.0")), "9.2.0"))
 
 
-def test_the_rule_stands_beside_the_node_that_it_holds_back() -> None:
+def test_status_names_the_blocker_of_each_node() -> None:
     only = with_cluster(
         outdated(running(), "c-es-all-1", "c-es-all-2"),
         copies=copies("i", "c-es-all-2", ""), health=health("yellow", unassigned_shards=1),
@@ -65,8 +65,8 @@ def test_the_rule_stands_beside_the_node_that_it_holds_back() -> None:
     assert changes == {"Upgrade"}
 
 
-def test_a_node_is_emptied_before_it_restarts_without_a_role_for_data() -> None:
-    """With a shard on its volume it would not start. So dedicated masters can be made of nodes that were everything."""
+def test_node_is_drained_before_it_loses_the_data_role() -> None:
+    """It would not start with a shard on its volume. Draining lets all-purpose nodes become dedicated masters."""
     apart = spec_of(node_set("all", 3, roles=["master"]), node_set("d", 3, roles=["data"]))
     ours = tuple(f"c-es-all-{i}" for i in range(3))
     observed = running(apart)
@@ -78,11 +78,11 @@ def test_a_node_is_emptied_before_it_restarts_without_a_role_for_data() -> None:
     assert pending(moving) == {"c-es-all-2": "Draining", "c-es-all-1": "", "c-es-all-0": "OneAtATime"}
     assert next_calls(moving)[-1] == RestartNode("c-es-all-1", "uid-c-es-all-1")
     alone = with_cluster(moving, copies=copies("i", *ours, "c-es-d-0"))
-    assert pending(alone)["c-es-all-2"] == "DrainImpossible", "there are four copies, and three nodes for them"
+    assert pending(alone)["c-es-all-2"] == "DrainImpossible", "four copies do not fit on three nodes"
 
 
 def test_no_master_gives_up_its_role_before_others_have_it() -> None:
-    """Those may have to give their shards away first. All masters had gone meanwhile."""
+    """The new masters may have to be drained first, and the cluster would have no master in the meantime."""
     both, data = ["master", "data"], ["data"]
     before = running(spec_of(node_set("a", 3, roles=both), node_set("b", 3, roles=data)))
     observed = asks_for(before, spec_of(node_set("a", 3, roles=data), node_set("b", 3, roles=["master"])))
@@ -93,12 +93,12 @@ def test_no_master_gives_up_its_role_before_others_have_it() -> None:
     }
 
 
-def test_no_node_restarts_under_a_snapshot() -> None:
+def test_no_node_restarts_during_a_snapshot() -> None:
     assert waits_for(with_cluster(outdated(running()), snapshots=("nightly",))) == "SnapshotRuns"
 
 
-def test_a_yellow_of_this_moment_is_not_yet_one_that_stays() -> None:
-    """Between a node's return and the first replica on its way Elasticsearch looks as if it were at rest."""
+def test_recent_yellow_is_not_treated_as_stable() -> None:
+    """Elasticsearch appears idle between a node's return and the first replica's recovery."""
     yellow = with_cluster(outdated(running()), health=health("yellow", unassigned_shards=1))
     assert next_calls(yellow)
     back = tuple(msgspec.structs.replace(p, ready_since=NOW - 2) for p in yellow.pods)
@@ -106,7 +106,7 @@ def test_a_yellow_of_this_moment_is_not_yet_one_that_stays() -> None:
 
 
 def test_replicas_that_wait_for_a_node_of_the_new_version_get_one() -> None:
-    """A replica never goes from a newer node to an older: with one node upgraded, its new indices stay yellow."""
+    """Replicas never go from a newer node to an older one, so new indices on the first upgraded node stay yellow."""
     observed = on(upgrading(), "9.2.0", "c-es-all-2")
     observed = outdated(replaced(observed, pods=running().pods), "c-es-all-0", "c-es-all-1")
     waiting = with_cluster(
@@ -115,7 +115,7 @@ def test_replicas_that_wait_for_a_node_of_the_new_version_get_one() -> None:
     assert next_calls(waiting)[-1] == RestartNode("c-es-all-1", "uid-c-es-all-1")
 
 
-def test_while_the_version_changes_masters_wait_for_all_other_nodes() -> None:
+def test_masters_wait_for_all_other_nodes_during_an_upgrade() -> None:
     stuck = with_cluster(
         upgrading(*APART), health=health("yellow", unassigned_shards=1), copies=copies("i", "c-es-d-1", "")
     )
@@ -123,11 +123,11 @@ def test_while_the_version_changes_masters_wait_for_all_other_nodes() -> None:
                                       for p in stuck.pods))  # fmt: skip
     assert pending(observed) == {"c-es-d-1": "LastShardCopy", **{f"c-es-m-{i}": "OthersFirst" for i in (2, 1, 0)}}
     same_version = outdated(replaced(running(spec_of(*APART)), cluster=observed.cluster), "c-es-d-1", "c-es-m-1")
-    assert pending(same_version)["c-es-m-1"] == "", "another edit need not wait"
+    assert pending(same_version)["c-es-m-1"] == "", "other edits need not wait"
 
 
-def test_a_node_is_back_only_as_the_pod_that_it_is_now() -> None:
-    """The elected master lists the former one for some seconds. Source: ECK #5449."""
+def test_node_counts_as_back_only_from_its_new_pod() -> None:
+    """The elected master lists the old node for some seconds. Source: ECK #5449."""
     observed = outdated(running(), "c-es-all-0", "c-es-all-1")
     assert observed.cluster is not None
     listed = with_cluster(
@@ -138,7 +138,7 @@ def test_a_node_is_back_only_as_the_pod_that_it_is_now() -> None:
     assert waits_for(replaced(listed, pods=(*observed.pods[:2], new))) == "NodesStart"
 
 
-def test_of_two_masters_the_vote_moves_before_the_elected_one_stops() -> None:
+def test_with_two_masters_the_vote_moves_before_the_elected_one_restarts() -> None:
     two = spec_of(node_set(count=2))
     first = (EnableAllocation("primaries"), Flush())
     assert next_calls(outdated(running(two))) == [*first, RestartNode("c-es-all-1", "uid-c-es-all-1")]
@@ -146,8 +146,8 @@ def test_of_two_masters_the_vote_moves_before_the_elected_one_stops() -> None:
     assert last == [*first, ExcludeFromVoting("c-es-all-0"), RestartNode("c-es-all-0", "uid-c-es-all-0")]
 
 
-def test_one_master_beside_a_voting_only_node_restarts_without_handing_over() -> None:
-    """There is nobody to hand over to, so it was asked for again and again, and the master never restarted."""
+def test_master_with_only_a_voting_only_peer_restarts_without_a_handover() -> None:
+    """No node can take over, so the handover would be retried forever."""
     observed = running(spec_of(node_set("m", 1), node_set("v", 1, roles=["master", "voting_only"])))
     first = (EnableAllocation("primaries"), Flush())
     assert next_calls(outdated(observed, "c-es-m-0")) == [*first, RestartNode("c-es-m-0", "uid-c-es-m-0")]
@@ -157,15 +157,15 @@ def test_one_master_beside_a_voting_only_node_restarts_without_handing_over() ->
 
 
 def test_two_masters_that_both_vote_need_each_other() -> None:
-    """A third one lost its volume, and its vote counts on."""
+    """A third master lost its volume, and its vote still counts."""
     observed = running(spec_of(node_set(count=2)))
     voters = frozenset({"id-c-es-all-0", "id-c-es-all-1", "of one that is gone"})
     first = next_calls(outdated(with_cluster(observed, votes=VotingConfiguration(voters=voters))))
     assert first[-2:] == [ExcludeFromVoting("c-es-all-1"), RestartNode("c-es-all-1", "uid-c-es-all-1")]
 
 
-def test_a_master_that_is_being_taken_away_is_none_of_the_two() -> None:
-    """It is in the cluster for another moment, and its pod is too; the vote is not there."""
+def test_master_being_removed_does_not_count_as_one_of_two() -> None:
+    """The node and its pod are still listed for a moment, but it has no vote."""
     two, three = running(spec_of(node_set(count=2))), running()
     assert three.cluster is not None
     going = VotingConfiguration((("c-es-all-2", "id-c-es-all-2"),), frozenset({"id-c-es-all-0"}))
@@ -173,10 +173,10 @@ def test_a_master_that_is_being_taken_away_is_none_of_the_two() -> None:
     assert next_calls(outdated(observed, "c-es-all-0")) == []
     ended = outdated(with_cluster(two, nodes=three.cluster.nodes), "c-es-all-0")
     last = [ExcludeFromVoting("c-es-all-0"), RestartNode("c-es-all-0", "uid-c-es-all-0")]
-    assert next_calls(ended)[-2:] == last, "its pod is gone, and the master has yet to notice"
+    assert next_calls(ended)[-2:] == last, "its pod is gone, but the master has not noticed yet"
 
 
-def test_a_node_that_the_newer_ones_do_not_let_in_is_restarted_without_the_checks() -> None:
+def test_node_rejected_by_newer_nodes_is_replaced_without_the_checks() -> None:
     done = outdated(on(upgrading(), "9.2.0", "c-es-all-1", "c-es-all-2"), "c-es-all-0")
     assert done.cluster is not None
     shut_out = with_cluster(done, nodes=done.cluster.nodes[1:], health=health("red"))
@@ -187,28 +187,28 @@ def test_a_node_that_the_newer_ones_do_not_let_in_is_restarted_without_the_check
     edited_again = templates(asks_for(shut_out, spec_of(version="9.2.1")), "9.2.1")
     assert next_calls(edited_again) == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
     no_older = tuple(msgspec.structs.replace(p, version=Version(9, 2, 0)) for p in shut_out.pods)
-    assert next_calls(replaced(shut_out, pods=no_older)) == [], "it lost the others for a moment"
+    assert next_calls(replaced(shut_out, pods=no_older)) == [], "it was only briefly disconnected"
     some_newer_yet = on(shut_out, "9.2.1", "c-es-all-1")
     assert next_calls(some_newer_yet) == [ReplaceShutOutNode("c-es-all-0", "uid-c-es-all-0")]
     just_started = tuple(msgspec.structs.replace(p, ready_since=NOW - 5) for p in shut_out.pods)
     assert next_calls(replaced(shut_out, pods=just_started)) == []
 
 
-def test_a_node_that_was_taken_out_and_is_older_than_all_others_needs_its_node_set_back() -> None:
+def test_removed_node_older_than_all_others_needs_its_node_set_back() -> None:
     observed = on(running(spec_of(*APART)), "9.2.0", *(n.name for n in running(spec_of(*APART)).pods))
     assert observed.cluster is not None
     alone = asks_for(with_cluster(observed, nodes=observed.cluster.nodes[:-1]), spec_of(APART[0], node_set("e", 2)))
     shown = {c.type: c.message for c in analyze(alone).conditions}
-    assert "put its node set back" in shown["NodesLetIn"]
+    assert "Add its node set back" in shown["NodesLetIn"]
     assert "NodesLetIn" not in {c.type for c in analyze(with_cluster(alone, nodes=observed.cluster.nodes)).conditions}
 
 
-def test_a_node_that_dies_before_its_turn_comes_back_with_the_settings_that_it_knows() -> None:
-    """With one file for all, a mistake in spec.config would take down whatever happens to restart."""
+def test_node_that_dies_before_its_turn_restarts_with_its_old_settings() -> None:
+    """With one shared file, a mistake in spec.config would take down any node that happens to restart."""
     before = running()
     (old,) = [name for name in _files(before) if name.endswith(".yml")]
-    (made,) = desired_workloads(before, target_release(before))
-    hash_ = made["spec"]["template"]["metadata"]["annotations"]["triad.dev/config-hash"]
+    (manifest,) = desired_workloads(before, target_release(before))
+    hash_ = manifest["spec"]["template"]["metadata"]["annotations"]["triad.dev/config-hash"]
     record = ClusterRecord((), UUID, before.version, files={old: "cluster.name: c\n"})
     pods = tuple(msgspec.structs.replace(p, config=hash_) for p in before.pods)
     edited = asks_for(replaced(before, pods=pods, record=record), spec_of(config={"no.such": 1}))
@@ -217,7 +217,7 @@ def test_a_node_that_dies_before_its_turn_comes_back_with_the_settings_that_it_k
     assert len([name for name in files if name.endswith(".yml")]) == 2
     all_new = replaced(edited, pods=tuple(msgspec.structs.replace(p, config="other") for p in pods))
     assert old not in _files(all_new)
-    assert old in _files(asks_for(all_new, spec_of(node_set("other")))), "its template may name it, for all one knows"
+    assert old in _files(asks_for(all_new, spec_of(node_set("other")))), "its template may still refer to the file"
 
 
 def _files(observed: Observation) -> dict[str, str]:

@@ -1,4 +1,4 @@
-"""The status describes the present, whatever the spec says."""
+"""The status describes the cluster's current state, whatever the spec says."""
 
 import msgspec
 import pytest
@@ -13,7 +13,7 @@ INVALID = spec_of(node_set(count=5), config={"cluster.name": "other"})
 
 
 def without_last_node(observed):
-    """Its pod was replaced a moment ago."""
+    """Return the cluster just after the last node's pod was replaced."""
     *others, last = observed.pods
     observed = replaced(observed, pods=(*others, msgspec.structs.replace(last, ready=False, created=NOW - 5)))
     return with_cluster(observed, nodes=observed.cluster.nodes[:-1])

@@ -1,4 +1,4 @@
-"""Volumes that are to be larger, and a StatefulSet that is made anew without its pods."""
+"""Volume expansion, and recreating a StatefulSet without restarting its pods."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ def sized(gigabytes: int, count: int = 3, when: str = "Delete") -> dict[str, obj
 
 
 def growing(asked: int, *sizes: tuple[int, int], count: int = 3, when: str = "Delete") -> Observation:
-    """Volumes of 10 Gi of which more is asked for; each claim's request and capacity in Gi."""
+    """Return a cluster whose 10Gi volumes are being expanded. `sizes` holds each PVC's request and capacity in Gi."""
     observed = asks_for(running(sized(10)), sized(asked, count, when))
     claims = tuple(
         Pvc(
-            name=f"data-c-es-all-{i}", uid=f"claim-{i}", requested=wish * GI, capacity=has * GI, storage_class="fast",
+            name=f"data-c-es-all-{i}", uid=f"claim-{i}", requested=size * GI, capacity=has * GI, storage_class="fast",
             group="c-es-all", node=f"c-es-all-{i}",
         )
-        for i, (wish, has) in enumerate(sizes)
+        for i, (size, has) in enumerate(sizes)
     )  # fmt: skip
     return replaced(observed, claims=claims)
 
@@ -55,7 +55,7 @@ def renewed(observed: Observation) -> list[RenewStatefulSet]:
     return [c for c in next_calls(observed) if isinstance(c, RenewStatefulSet)]
 
 
-def test_one_claim_shows_that_the_class_lets_volumes_grow_and_then_all_do() -> None:
+def test_one_pvc_is_expanded_before_the_others() -> None:
     assert grown(growing(20, (10, 10), (10, 10), (10, 10))) == ["data-c-es-all-0"]
     first = growing(20, (20, 10), (10, 10), (10, 10))
     assert grown(first) == []
@@ -63,8 +63,8 @@ def test_one_claim_shows_that_the_class_lets_volumes_grow_and_then_all_do() -> N
     assert grown(growing(20, (20, 20), (10, 10), (10, 10))) == ["data-c-es-all-1", "data-c-es-all-2"]
 
 
-def test_a_volume_that_grows_is_no_trouble_and_one_that_fails_is() -> None:
-    """Alarms rang at each growth that somebody had asked for."""
+def test_only_a_failed_expansion_is_degraded() -> None:
+    """A requested expansion must not trigger alerts."""
 
     def degraded(observed: Observation) -> tuple[str, str]:
         (found,) = [c for c in analyze(observed).conditions if c.type == "Degraded"]
@@ -79,17 +79,17 @@ def test_a_volume_that_grows_is_no_trouble_and_one_that_fails_is() -> None:
     assert degraded(with_complaint("ControllerResizeError quota exceeded")) == ("True", "VolumesDoNotGrow")
 
 
-def test_a_growth_that_hangs_is_not_waited_for_once_the_size_was_set_back() -> None:
+def test_stuck_expansion_is_not_waited_for_once_the_size_is_reverted() -> None:
     assert analyze(growing(10, (20, 10), (10, 10), (10, 10))).reasons == ()
 
 
-def test_volumes_grow_also_while_the_cluster_is_red() -> None:
+def test_volumes_are_expanded_while_the_cluster_is_red() -> None:
     """A full disk may be the reason."""
     assert grown(with_cluster(growing(20, (10, 10), (10, 10), (10, 10)), health=health("red")))
 
 
-def test_a_volume_that_may_not_grow_holds_up_nothing_else() -> None:
-    """A quota may refuse it at each look, and the steps after one that is refused are not tried."""
+def test_rejected_expansion_blocks_nothing_else() -> None:
+    """A quota may reject it on every reconcile, and the steps after a failed one are skipped."""
     nightly = {"name": "nightly", "schedule": "@daily", "destination": {"bucket": "backups"}}
     observed = with_cluster(growing(20, (10, 10), (10, 10), (10, 10)), settings={ALLOCATION_SETTING: "primaries"})
     observed = asks_for(observed, {**sized(20), "snapshots": [nightly]})
@@ -97,15 +97,15 @@ def test_a_volume_that_may_not_grow_holds_up_nothing_else() -> None:
     assert last == [EnableAllocation(None), "CronJob", "Job", GrowClaim("data-c-es-all-0", "claim-0", "20Gi")]
 
 
-def test_a_class_that_lets_no_volume_grow_is_named() -> None:
+def test_storage_class_without_expansion_is_reported() -> None:
     observed = growing(20, (10, 10), (10, 10), (10, 10))
     fixed = replaced(observed, around=Environment(unexpandable_classes=frozenset({"fast"})))
     assert grown(fixed) == []
-    said = next(c for c in analyze(fixed).conditions if c.type == "VolumesAsAsked")
-    assert (said.reason, "allowVolumeExpansion" in said.message) == ("VolumesCannotGrow", True)
+    condition = next(c for c in analyze(fixed).conditions if c.type == "VolumesAsAsked")
+    assert (condition.reason, "allowVolumeExpansion" in condition.message) == ("VolumesCannotGrow", True)
 
 
-def test_the_stateful_set_is_made_anew_without_its_pods_when_all_claims_ask_for_the_new_size() -> None:
+def test_stateful_set_is_recreated_once_all_pvcs_request_the_new_size() -> None:
     assert renewed(growing(20, (20, 20), (20, 20), (10, 10))) == []
     done = growing(20, (20, 20), (20, 20), (20, 20))
     (renew,) = renewed(done)
@@ -116,10 +116,10 @@ def test_the_stateful_set_is_made_anew_without_its_pods_when_all_claims_ask_for_
     going = replaced(done, workloads=tuple(msgspec.structs.replace(w, leaving=True) for w in done.workloads))
     applied = [s.action.object["kind"] for s in analyze(going).steps if isinstance(s.action, Apply)]
     assert renewed(going) == []
-    assert "StatefulSet" not in applied, "it would come back with the size before"
+    assert "StatefulSet" not in applied, "it would be recreated with the old size"
 
 
-def test_nothing_is_made_anew_while_anything_else_is_under_way() -> None:
+def test_stateful_set_is_not_recreated_during_another_operation() -> None:
     done = growing(20, (20, 20), (20, 20), (20, 20))
     assert done.cluster is not None
     assert renewed(outdated(done)) == []
@@ -127,21 +127,21 @@ def test_nothing_is_made_anew_while_anything_else_is_under_way() -> None:
     assert renewed(growing(20, (20, 20), (20, 20), (20, 20), count=2)) == [], "a node is leaving"
 
 
-def test_cut_off_in_between_it_is_made_anew_with_all_its_nodes_whatever_is_wanted_now() -> None:
-    """Else the controller would take away, undrained, whatever is beyond the new number."""
+def test_interrupted_recreation_keeps_all_nodes_whatever_the_spec_says() -> None:
+    """Otherwise the controller would remove the nodes above the new count without a drain."""
     gone = replaced(growing(20, (20, 20), (20, 20), (20, 20), count=2), workloads=())
     sets = [s.action.object for s in analyze(gone).steps if isinstance(s.action, Apply)]
-    (made,) = [s for s in sets if s["kind"] == "StatefulSet"]
-    assert made["spec"]["replicas"] == 3
-    assert made["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "20Gi"
+    (manifest,) = [s for s in sets if s["kind"] == "StatefulSet"]
+    assert manifest["spec"]["replicas"] == 3
+    assert manifest["spec"]["volumeClaimTemplates"][0]["spec"]["resources"]["requests"]["storage"] == "20Gi"
     assert not any(isinstance(c, LowerReplicas) for c in next_calls(gone))
-    assert _replicas(replaced(gone, pods=gone.pods[:1])) == 3, "a volume tells of a node whose pod ended meanwhile"
+    assert _replicas(replaced(gone, pods=gone.pods[:1])) == 3, "a PVC reveals a node whose pod has since exited"
 
 
-def test_volumes_that_are_kept_of_nodes_taken_away_bring_none_of_them_back() -> None:
+def test_retained_volumes_do_not_bring_removed_nodes_back() -> None:
     kept = growing(20, (20, 20), (20, 20), (20, 20), count=2, when="Retain")
     assert _replicas(replaced(kept, workloads=(), pods=kept.pods[:2])) == 2
-    assert _replicas(replaced(kept, workloads=(), pods=())) == 3, "nobody is left to tell which was taken away"
+    assert _replicas(replaced(kept, workloads=(), pods=())) == 3, "no pod is left to show which nodes were removed"
 
 
 def _replicas(observed: Observation) -> int:
@@ -149,8 +149,8 @@ def _replicas(observed: Observation) -> int:
     return next(int(s["spec"]["replicas"]) for s in sets if s["kind"] == "StatefulSet")
 
 
-def test_a_volume_goes_only_with_a_node_that_was_drained() -> None:
-    """Kubernetes asks nobody what is on it: `kubectl scale --replicas=0` cost all data."""
+def test_volume_is_deleted_only_with_a_drained_node() -> None:
+    """Kubernetes does not check what a volume holds, so `kubectl scale --replicas=0` would delete all data."""
     observed = running(sized(10, count=2))
     (live,) = observed.workloads
     lowered = replaced(observed, workloads=(msgspec.structs.replace(live, parting=True),))
@@ -167,7 +167,7 @@ def test_a_volume_goes_only_with_a_node_that_was_drained() -> None:
     assert _kept(replaced(lowered, claims=(claim,))) == []
 
 
-def test_volumes_go_with_a_set_that_nobody_wants_any_more_as_it_said() -> None:
+def test_removed_node_set_keeps_its_retention_policy() -> None:
     other = node_set("other", 1, roles=["data"])
     for goes in (True, False):
         observed = asks_for(running(spec_of(node_set(), other)), spec_of(node_set()))
@@ -180,7 +180,7 @@ def _kept(observed: Observation) -> list[KeepVolumes]:
     return [c for c in next_calls(observed) if isinstance(c, KeepVolumes)]
 
 
-def test_claims_that_were_kept_of_former_nodes_are_left_alone() -> None:
+def test_retained_pvcs_of_removed_nodes_are_left_alone() -> None:
     observed = growing(20, (20, 20), (20, 20), (20, 20))
     kept = msgspec.structs.replace(
         observed.claims[0], name="data-c-es-all-7", node="c-es-all-7", requested=10 * GI, capacity=10 * GI
@@ -189,17 +189,17 @@ def test_claims_that_were_kept_of_former_nodes_are_left_alone() -> None:
     assert renewed(replaced(observed, claims=(*observed.claims, kept)))
 
 
-def test_a_class_that_was_mistyped_is_corrected_under_another_name() -> None:
-    """No StatefulSet takes another one: its nodes waited for ever, and nobody said why the edit did nothing."""
+def test_mistyped_storage_class_is_corrected_by_renaming_the_node_set() -> None:
+    """A StatefulSet's class is immutable, so the status must explain why the edit has no effect."""
 
-    def said(before: dict[str, object], after: dict[str, object]) -> dict[str, str]:
+    def messages(before: dict[str, object], after: dict[str, object]) -> dict[str, str]:
         observed = asks_for(running(spec_of(before)), spec_of(after))
         return {c.reason: c.message for c in analyze(observed).conditions}
 
     def of(storage_class: str, name: str = "all") -> dict[str, object]:
         return node_set(name, storage={"storageClassName": storage_class})
 
-    assert "StorageClassStays" not in said(of("fats"), of("fats"))
-    assert "the StorageClass fats" in said(of("fats"), of("fast"))["StorageClassStays"]
-    assert "the default StorageClass" in said(node_set(), of("fast"))["StorageClassStays"]
-    assert "StorageClassStays" not in said(of("fats"), of("fast", name="other"))
+    assert "StorageClassStays" not in messages(of("fats"), of("fats"))
+    assert "use StorageClass fats" in messages(of("fats"), of("fast"))["StorageClassStays"]
+    assert "the default StorageClass" in messages(node_set(), of("fast"))["StorageClassStays"]
+    assert "StorageClassStays" not in messages(of("fats"), of("fast", name="other"))

@@ -1,4 +1,4 @@
-"""Volumes that grow by themselves."""
+"""Automatic volume expansion."""
 
 from __future__ import annotations
 
@@ -11,23 +11,23 @@ from tests.unit.es_operator.rules.test_storage import GI, growing
 
 
 def filled(used: int, most: str | None = "100Gi", claim: tuple[int, int] = (10, 10)) -> Observation:
-    """The first of two nodes says that so many of its 10 Gi are used. `claim`: its request and capacity in Gi."""
+    """Return two nodes, the first of which uses `used` of its 10Gi. Its PVC's request and capacity are in Gi."""
     observed = asks_for(growing(10, claim, (10, 10)), spec_of(node_set(storage={"size": "10Gi", "maxSize": most})))
     disks = disk("c-es-all-0", used=used * GI, total=10 * GI), disk("c-es-all-1", used=GI, total=10 * GI)
     return with_cluster(observed, disks=disks)
 
 
-def test_a_volume_above_the_low_watermark_grows_by_half_as_far_as_it_may() -> None:
+def test_volume_above_the_low_watermark_grows_by_half_up_to_max_size() -> None:
     assert next_calls(filled(8)) == next_calls(filled(9, most=None)) == []
     assert next_calls(filled(9)) == [GrowClaim("data-c-es-all-0", "claim-0", "15360Mi")]
     assert next_calls(filled(9, most="12Gi")) == [GrowClaim("data-c-es-all-0", "claim-0", "12288Mi")]
 
 
-def test_it_grows_no_further_until_its_node_sees_the_room() -> None:
+def test_volume_is_not_expanded_again_until_its_file_system_has_grown() -> None:
     assert next_calls(filled(9, claim=(12, 10))) == next_calls(filled(9, claim=(15, 15))) == []
 
 
-def test_one_that_cannot_grow_is_told_of() -> None:
+def test_volume_that_cannot_grow_is_reported() -> None:
     rigid = replaced(filled(9), around=Environment(unexpandable_classes=frozenset({"fast"})))
     for observed in (filled(9, most="10Gi"), rigid):
         assert next_calls(observed) == []

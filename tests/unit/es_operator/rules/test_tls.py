@@ -1,4 +1,4 @@
-"""Certificates: what is made when, a user's own, and that nobody is ever shown one that he does not trust."""
+"""Issued and user-provided certificates. No client or node is ever served one that it does not trust."""
 
 from __future__ import annotations
 
@@ -37,7 +37,7 @@ def own_pair(now: float, *names: str, life: float = 30 * DAY) -> tuple[KeyPair, 
     return issue_certificate(authority, Subject(common_name="search", names=names, server=True), now, life), authority
 
 
-async def test_at_first_all_is_made_in_one_look_and_nothing_at_the_second() -> None:
+async def test_everything_is_issued_in_the_first_reconcile() -> None:
     async with stage() as play:
         assert await play.turn() == [
             "MakeAuthority", "Certify http transport", "WriteUsers elastic triad-operator",
@@ -51,7 +51,7 @@ async def test_at_first_all_is_made_in_one_look_and_nothing_at_the_second() -> N
         assert found.password not in repr(found)
 
 
-async def test_who_shows_the_certificate_for_clients_is_admitted_as_no_node() -> None:
+async def test_http_certificate_is_not_accepted_as_a_node_certificate() -> None:
     from cryptography import x509
     from cryptography.x509.oid import ExtendedKeyUsageOID
 
@@ -65,7 +65,7 @@ async def test_who_shows_the_certificate_for_clients_is_admitted_as_no_node() ->
         assert ExtendedKeyUsageOID.CLIENT_AUTH in uses[BETWEEN]
 
 
-async def test_certificates_are_renewed_in_time_and_nodes_are_told() -> None:
+async def test_certificates_are_renewed_in_time_and_pods_are_refreshed() -> None:
     async with stage() as play:
         await play.start()
         (first,) = {step.action.told.digest for step in (await play.told()).steps}
@@ -78,8 +78,8 @@ async def test_certificates_are_renewed_in_time_and_nodes_are_told() -> None:
         assert first != second
 
 
-async def test_they_are_renewed_also_while_a_mistake_holds_all_else() -> None:
-    """It may stay there for months: the cluster serves, until its nodes no longer let each other in."""
+async def test_certificates_are_renewed_despite_an_invalid_spec() -> None:
+    """A spec can stay invalid for months, and the cluster works only until its certificates expire."""
     async with stage() as play:
         await play.start()
         play.edit(spec_of(node_set(roles=["data"])))
@@ -90,7 +90,7 @@ async def test_they_are_renewed_also_while_a_mistake_holds_all_else() -> None:
             assert plan.requeue_after
 
 
-async def test_trust_comes_first_clients_have_a_day_and_the_former_goes_last() -> None:
+async def test_ca_rotation_adds_trust_then_waits_a_day_and_removes_the_previous_ca_last() -> None:
     async with stage() as play:
         await play.start()
         (old,) = await trusted(play)
@@ -104,19 +104,19 @@ async def test_trust_comes_first_clients_have_a_day_and_the_former_goes_last() -
         assert held is not None
         assert held.reasons[0].code == "RotatingAuthority"
         play.unfollowed = {}
-        assert await play.turn() == [], "clients that read whom they trust when they start have yet to follow"
+        assert await play.turn() == [], "clients that load their CAs at startup need time"
         assert await fingerprint(play) == before
         play.now += CLIENT_TRUST_DELAY_SECONDS + 1
         assert await play.turn() == ["Certify http transport"]
         assert parse_certificate((await play.secret(HTTP)).data["tls.crt"]).issuer_key_id != old
         play.unfollowed = {"stale": ("c-es-all-0",)}
         play.now += CA_OVERLAP_SECONDS + 301
-        assert not can_remove_previous_ca(await play.see()), "a node still shows the former certificate"
+        assert not can_remove_previous_ca(await play.see()), "a node still serves the previous certificate"
         play.unfollowed = {}
         assert can_remove_previous_ca(await play.see())
 
 
-async def test_a_person_may_end_both_days() -> None:
+async def test_user_can_skip_both_waiting_periods() -> None:
     async with stage() as play:
         await play.start()
         play.edit(spec_of(), rotate_authority="x", drop_former_authority="x")
@@ -125,8 +125,8 @@ async def test_a_person_may_end_both_days() -> None:
         assert can_remove_previous_ca(await play.see())
 
 
-async def test_no_authority_is_dropped_while_the_cluster_does_not_answer() -> None:
-    """It would be refused, and all that comes after it with it: nothing could bring the cluster back."""
+async def test_previous_ca_is_not_removed_while_the_cluster_is_unreachable() -> None:
+    """The step would fail and block all later steps, including those that could recover the cluster."""
     async with stage() as play:
         await play.start()
         play.edit(spec_of(), rotate_authority="x", drop_former_authority="x")
@@ -137,7 +137,7 @@ async def test_no_authority_is_dropped_while_the_cluster_does_not_answer() -> No
         assert certificate_steps(replaced(observed, cluster=None)) == ()
 
 
-async def test_a_users_certificate_is_copied_whenever_it_changes() -> None:
+async def test_user_certificate_is_copied_whenever_it_changes() -> None:
     async with stage() as play:
         await play.start()
         pair, authority = own_pair(play.now, "search.example.com")
@@ -154,11 +154,13 @@ async def test_a_users_certificate_is_copied_whenever_it_changes() -> None:
         await play.put("mine", {**data, "tls.crt": another.certificate, "tls.key": another.key})
         assert await play.turn() == ["CopyCertificate"]
         play.edit(spec_of())
-        assert await play.turn() == ["Certify http"], "taken out, the operator makes one again, and no node restarts"
+        assert await play.turn() == ["Certify http"], (
+            "without the Secret the operator issues a certificate again, and no node restarts"
+        )
 
 
 @pytest.mark.parametrize(
-    ("changed", "said"),
+    ("changed", "message"),
     [
         ({"tls.key": b""}, "the key cannot be read"),
         ({"tls.crt": b"nonsense"}, "a PEM certificate is missing or malformed"),
@@ -167,7 +169,9 @@ async def test_a_users_certificate_is_copied_whenever_it_changes() -> None:
         ("expired", "has expired"),
     ],
 )
-async def test_one_that_cannot_be_used_is_refused_at_first_and_left_alone_later(changed: object, said: str) -> None:
+async def test_unusable_certificate_is_refused_for_a_new_cluster_and_ignored_later(
+    changed: object, message: str
+) -> None:
     async with stage(spec_of(tls={"mode": "Secrets", "httpSecret": "mine"})) as play:
         pair, authority = own_pair(play.now - 2 * DAY, "x.example.com", life=DAY if changed == "expired" else 9 * DAY)
         data = {"tls.crt": pair.certificate, "tls.key": pair.key, "ca.crt": authority.certificate}
@@ -175,22 +179,22 @@ async def test_one_that_cannot_be_used_is_refused_at_first_and_left_alone_later(
             data = {k: v for k, v in {**data, **changed}.items() if v is not None}
         if changed is not None:
             await play.put("mine", data)
-        with pytest.raises(Refused, match=said):
+        with pytest.raises(Refused, match=message):
             check_certificates(await play.see())
         play.runs = True
         check_certificates(await play.see())
         assert "CopyCertificate" not in await play.turn()
 
 
-async def test_the_secret_of_2017_that_a_user_brings_is_used() -> None:
+async def test_user_provided_legacy_secret_is_used() -> None:
     old = {
         "client-node-replicas": 1, "master-node-replicas": 3, "data-node-replicas": 3,
         "elastic-search-image": "docker.elastic.co/elasticsearch/elasticsearch:8.19.0",
     }  # fmt: skip
     async with stage(old, "2017") as play:
         assert "Certify http transport known" in await play.turn()
-        made = await play.secret("es-certs-c")
-        assert made.data["ca.pem"] == made.data["ca.crt"], "as its users mounted it"
+        secret = await play.secret("es-certs-c")
+        assert secret.data["ca.pem"] == secret.data["ca.crt"], "the layout that legacy clients mount"
     async with stage(old, "2017") as play:
         pair, authority = own_pair(play.now, "elasticsearch-c")
         theirs = {"node.pem": pair.certificate, "node-key.pkcs8.pem": pair.key, "ca.pem": authority.certificate}
@@ -199,7 +203,7 @@ async def test_the_secret_of_2017_that_a_user_brings_is_used() -> None:
         assert await fingerprint(play, "es-http-certs-c") == parse_certificate(pair.certificate).fingerprint
 
 
-async def test_secrets_outlive_the_cluster_where_that_is_asked_for() -> None:
+async def test_secrets_outlive_the_cluster_if_requested() -> None:
     old = {
         "master-node-replicas": 1, "data-node-replicas": 1, "keep-secrets-on-delete": True,
         "elastic-search-image": "elasticsearch:8.19.0",

@@ -1,4 +1,4 @@
-"""Which version the nodes get, what comes before, and what can still be taken back."""
+"""Which version the nodes get, the checks before an upgrade, and when it can still be reverted."""
 
 from __future__ import annotations
 
@@ -41,32 +41,32 @@ OF_2017 = {"client-node-replicas": 2, "master-node-replicas": 3, "data-node-repl
 
 
 def upgrade(before: str, wanted: str, *node_sets: dict[str, Any], **survey: Any) -> Observation:
-    """A healthy cluster of one version whose resource asks for another."""
+    """Return a healthy cluster of one version whose spec requests another."""
     observed = with_cluster(running(spec_of(*node_sets, version=before)), survey=UpgradeObservation(**survey))
     return asks_for(observed, spec_of(*node_sets, version=wanted))
 
 
 def on(observed: Observation, version: str, *names: str) -> Observation:
-    """These nodes run this version."""
+    """Make these nodes run this version."""
     assert observed.cluster is not None
     nodes = tuple(msgspec.structs.replace(n, version=version) if n.name in names else n for n in observed.cluster.nodes)
     return with_cluster(observed, nodes=nodes)
 
 
 def templates(observed: Observation, version: str) -> Observation:
-    """The StatefulSets say this version already."""
-    made = parse_version(version)
-    sets = tuple(msgspec.structs.replace(w, version=made, image=f"es:{version}") for w in observed.workloads)
+    """Give the StatefulSets this version."""
+    parsed = parse_version(version)
+    sets = tuple(msgspec.structs.replace(w, version=parsed, image=f"es:{version}") for w in observed.workloads)
     return replaced(observed, workloads=sets)
 
 
 def given(observed: Observation) -> str:
-    """The version that the templates get."""
+    """Return the version that the templates get."""
     return str(target_release(observed).version)
 
 
-def held(observed: Observation) -> str:
-    """Why it is not the one that is asked for."""
+def blocked_by(observed: Observation) -> str:
+    """Return why the templates do not get the requested version."""
     found = target_release(observed).blocker
     assert found is None or found in analyze(observed).reasons
     return found.code if found is not None else ""
@@ -75,72 +75,72 @@ def held(observed: Observation) -> str:
 @pytest.mark.parametrize(
     ("before", "wanted"), [("6.8.23", "7.17.29"), ("7.17.29", "8.19.0"), ("8.19.0", "9.2.0"), ("8.19.0", "8.19.4")]
 )
-def test_the_next_rung_is_given_to_the_templates(before: str, wanted: str) -> None:
-    assert (given(upgrade(before, wanted)), held(upgrade(before, wanted))) == (wanted, "")
+def test_supported_upgrade_is_applied_to_the_templates(before: str, wanted: str) -> None:
+    assert (given(upgrade(before, wanted)), blocked_by(upgrade(before, wanted))) == (wanted, "")
 
 
-def test_a_jump_is_refused_with_the_rungs_and_nothing_else_waits_for_it() -> None:
+def test_version_jump_is_refused_with_the_upgrade_path_and_blocks_nothing_else() -> None:
     observed = asks_for(running(spec_of(version="7.17.29")), spec_of(node_set(count=4), version="9.2.0"))
-    assert (given(observed), held(observed)) == ("7.17.29", "UpgradeRefused")
+    assert (given(observed), blocked_by(observed)) == ("7.17.29", "UpgradeRefused")
     plan = analyze(observed)
     (why,) = [r.message for r in plan.reasons if r.code == "UpgradeRefused"]
     assert "8.19.6 -> 9.2.0" in why
-    (made,) = [s.action.object for s in plan.steps if isinstance(s.action, Apply) and _is_stateful_set(s.action)]
-    assert made["spec"]["replicas"] == 4
-    assert made["spec"]["template"]["spec"]["containers"][0]["image"].endswith(":7.17.29")
+    (manifest,) = [s.action.object for s in plan.steps if isinstance(s.action, Apply) and _is_stateful_set(s.action)]
+    assert manifest["spec"]["replicas"] == 4
+    assert manifest["spec"]["template"]["spec"]["containers"][0]["image"].endswith(":7.17.29")
 
 
 def _is_stateful_set(action: Apply) -> bool:
     return bool(action.object["kind"] == "StatefulSet")
 
 
-def test_before_any_node_has_started_on_it_a_version_can_be_taken_back() -> None:
+def test_version_can_be_reverted_before_any_node_starts_on_it() -> None:
     edited = outdated(templates(running(), "9.2.0"))
-    assert (given(edited), held(edited)) == ("8.19.0", "")
+    assert (given(edited), blocked_by(edited)) == ("8.19.0", "")
 
 
-def test_afterwards_it_never_goes_back_and_no_further_node_follows() -> None:
+def test_later_downgrade_is_refused_and_stops_the_rollout() -> None:
     begun = outdated(templates(running(), "9.2.0"), "c-es-all-0", "c-es-all-1")
     observed = on(begun, "9.2.0", "c-es-all-2")
-    assert (given(observed), held(observed)) == ("9.2.0", "DowngradeRefused")
+    assert (given(observed), blocked_by(observed)) == ("9.2.0", "DowngradeRefused")
     assert next_calls(observed) == []
-    assert "set the version to 9.2.0 to go on" in analyze(observed).reasons[0].message
+    assert "Set the version to 9.2.0 to continue" in analyze(observed).reasons[0].message
 
 
-def test_a_node_that_fails_on_the_new_version_has_started_on_it_all_the_same() -> None:
-    """It marks its volume before it joins. One that just starts will; an image that cannot be pulled never does."""
+def test_node_that_fails_on_the_new_version_counts_as_started() -> None:
+    """A node marks its volume before it joins. A starting pod will do so; one that cannot pull its image will not."""
     observed = outdated(templates(running(), "9.2.0"), "c-es-all-0", "c-es-all-1")
     assert observed.cluster is not None
     away = with_cluster(observed, nodes=observed.cluster.nodes[:2])
-    assert held(away) == "DowngradeRefused"
+    assert blocked_by(away) == "DowngradeRefused"
     *others, last = away.pods
     starts = msgspec.structs.replace(last, started=False, ready=False, created=NOW - 60)
-    assert held(replaced(away, pods=(*others, starts))) == "DowngradeRefused"
+    assert blocked_by(replaced(away, pods=(*others, starts))) == "DowngradeRefused"
     for never in ({"trouble": "ImagePullBackOff"}, {"created": NOW - 3600}):
-        assert held(replaced(away, pods=(*others, msgspec.structs.replace(starts, **never)))) == ""
+        assert blocked_by(replaced(away, pods=(*others, msgspec.structs.replace(starts, **never)))) == ""
 
 
-def test_a_node_that_ends_over_newer_data_tells_what_nobody_saw() -> None:
-    """It started on the newer version and died while no operator looked, and then the edit was taken back."""
-    told = "cannot downgrade a node from version [8.19.4] to version [8.19.0]"
+def test_downgrade_error_reveals_an_unobserved_upgrade() -> None:
+    """The node started on the newer version and died while the operator was down, and the edit was then reverted."""
+    error = "cannot downgrade a node from version [8.19.4] to version [8.19.0]"
     observed = running()
     assert observed.cluster is not None
     ends = tuple(
-        msgspec.structs.replace(p, said=told, ready=False) if p.name.endswith("2") else p for p in observed.pods
+        msgspec.structs.replace(p, said=error, ready=False) if p.name.endswith("2") else p for p in observed.pods
     )
     observed = with_cluster(replaced(observed, pods=ends), nodes=observed.cluster.nodes[:2])
-    assert (given(observed), held(observed)) == ("8.19.4", "DowngradeRefused")
+    assert (given(observed), blocked_by(observed)) == ("8.19.4", "DowngradeRefused")
 
 
-def test_what_nodes_have_started_on_is_written_down_with_its_image() -> None:
+def test_started_version_is_recorded_with_its_image() -> None:
     data = desired_config_map(running(), target_release(running()))["data"]
     assert (data[VERSION_KEY], data[IMAGE_KEY]) == ("8.19.0", "docker.elastic.co/elasticsearch/elasticsearch:8.19.0")
     assert VERSION_KEY not in desired_config_map(new(), target_release(new()))["data"], (
-        "an edit in the first minute is free"
+        "the version can change freely before any node starts"
     )
 
 
-def test_a_refused_version_leaves_the_image_that_ran() -> None:
+def test_refused_version_keeps_the_running_image() -> None:
     spec = spec_of(version="7.17.29", image="mine/es:a")
     observed = asks_for(running(spec), spec_of(version="9.2.0", image="mine/es:b"))
     assert target_release(observed).image == "mine/es:a"
@@ -149,99 +149,99 @@ def test_a_refused_version_leaves_the_image_that_ran() -> None:
 
 
 @pytest.mark.parametrize(("wanted", "then"), [("8.19.4", ("8.19.4", "")), ("9.2.0", ("7.17.29", "UpgradeRefused"))])
-def test_a_cluster_that_never_formed_goes_on_at_once_but_over_no_major_version(wanted: str, then: Any) -> None:
-    """Nodes of 7 that started may have formed one while nobody looked, and have written their version anyway."""
+def test_unformed_cluster_upgrades_immediately_but_skips_no_major(wanted: str, then: Any) -> None:
+    """Nodes that started on 7 may have formed a cluster unobserved, and have marked their volumes in any case."""
     started = replaced(new(spec_of(version=wanted)), record=ClusterRecord(("c-es-all-0",), "", Version(7, 17, 29)))
-    assert (given(started), held(started)) == then
+    assert (given(started), blocked_by(started)) == then
 
 
-def test_a_jump_that_was_asked_for_while_the_cluster_formed_is_refused_too() -> None:
-    """Its nodes pulled the older image yet. The templates had the newer one by then, which ends over their volumes."""
+def test_version_jump_during_bootstrap_is_refused() -> None:
+    """The pods are still pulling the older image, and the newer version would not start on their volumes."""
     observed = outdated(templates(upgrade("6.8.23", "8.19.0"), "8.19.0"))
-    assert (given(observed), held(observed)) == ("6.8.23", "UpgradeRefused")
+    assert (given(observed), blocked_by(observed)) == ("6.8.23", "UpgradeRefused")
 
 
 @pytest.mark.parametrize(
-    ("survey", "reason", "says"),
+    ("survey", "reason", "expected"),
     [
         ({"incompatible_indices": ("logs-2019", "logs-2020")}, "IndicesTooOld", "logs-2019, logs-2020"),
         ({"deprecated": ("logs: field names are off",)}, "DeprecationsCritical", "field names are off"),
-        ({"features": "IN_PROGRESS"}, "UpgradeWaits", "own indices"),
+        ({"features": "IN_PROGRESS"}, "UpgradeWaits", "system indices"),
         ({"features": "ERROR"}, "FeatureMigrationFailed", "_migration/system_features"),
     ],
 )
-def test_what_stands_in_the_way_of_a_major_version_is_named(survey: dict[str, Any], reason: str, says: str) -> None:
+def test_major_upgrade_blockers_are_reported(survey: dict[str, Any], reason: str, expected: str) -> None:
     observed = upgrade("7.17.29", "8.19.0", **survey)
-    assert (given(observed), held(observed)) == ("7.17.29", reason)
-    assert says in analyze(observed).reasons[-1].message
+    assert (given(observed), blocked_by(observed)) == ("7.17.29", reason)
+    assert expected in analyze(observed).reasons[-1].message
 
 
-def test_elasticsearchs_own_indices_are_brought_into_their_new_form_first() -> None:
+def test_system_indices_are_migrated_first() -> None:
     assert next_calls(upgrade("7.17.29", "8.19.0", features="MIGRATION_NEEDED")) == [MigrateFeatures()]
 
 
-def test_an_upgrade_waits_until_all_are_there_on_one_version_and_no_snapshot_runs() -> None:
+def test_upgrade_waits_for_all_nodes_on_one_version_and_for_snapshots() -> None:
     observed = upgrade("7.17.29", "8.19.0")
     assert observed.cluster is not None
-    assert held(on(observed, "7.16.0", "c-es-all-1")) == "UpgradeRefused", "7.16 must go to 7.17 first"
-    assert held(with_cluster(observed, nodes=observed.cluster.nodes[:2])) == "UpgradeWaits"
-    assert held(with_cluster(observed, health=health("red"))) == "UpgradeWaits"
-    assert held(with_cluster(observed, health=health("yellow"))) == ""
-    assert held(with_cluster(observed, snapshots=("nightly",))) == "UpgradeWaits"
-    assert held(replaced(observed, cluster=None)) == "UpgradeWaits"
+    assert blocked_by(on(observed, "7.16.0", "c-es-all-1")) == "UpgradeRefused", "7.16 must be upgraded to 7.17 first"
+    assert blocked_by(with_cluster(observed, nodes=observed.cluster.nodes[:2])) == "UpgradeWaits"
+    assert blocked_by(with_cluster(observed, health=health("red"))) == "UpgradeWaits"
+    assert blocked_by(with_cluster(observed, health=health("yellow"))) == ""
+    assert blocked_by(with_cluster(observed, snapshots=("nightly",))) == "UpgradeWaits"
+    assert blocked_by(replaced(observed, cluster=None)) == "UpgradeWaits"
 
 
-def test_last_of_all_a_snapshot_is_taken_and_waited_for() -> None:
+def test_pre_upgrade_snapshot_is_taken_last_and_waited_for() -> None:
     nightly = {"name": "nightly", "schedule": "@daily", "destination": {"bucket": "backups"}}
     before, after = (spec_of(version=version, snapshots=[nightly]) for version in ("7.17.29", "8.19.0"))
     observed = asks_for(with_cluster(running(before), survey=UpgradeObservation()), after)
     name = "c-before-8-19-0-1-1"
-    assert (given(observed), held(observed)) == ("7.17.29", "UpgradeWaits")
+    assert (given(observed), blocked_by(observed)) == ("7.17.29", "UpgradeWaits")
     assert name in [a.object["metadata"]["name"] for s in analyze(observed).steps if isinstance(a := s.action, Apply)]
     runs: ObservedRun[SnapshotSummary] = ObservedRun(name=name, started=1.0)
-    assert held(replaced(observed, snapshots=BackupObservation(runs=(runs,)))) == "UpgradeWaits"
+    assert blocked_by(replaced(observed, snapshots=BackupObservation(runs=(runs,)))) == "UpgradeWaits"
     taken = msgspec.structs.replace(runs, ended=2.0, succeeded=True)
     assert given(replaced(observed, snapshots=BackupObservation(runs=(taken,)))) == "8.19.0"
     first = asks_for(with_cluster(running(before), survey=UpgradeObservation(incompatible_indices=("a",))), after)
-    assert (held(first), [s for s in analyze(first).steps if name in str(s)]) == ("IndicesTooOld", [])
+    assert (blocked_by(first), [s for s in analyze(first).steps if name in str(s)]) == ("IndicesTooOld", [])
 
 
-def test_three_versions_never_meet() -> None:
+def test_cluster_never_runs_three_versions() -> None:
     observed = on(upgrade("8.18.0", "8.19.0"), "8.17.0", "c-es-all-1")
-    assert (given(observed), held(observed)) == ("8.18.0", "UpgradeWaits")
+    assert (given(observed), blocked_by(observed)) == ("8.18.0", "UpgradeWaits")
 
 
-def test_a_patch_release_waits_for_nothing_as_it_may_be_the_cure() -> None:
-    assert held(with_cluster(upgrade("8.19.0", "8.19.4"), health=health("red"))) == ""
+def test_patch_upgrade_skips_the_checks() -> None:
+    assert blocked_by(with_cluster(upgrade("8.19.0", "8.19.4"), health=health("red"))) == ""
 
 
-def test_what_was_checked_is_not_checked_again_once_the_templates_say_it() -> None:
+def test_checks_are_not_repeated_once_the_templates_are_upgraded() -> None:
     under_way = outdated(templates(upgrade("7.17.29", "8.19.0"), "8.19.0"))
-    assert held(with_cluster(under_way, health=health("red"), snapshots=("nightly",))) == ""
+    assert blocked_by(with_cluster(under_way, health=health("red"), snapshots=("nightly",))) == ""
 
 
-def test_clients_of_2017_wait_for_the_data_nodes_also_while_nobody_answers() -> None:
-    """One look that got no answer gave all of them the new version, before any data node had it."""
+def test_legacy_client_nodes_wait_for_data_nodes_while_the_cluster_is_unreachable() -> None:
+    """One reconcile without a response must not upgrade them all ahead of the data nodes."""
     before, after = ({"elastic-search-image": f"es:{version}", **OF_2017} for version in ("8.19.0", "8.19.4"))
     observed = asks_for(running(before, "2017"), after, "2017")
     assert observed.cluster is not None
     names = [n.name for n in observed.cluster.nodes]
-    for look in (observed, replaced(observed, cluster=None), replaced(observed, cluster=ClusterState(uuid=""))):
-        assert clients_image(look) == "es:8.19.0"
+    for state in (observed, replaced(observed, cluster=None), replaced(observed, cluster=ClusterState(uuid=""))):
+        assert clients_image(state) == "es:8.19.0"
     assert clients_image(on(observed, "8.19.4", *names)) == "es:8.19.4"
     never_formed = replaced(observed, cluster=None, record=ClusterRecord())
     assert clients_image(never_formed) == "es:8.19.4"
 
 
 def clients_image(observed: Observation) -> str:
-    (made,) = [o for o in desired_workloads(observed, target_release(observed)) if o["kind"] == "Deployment"]
-    return str(made["spec"]["template"]["spec"]["containers"][0]["image"])
+    (manifest,) = [o for o in desired_workloads(observed, target_release(observed)) if o["kind"] == "Deployment"]
+    return str(manifest["spec"]["template"]["spec"]["containers"][0]["image"])
 
 
-# From 6 to 7: who elects the master changes.
+# From 6 to 7, master election changes.
 
 
-def test_a_single_master_of_6_is_told_that_it_may_vote_for_itself() -> None:
+def test_single_6_master_is_listed_as_an_initial_master() -> None:
     one = (node_set("m", 1, roles=["master"]), node_set("d", 2, roles=["data"]))
     observed = upgrade("6.8.23", "7.17.29", *one)
     assert initial_masters(observed) == ("c-es-m-0",)
@@ -262,19 +262,19 @@ def restarts_over(observed: Observation, before: Observation) -> Observation:
     return replaced(observed, cluster=before.cluster)
 
 
-def test_three_masters_work_it_out_themselves() -> None:
+def test_three_masters_need_no_list() -> None:
     assert initial_masters(upgrade("6.8.23", "7.17.29")) == ()
 
 
-def test_the_number_of_masters_that_must_agree_is_kept_until_the_last_of_6_is_gone() -> None:
-    """8 does not start where the setting is left."""
+def test_minimum_masters_is_kept_until_the_last_6_node_is_gone() -> None:
+    """8 does not start while the setting is present."""
     observed = with_cluster(templates(upgrade("6.8.23", "7.17.29"), "7.17.29"), settings={MINIMUM_MASTERS_SETTING: "2"})
     mixed = on(observed, "7.17.29", "c-es-all-1", "c-es-all-2")
     assert SetMinimumMasters(None) not in next_calls(mixed)
     assert next_calls(on(mixed, "7.17.29", "c-es-all-0")) == [SetMinimumMasters(None)]
 
 
-def test_without_record_and_master_the_pods_tell_that_there_is_no_way_back() -> None:
+def test_pods_prevent_a_downgrade_without_a_record_or_a_master() -> None:
     observed = asks_for(outdated(running(spec_of(version="9.2.4"))), spec_of(version="7.17.29"))
     pods = tuple(msgspec.structs.replace(p, version=Version(9, 2, 4)) for p in observed.pods)
     observed = replaced(observed, pods=pods, record=None, cluster=None, reported_uuid="u")

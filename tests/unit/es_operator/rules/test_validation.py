@@ -1,4 +1,4 @@
-"""What only a person can mend: each refusal has a name and says what to write instead."""
+"""Each validation error has its own reason and says how to fix the spec."""
 
 from typing import Any
 
@@ -18,7 +18,7 @@ from tests.support.es.observations import asks_for, new, node_set, replaced, run
 def refusal(observed: Observation) -> str:
     try:
         plan = analyze(observed)
-    except Refused as refused:  # of a cluster that is not there yet
+    except Refused as refused:  # for a cluster that does not exist yet
         plan = Plan(refused=True, reasons=(refused.reason,))
     assert plan.refused
     assert "\n" not in plan.reasons[0].message
@@ -49,7 +49,7 @@ def refusal(observed: Observation) -> str:
         (spec_of(node_set(resources={"limits": {"memory": "0"}})), "AmountInvalid"),
     ],
 )
-def test_each_wrong_wish_has_a_name(spec: dict[str, Any], code: str) -> None:
+def test_each_invalid_spec_has_a_reason(spec: dict[str, Any], code: str) -> None:
     assert refusal(new(spec)) == code
 
 
@@ -67,12 +67,12 @@ def test_each_wrong_wish_has_a_name(spec: dict[str, Any], code: str) -> None:
         ),
     ],
 )
-def test_the_type_of_2017_has_no_schema_so_it_is_checked_here(change: dict[str, Any], code: str) -> None:
+def test_legacy_resource_is_validated_without_a_schema(change: dict[str, Any], code: str) -> None:
     spec = {"master-node-replicas": 3, "data-node-replicas": 3, "elastic-search-image": "elasticsearch:8.19.0"}
     assert refusal(new({**spec, **change}, "2017")) == code
 
 
-def test_a_name_that_pods_could_not_carry() -> None:
+def test_name_that_is_too_long_for_pods_is_refused() -> None:
     assert refusal(new(name="a" * 50)) == "NameTooLong"
     assert refusal(new(name="1.es")) == "NameNotUsable"
     assert analyze(new(name="a" * 40)).steps
@@ -88,8 +88,8 @@ def test_a_missing_secret_is_named() -> None:
 
 
 @pytest.mark.parametrize("version", ["6.8.23", "7.17.29", "9.2.0"])
-def test_nodes_that_have_held_data_do_not_become_ones_without_a_volume(version: str) -> None:
-    """Elasticsearch would not start, and say that `elasticsearch-node repurpose` helps: that deletes the shards."""
+def test_data_nodes_cannot_drop_both_the_data_and_master_roles(version: str) -> None:
+    """Elasticsearch would not start, and would suggest `elasticsearch-node repurpose`, which deletes the shards."""
     observed = running(spec_of(version=version))
     files = {
         k: text
@@ -97,16 +97,16 @@ def test_nodes_that_have_held_data_do_not_become_ones_without_a_volume(version: 
         if k.startswith("c-es-all-")
     }
     (config,) = (k.removeprefix("c-es-all-").partition(".")[0] for k in files)
-    made = tuple(msgspec.structs.replace(w, config=config) for w in observed.workloads)
-    observed = replaced(observed, workloads=made, record=ClusterRecord(files=files))
+    workloads = tuple(msgspec.structs.replace(w, config=config) for w in observed.workloads)
+    observed = replaced(observed, workloads=workloads, record=ClusterRecord(files=files))
     others = [node_set("m", roles=["master", "data"])]
     assert refusal(asks_for(observed, spec_of(node_set(roles=["ingest"]), *others, version=version))) == "DataRoleStays"
     assert analyze(asks_for(observed, spec_of(node_set(roles=["data"]), node_set("m"), version=version))).steps
     assert analyze(asks_for(observed, spec_of(node_set(count=0, roles=["ingest"]), *others, version=version))).steps
 
 
-def test_a_cluster_that_has_no_node_for_ordinary_indices_gets_its_stateful_set_back() -> None:
-    """It is made anew when volumes grow."""
+def test_existing_cluster_without_a_content_node_gets_its_stateful_set_back() -> None:
+    """The StatefulSet is recreated after a volume expansion."""
     assert analyze(replaced(running(spec_of(node_set(roles=["master", "data_hot"]))), workloads=())).steps
 
 

@@ -1,12 +1,12 @@
-"""`python -m etcd_operator run | plan | crds`, and what its Jobs run."""
+"""Entry point of `python -m etcd_operator`: the operator's commands and the Job commands."""
 
 from __future__ import annotations
 
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
-    JobCommand("snapshot", "take one snapshot into S3 (what the Jobs run)", "etcd_operator.jobs.backup"),
-    JobCommand("restore", "put a snapshot back (what Jobs and init containers run)", "etcd_operator.jobs.restore"),
+    JobCommand("snapshot", "take a snapshot and upload it to S3 (run by Jobs)", "etcd_operator.jobs.backup"),
+    JobCommand("restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.jobs.restore"),
 )
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""The wiring: what the core needs to know to run this operator."""
+"""Declares the etcd operator to the core: its resource types, watches and reconcilers."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ _STATUS_CONVERTERS = {
 
 
 def shape_status(resource: CustomResource, status: dict[str, Any]) -> dict[str, Any]:
-    """The status in the words of the resource's version."""
+    """Convert the status to the format of the resource's API version."""
     shape = _STATUS_CONVERTERS.get(resource.kind.key)
     return status if shape is None else shape(status)
 

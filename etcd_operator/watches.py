@@ -1,4 +1,4 @@
-"""Which clusters, snapshots and restores look again when something changes that belongs to none of them."""
+"""Maps a changed object to the resources that depend on it without owning it."""
 
 from __future__ import annotations
 
@@ -26,7 +26,7 @@ from etcd_operator.observe.tls import CERTIFICATE_CRD
 
 
 def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[Key]:
-    """Their keys."""
+    """Return the keys of the resources to reconcile after this change."""
     meta = (new or old).metadata
     namespace, name, changed = meta.namespace, meta.name, old is not None and new is not None
     if resource == CRD:
@@ -45,19 +45,19 @@ def affected(resource: Resource, old: Any, new: Any, world: World) -> Iterable[K
 
 
 def _rejected_backups(world: World, namespace: str) -> Iterator[Key]:
-    """EtcdBackups that may wait for a Secret: nobody looks at what was refused until something changes."""
+    """Yield the rejected EtcdBackups. They may be waiting for a Secret, and nothing else requeues them."""
     for resource in world.custom[coreos_v1beta2_backup.KIND.key].of(namespace):
         if coreos_v1beta2_backup.rejection_condition(resource.status) is not None:
             yield Key(coreos_v1beta2_backup.KIND.key, namespace, resource.metadata.name)
 
 
 class SecretReferences(Struct, frozen=True):
-    """Names of Secrets in the wish of one cluster."""
+    """The names of the Secrets that one cluster's spec references."""
 
     read: frozenset[str] = frozenset()
-    """Of whose values something follows."""
+    """Secrets whose contents the operator reads."""
     all_names: frozenset[str] = frozenset()
-    """Without which its pods do not start; those too."""
+    """Those Secrets, and the ones that only have to exist."""
 
 
 def _clusters_referencing(world: World, namespace: str, secret: str, *, changed: bool) -> Iterator[Key]:
@@ -70,7 +70,7 @@ def _clusters_referencing(world: World, namespace: str, secret: str, *, changed:
 
 
 def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
-    """What one cluster names."""
+    """Return the Secrets that a cluster references."""
     spec = spec_of(resource)
     if spec is None:
         return SecretReferences()

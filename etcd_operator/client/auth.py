@@ -1,4 +1,4 @@
-"""etcd's API of users and roles."""
+"""Reads and changes users and roles through the etcd Auth API."""
 
 from __future__ import annotations
 
@@ -10,17 +10,17 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.auth import Access, Grant, LiveAuth
 
 _ACCESS: tuple[Access, ...] = ("READ", "WRITE", "READWRITE")
-"""In the order of etcd's enum."""
+"""In the order of etcd's Permission.Type enum."""
 
 
 async def read_auth_status(member: Session) -> LiveAuth:
-    """Whether it asks who is there, and which state of users and roles it has; nothing of them."""
+    """Return whether authentication is enabled and the auth revision, without users or roles."""
     response = await member.auth("AuthStatus")
     return LiveAuth(enabled=response.enabled, revision=response.authRevision)
 
 
 async def read_auth_state(member: Session) -> LiveAuth:
-    """All users and roles."""
+    """Return the auth status with all users and roles."""
     current = await read_auth_status(member)
     users, roles = {}, {}
     for name in (await member.auth("UserList")).users:
@@ -34,7 +34,7 @@ async def read_auth_state(member: Session) -> LiveAuth:
 async def apply_auth_change(
     member: Session, change: calls.AuthChange, password_of: Callable[[str], str | None]
 ) -> None:
-    """Make one call. A user without a password is one who comes by certificate only."""
+    """Apply one change. A user without a password can authenticate only with a certificate."""
     match change:
         case calls.AddRole(role=role):
             await member.auth("RoleAdd", name=role)
@@ -61,7 +61,7 @@ async def apply_auth_change(
         case calls.Disable():
             await member.auth("AuthDisable")
         case _:
-            raise TypeError(f"there is no change {type(change).__name__}")
+            raise TypeError(f"Unknown auth change {type(change).__name__}")
 
 
 def _permission(grant: Grant) -> dict[str, Any]:

@@ -1,8 +1,7 @@
-"""etcd's own API, for as long as one question takes.
+"""Short-lived connections to the etcd gRPC API.
 
-aetcd brings the generated gRPC stubs; they are called directly, since its Client knows neither learners nor the fields
-of Status that decisions rest on. It is imported when the first member is there to be asked: loading gRPC takes longer
-than creating a cluster.
+The aetcd stubs are called directly, because its Client supports neither learners nor all Status fields. The import is
+deferred until there is a member to query, because loading gRPC takes longer than creating a cluster.
 """
 
 from __future__ import annotations
@@ -21,30 +20,30 @@ from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
 
 os.environ.setdefault("GRPC_VERBOSITY", "NONE")
-"""gRPC's core writes to stderr by itself, past all logging; what it has to say comes as an error too."""
+"""gRPC's core bypasses logging and writes to stderr. The same information arrives in its errors."""
 READ_TIMEOUT_SECONDS = 2.0
 WRITE_TIMEOUT_SECONDS = 5.0
 _LOG_BATCH_SIZE = 50
 _STORAGE_VERSION, _DOWNGRADE_INFO = 11, 13
-"""Fields of StatusResponse since 3.6 (rpc.proto)."""
+"""Field numbers that 3.6 added to StatusResponse (rpc.proto)."""
 MAINTENANCE_TIMEOUT_SECONDS = 240.0
-"""For what reads or rewrites a whole database: compaction, defragmentation, hashes. Within the longest look."""
+"""For compaction, defragmentation and hashing, which process the whole database. Below the reconcile timeout."""
 
 
 class EtcdError(ConnectionError):
-    """A member did not answer, or refused; it is asked again at a later look."""
+    """A member did not respond or rejected the request. A later reconcile retries it."""
 
 
 class PermissionDeniedError(EtcdError):
-    """Users and roles are in force, and the operator is not known as root."""
+    """Authentication is enabled, and the operator is not authenticated as root."""
 
 
 class UnhealthyClusterError(EtcdError):
-    """etcd changes its member list only when all members have been connected for five seconds."""
+    """etcd rejects membership changes until all members have been connected for five seconds."""
 
 
 class MemberStatus(Struct, frozen=True, kw_only=True):
-    """What a member says of itself."""
+    """The status that a member reports."""
 
     address: str
     member_id: int
@@ -55,26 +54,24 @@ class MemberStatus(Struct, frozen=True, kw_only=True):
     learner: bool
     revision: int = 0
     db_size: int = 0
-    """Bytes of the database file."""
     db_size_in_use: int = 0
     errors: tuple[str, ...] = ()
     storage_version: str = ""
-    """The form that its data has, from 3.6 on."""
+    """Reported since 3.6."""
     downgrade_to: str = ""
-    """What a downgrade under way leads to, from 3.6 on."""
+    """The target version of a downgrade in progress. Reported since 3.6."""
     denied: bool = False
-    """It is there, and does not tell the operator how it is: nothing else of this is known."""
+    """True if the member denied the request, in which case the other fields are empty."""
 
 
 class MemberListEntry(Struct, frozen=True):
-    """A member in the member list."""
+    """An entry of the member list."""
 
     id: int
     peer_urls: tuple[str, ...]
     learner: bool
     started: bool
-    """It has joined and made its clients' URLs known. (Its name says nothing: members of the first start have one from
-    the beginning.)"""
+    """True once the member has published its client URLs. Its name is no evidence: initial members always have one."""
 
 
 class Session:
@@ -89,7 +86,7 @@ class Session:
         self._kv = rpc.KVStub(channel)
 
     async def status(self) -> MemberStatus:
-        """How the member is."""
+        """Return the member's status."""
         response = await self._call(self._maintenance.Status(self._rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS))
         storage_version, downgrade_to = self._unknown_status_fields(response)
         return MemberStatus(
@@ -109,21 +106,21 @@ class Session:
         )
 
     def _unknown_status_fields(self, response: Any) -> tuple[str, str]:
-        """What 3.6 added to Status, and what the generated stubs do not know."""
+        """Return the storage version and the downgrade target, which the generated stubs predate."""
         from google.protobuf.unknown_fields import UnknownFieldSet
 
         fields: Any = UnknownFieldSet(response)
         added = {field.field_number: field.data for field in fields}
-        # DowngradeInfo has the fields of DowngradeRequest: a number (here: enabled) and a version.
+        # DowngradeInfo has the wire format of DowngradeRequest: a number (here `enabled`) and a version.
         job = self._rpc.DowngradeRequest.FromString(added.get(_DOWNGRADE_INFO, b""))
         return added.get(_STORAGE_VERSION, b"").decode(), job.version if job.action else ""
 
     async def members(self) -> tuple[MemberListEntry, ...]:
-        """The member list as the quorum has it. (Before 3.5: as this member has it.)"""
+        """Return the member list by a linearizable read. Before 3.5, the read is local."""
         return await self._list_members(linearizable=True)
 
     async def local_members(self) -> tuple[MemberListEntry, ...]:
-        """The member list as this member has it, which needs no quorum."""
+        """Return the member's local copy of the member list, which needs no quorum."""
         return await self._list_members(linearizable=False)
 
     async def _list_members(self, *, linearizable: bool) -> tuple[MemberListEntry, ...]:
@@ -134,7 +131,7 @@ class Session:
         )
 
     async def alarms(self) -> tuple[Alarm, ...]:
-        """Alarms that are raised."""
+        """Return the active alarms."""
         response = await self._call(self._maintenance.Alarm(self._rpc.AlarmRequest(), timeout=READ_TIMEOUT_SECONDS))
         return tuple(sorted(Alarm(a.memberID, self._rpc.AlarmType.Name(a.alarm)) for a in response.alarms))
 
@@ -146,14 +143,14 @@ class Session:
         await self._call(self._maintenance.Alarm(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def hash_kv(self, revision: int) -> tuple[int, int]:
-        """Hash of all keys and their history up to a revision, and the revision that it was compacted at."""
+        """Return the KV hash up to a revision, and the compact revision."""
         response = await self._call(
             self._maintenance.HashKV(self._rpc.HashKVRequest(revision=revision), timeout=MAINTENANCE_TIMEOUT_SECONDS)
         )
         return int(response.hash), int(response.compact_revision)
 
     async def compact(self, revision: int) -> None:
-        """Forget all history before a revision, on all members. Done already is as good."""
+        """Compact the history before a revision on all members. Succeeds if it is already compacted."""
         request = self._rpc.CompactionRequest(revision=revision, physical=True)
         try:
             await self._call(self._kv.Compact(request, timeout=MAINTENANCE_TIMEOUT_SECONDS))
@@ -162,36 +159,36 @@ class Session:
                 raise
 
     async def defragment(self) -> None:
-        """Rewrite this member's database without its holes. It serves nobody meanwhile."""
+        """Defragment the member's database. The member serves no requests meanwhile."""
         await self._call(
             self._maintenance.Defragment(self._rpc.DefragmentRequest(), timeout=MAINTENANCE_TIMEOUT_SECONDS)
         )
 
     async def add_learner(self, url: str) -> int:
-        """Add a member without a vote (before 3.4: with one). Returns its ID."""
+        """Add a learner (before 3.4, a voter) and return its ID."""
         request = self._rpc.MemberAddRequest(peerURLs=[url], isLearner=True)
         response = await self._call(self._cluster.MemberAdd(request, timeout=WRITE_TIMEOUT_SECONDS))
         return int(response.member.ID)
 
     async def promote(self, member_id: int) -> None:
-        """Give a learner its vote."""
+        """Promote a learner to a voter."""
         request = self._rpc.MemberPromoteRequest(ID=member_id)
         await self._call(self._cluster.MemberPromote(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def remove(self, member_id: int) -> None:
-        """Take a member out of the list."""
+        """Remove a member from the cluster."""
         request = self._rpc.MemberRemoveRequest(ID=member_id)
         await self._call(self._cluster.MemberRemove(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def move_leader(self, member_id: int) -> None:
-        """Hand the leadership over; only the leader can."""
+        """Transfer leadership. The session must be connected to the leader."""
         request = self._rpc.MoveLeaderRequest(targetID=member_id)
         await self._call(self._maintenance.MoveLeader(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def probe_cluster_version(self, line: tuple[int, int]) -> tuple[bool, bool]:
-        """Whether the members speak this minor with each other, and whether a downgrade is under way. From 3.5 on.
+        """Return whether this minor is the cluster version, and whether a downgrade is in progress. Requires 3.5.
 
-        gRPC has no call that says it. But a downgrade is found valid only for the minor right below the one spoken.
+        No RPC reports the cluster version, but a downgrade validates only for the minor directly below it.
         """
         request = self._rpc.DowngradeRequest(action="VALIDATE", version=f"{line[0]}.{line[1] - 1}.0")
         try:
@@ -205,22 +202,22 @@ class Session:
         return True, False
 
     async def enable_downgrade(self, version: str) -> None:
-        """Open a downgrade to the minor right below; etcd closes it when all members run that."""
+        """Enable a downgrade to the previous minor. etcd ends it once all members run that version."""
         request = self._rpc.DowngradeRequest(action="ENABLE", version=version)
         await self._call(self._maintenance.Downgrade(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def cancel_downgrade(self) -> None:
-        """Close a downgrade."""
+        """Cancel the downgrade in progress."""
         request = self._rpc.DowngradeRequest(action="CANCEL")
         await self._call(self._maintenance.Downgrade(request, timeout=WRITE_TIMEOUT_SECONDS))
 
     async def advance_log(self, entries: int) -> None:
-        """Have the raft log go on by so many entries that change nothing: to ask for alarms is one."""
+        """Append no-op entries to the Raft log. Each alarm query adds one."""
         for done in range(0, entries, _LOG_BATCH_SIZE):
             await asyncio.gather(*(self.alarms() for _ in range(min(_LOG_BATCH_SIZE, entries - done))))
 
     async def auth_enabled(self) -> bool:
-        """Whether it asks who is there, in a way that 3.4 answers too: AuthStatus came with 3.5."""
+        """Whether authentication is enabled. Unlike AuthStatus, this works on 3.4."""
         try:
             await self._call(self._auth.Authenticate(self._rpc.AuthenticateRequest(), timeout=READ_TIMEOUT_SECONDS))
         except EtcdError as refused:
@@ -232,7 +229,7 @@ class Session:
         return True
 
     async def auth(self, method: str, **fields: Any) -> Any:
-        """Ask of users and roles, or change them. What is sent may hold a password, and shows in no error."""
+        """Call a method of the Auth API. The request may contain a password and never appears in an error."""
         name = method if method.startswith("Auth") else f"Auth{method}"
         request = getattr(self._rpc, f"{name}Request")(**fields)
         return await self._call(getattr(self._auth, method)(request, timeout=WRITE_TIMEOUT_SECONDS))
@@ -253,7 +250,7 @@ class Session:
 async def session(
     address: str, port: int = CLIENT_PORT, credentials: Credentials | None = None
 ) -> AsyncIterator[Session]:
-    """Connect to the member at an address, and close the connection afterwards. Without credentials, in plain text."""
+    """Connect to the member at an address, using TLS if there are credentials."""
     from aetcd import rpc
 
     host = f"[{address}]" if ":" in address else address
@@ -270,21 +267,21 @@ def _channel(rpc: Any, target: str, credentials: Credentials | None) -> Any:
     from grpc import ssl_channel_credentials  # type: ignore[import-untyped]
 
     own = (credentials.key, credentials.certificate) if credentials.certificate else (None, None)
-    # Pods are dialled by address, and certified by name.
+    # Pods are dialed by IP address, but their certificates contain DNS names.
     options = (*_CHANNEL_OPTIONS, ("grpc.ssl_target_name_override", credentials.server_name))
     return rpc.secure_channel(target, ssl_channel_credentials(credentials.authorities, *own), options=options)
 
 
 _CHANNEL_OPTIONS = (
     *BASE_CHANNEL_OPTIONS,
-    ("grpc.use_local_subchannel_pool", 1),  # a new connection each time: an address may be another pod's now
+    ("grpc.use_local_subchannel_pool", 1),  # never reuse a connection: the address may belong to another pod now
 )
 
 
 async def fetch_statuses(
     addresses: Iterable[str], port: int = CLIENT_PORT, credentials: Credentials | None = None
 ) -> dict[str, MemberStatus]:
-    """Ask every member how it is, all at once. Who does not answer in time is left out."""
+    """Query the status of all members concurrently, omitting those that do not respond in time."""
     targets = list(addresses)
     statuses = await asyncio.gather(*(_fetch_status(a, port, credentials) for a in targets))
     return {a: answer for a, answer in zip(targets, statuses, strict=True) if answer is not None}

@@ -1,9 +1,8 @@
 """Queries all members for their status, the member list, KV hashes and the cluster version.
 
-Whose data differs: a vote of the members' own hashes. etcd's alarm does not always name the right member: before 3.5.5
-the leader blames the other one, and a leader that is itself corrupt may leave it open whose it is (seen with 3.5.35).
-So while CORRUPT is raised the members are asked for the hash of all keys at one revision; it cannot move, since nothing
-is written meanwhile.
+A CORRUPT alarm may not identify the corrupt member: before 3.5.5 the leader blames the other side, and a corrupt leader
+may name no member (3.5.35). The members' KV hashes are compared instead, at a revision that cannot advance because the
+alarm blocks writes.
 """
 
 from __future__ import annotations
@@ -22,28 +21,28 @@ from etcd_operator.observation.members import CORRUPT, Alarm, ClusterProtocol
 from etcd_operator.observation.tls import Credentials
 
 KvHash = tuple[int, int]
-"""Hash, and the revision that the history was compacted at: only hashes of one compaction can be compared."""
+"""The hash and the compact revision. Hashes are comparable only at the same compact revision."""
 
 
 class ClusterReport(Struct, frozen=True):
-    """What the members of one cluster said at one moment."""
+    """The responses of one cluster's members."""
 
     answers: Mapping[str, MemberStatus] = {}
-    """By pod; those of the cluster only."""
+    """The status by pod name, for members of this cluster only."""
     foreign: tuple[str, ...] = ()
     """Pods that belong to another cluster."""
     denying: tuple[str, ...] = ()
-    """Pods whose members are there, and tell only root how they are."""
+    """Pods that denied the status request because the operator is not root."""
     cluster_id: int = 0
     listed: tuple[MemberListEntry, ...] = ()
-    """The member list; empty where no quorum answered."""
+    """The member list; empty without a quorum."""
     local_lists: Mapping[str, tuple[MemberListEntry, ...]] = {}
-    """By pod: the list as each member that votes has it; asked for only where no quorum answered."""
+    """Each voter's local member list by pod name, queried only without a quorum."""
     alarms: tuple[Alarm, ...] = ()
     outvoted: tuple[int, ...] | None = None
-    """While CORRUPT is raised: whose data differs from a majority's; None where there is none."""
+    """During a CORRUPT alarm, the members whose hash differs from the majority's; None if there is no majority."""
     alike: tuple[int, ...] = ()
-    """While CORRUPT is raised: that majority."""
+    """During a CORRUPT alarm, the members of that majority."""
     protocol: ClusterProtocol = ClusterProtocol()
 
 
@@ -55,10 +54,10 @@ async def query_cluster(
     *,
     may_authenticate: bool = False,
 ) -> ClusterReport:
-    """Ask the members at these addresses (by pod), and one of them for the member list.
+    """Query the members at these addresses, which are keyed by pod name, and read the member list.
 
-    Which cluster it is, the record knows; before there is one the most common answer counts. Whether a member before
-    3.5 authenticates is only asked where it `may_authenticate` and that matters: it logs the question.
+    Without a `known_cluster` ID, the most common ID counts. A member before 3.5 logs the query for its auth status, so
+    that query is made only if `may_authenticate` is set.
     """
     response = await fetch_statuses(addresses.values(), port, credentials)
     statuses = {pod: response[address] for pod, address in addresses.items() if address in response}
@@ -81,7 +80,7 @@ async def query_cluster(
 async def _local_member_lists(
     statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None
 ) -> dict[str, tuple[MemberListEntry, ...]]:
-    """Of each voter that answers. Who says nothing is left out."""
+    """Return the local member list of each voter that responds."""
 
     async def asked(member_status: MemberStatus) -> tuple[MemberListEntry, ...]:
         try:
@@ -98,12 +97,12 @@ async def _local_member_lists(
 async def _query_quorum(
     statuses: Mapping[str, MemberStatus], port: int, credentials: Credentials | None, *, may_authenticate: bool
 ) -> ClusterReport:
-    """What the quorum says: from the leader, else from another member that knows one. Learners do not serve this."""
+    """Query the leader, or else a member that has a leader. Learners do not serve these requests."""
     led = [a for a in statuses.values() if a.leader_id and not a.learner]
     for member_status in sorted(led, key=lambda a: a.member_id != a.leader_id)[:2]:
         try:
             async with session(member_status.address, port, credentials) as member:
-                # Status only says that something is wrong, and whose alarm it is in a text for people.
+                # Status reports alarms only as free text.
                 alarms = await member.alarms() if member_status.errors else ()
                 listed = await member.members()
                 odd: tuple[int, ...] | None = None
@@ -120,7 +119,7 @@ async def _query_quorum(
 
 
 def majority_members(hashes: Mapping[int, KvHash], voters: int) -> tuple[int, ...]:
-    """The members whose data is the same and who are a majority of all voters; none where there is no majority."""
+    """Return the members that share a hash and are a majority of all voters, if there are such members."""
     found = Counter(hashes.values()).most_common(1)
     if not found or found[0][1] < voters // 2 + 1:
         return ()
@@ -128,7 +127,7 @@ def majority_members(hashes: Mapping[int, KvHash], voters: int) -> tuple[int, ..
 
 
 def diverged_members(hashes: Mapping[int, KvHash], voters: int) -> tuple[int, ...] | None:
-    """The members whose data differs from that of a majority of all voters; None where there is no such majority."""
+    """Return the members whose hash differs from the majority's, or None if there is no majority."""
     majority = majority_members(hashes, voters)
     if not majority:
         return None
@@ -139,7 +138,7 @@ def diverged_members(hashes: Mapping[int, KvHash], voters: int) -> tuple[int, ..
 async def fetch_kv_hashes(
     statuses: Iterable[MemberStatus], port: int, credentials: Credentials | None
 ) -> dict[int, KvHash]:
-    """Ask all voters at once, by ID. Who does not answer has no vote."""
+    """Return the KV hash of each responding voter, by member ID."""
     voters = [a for a in statuses if not a.learner]
     revision = min((a.revision for a in voters), default=0)
     response = await asyncio.gather(*(_fetch_kv_hash(a, revision, port, credentials) for a in voters))
@@ -157,10 +156,10 @@ async def _fetch_kv_hash(
 
 
 async def query_protocol(member: Session, member_status: MemberStatus, *, may_authenticate: bool) -> ClusterProtocol:
-    """What one member knows of it; nothing where it does not answer, or may not be asked.
+    """Return the cluster version and downgrade state, or an empty result if the member does not report them.
 
-    While an upgrade is under way the members speak the older minor, and the last one moves them to the newer at most
-    four seconds after it came up: from then on there is no way back but a downgrade.
+    During an upgrade the cluster version advances at most four seconds after the last member starts. After that, only a
+    downgrade can lower it.
     """
     version = parse_version(member_status.version)
     if version is None:
@@ -172,9 +171,7 @@ async def query_protocol(member: Session, member_status: MemberStatus, *, may_au
             speaks, downgrading = await member.probe_cluster_version(line)
             if not speaks:
                 continue
-            if (
-                version.line < REPORTS_DOWNGRADE_SINCE
-            ):  # it says that there is one, and can itself only be where it leads
+            if version.line < REPORTS_DOWNGRADE_SINCE:
                 return ClusterProtocol(line, line if downgrading else None)
             target = parse_version(member_status.downgrade_to)
             return ClusterProtocol(line, target.line if target is not None and downgrading else None)

@@ -1,4 +1,4 @@
-"""EtcdBackup: one Job or a CronJob for a cluster that is known by its endpoints, and what became of it."""
+"""The EtcdBackup controller: runs a Job or a CronJob against the given endpoints and reports the result."""
 
 from __future__ import annotations
 
@@ -24,7 +24,7 @@ from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 SCHEDULE_NAME = "backup"
 JOB_PREFIX = "etcdbackup"
 MIN_TIMEOUT_SECONDS = 30.0
-"""A pod takes some of it to start: less than this, whatever the timeout says, is no time for a backup."""
+"""Lower bound for the timeout in the spec, because starting the pod counts against it."""
 
 
 class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
@@ -35,7 +35,7 @@ class EtcdBackupObservation(OnDemandObservation, frozen=True, kw_only=True):
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBackupObservation:
-    """See its Jobs."""
+    """Observe an EtcdBackup and its Jobs."""
     spec: BackupSpec = resource.spec
     secrets = (spec.s3.aws_secret if spec.s3 is not None else None, spec.client_tls_secret)
     return EtcdBackupObservation(
@@ -48,35 +48,35 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdBacku
 
 
 def _without_rejection(status: dict[str, Any]) -> dict[str, Any]:
-    """Without the reason of a refusal: nothing was begun then, and it may begin when that is mended."""
+    """Drop the `Reason` of a rejection, so that the backup can start once the cause is fixed."""
     return status if rejection_condition(status) is None else {k: v for k, v in status.items() if k != "Reason"}
 
 
 def analyze(observed: EtcdBackupObservation) -> Plan:
-    """Make the Job or the CronJob, and report. Raises Refused for what cannot be served."""
+    """Plan the Job or CronJob and the status. Raises Refused if the spec cannot be carried out."""
     policy = observed.spec.backup_policy or BackupPolicy()
     source, options = _source(observed), _options(observed, policy)
     if observed.snapshots.missing_secrets:
         raise Refused("SecretMissing", missing_secret_message(observed.snapshots.missing_secrets[0]))
     stale = tuple(
-        Step(Delete("batch/v1", "CronJob", observed.key.namespace, c.name, c.uid), "one backup is wanted, no series")
+        Step(Delete("batch/v1", "CronJob", observed.key.namespace, c.name, c.uid), "The backup is no longer periodic")
         for c in observed.snapshots.schedules
         if not policy.interval
     )
     if policy.interval:
         name = cron_job_name(observed.key.name, SCHEDULE_NAME)
         manifest = build_cron_job(name, snapshot_task(source, options), f"@every {policy.interval}s")
-        steps: tuple[Step, ...] = (Step(Apply(manifest), f"a backup every {policy.interval} s"),)
+        steps: tuple[Step, ...] = (Step(Apply(manifest), f"Scheduling a backup every {policy.interval} s"),)
     elif _one_time_job(observed) is None and not _is_finished(observed.status):
         manifest = build_job(on_demand_job_name(observed.meta, JOB_PREFIX), snapshot_task(source, options))
-        steps = (Step(Apply(manifest), "a backup is taken"),)
+        steps = (Step(Apply(manifest), "Starting the backup"),)
     else:
         steps = ()
     return _with_status(observed, stale + steps, periodic=bool(policy.interval))
 
 
 def _is_finished(status: dict[str, Any]) -> bool:
-    """A single backup is taken once, as its users know it: also when its Job is long gone."""
+    """Whether a one-time backup has ended. It never runs again, even after its Job is deleted."""
     return bool(status.get("succeeded") or status.get("Reason"))
 
 
@@ -90,7 +90,9 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         scheme = "https" if observed.spec.client_tls_secret else "http"
         endpoints = (f"{scheme}://{observed.spec.cluster_name}-client.{observed.key.namespace}.svc:{CLIENT_PORT}",)
     if not endpoints:
-        raise Refused("NoEndpoints", "spec.etcdEndpoints: name at least one URL of the cluster")
+        raise Refused(
+            "NoEndpoints", "spec.etcdEndpoints: specify at least one client URL, such as http://db-client:2379"
+        )
     if (problem := name_too_long(observed.key)) is not None:
         raise Refused(problem.code, problem.message)
     return SnapshotSource(
@@ -108,13 +110,15 @@ def _options(observed: EtcdBackupObservation, policy: BackupPolicy) -> SnapshotO
     if observed.spec.storage_type != "S3":
         raise Refused(
             "StorageNotSupported",
-            f"spec.storageType: {observed.spec.storage_type!r} is not served; S3 is, with any server",
+            f"spec.storageType: {observed.spec.storage_type!r} is not supported; use S3 with any S3-compatible server",
         )
     if observed.spec.s3 is None:
-        raise Refused("InvalidSpec", "spec.s3: Required for storageType S3, but missing")
+        raise Refused("InvalidSpec", "spec.s3: required when storageType is S3")
     bucket, _, path = observed.spec.s3.path.partition("/")
     if not bucket or not path:
-        raise Refused("InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} is not <bucket>/<key>")
+        raise Refused(
+            "InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} must be <bucket>/<key>, such as backups/db"
+        )
     return SnapshotOptions(
         destination=Destination(
             bucket=bucket,
@@ -138,7 +142,7 @@ def _with_status(observed: EtcdBackupObservation, steps: tuple[Step, ...], *, pe
     if run is None or run.running:
         if not periodic and _is_finished(observed.status):
             return Plan(steps, status=status, conditions=(_condition(status),))
-        message = (run.complaint if run is not None else "") or "it has not been taken yet"
+        message = (run.complaint if run is not None else "") or "No backup has been taken yet"
         return Plan(
             steps, status=status, conditions=(Condition("Succeeded", "Unknown", "NoneYet", message),),
             reasons=(Reason("Waiting", message),),
@@ -161,7 +165,7 @@ def _condition(status: dict[str, Any]) -> Condition:
 
 
 def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: dict[str, Any]) -> tuple[Event, ...]:
-    """Each success of a series is told; failures, and the first success after one, are by the condition."""
+    """Return an event for each new snapshot. The condition reports failures and recoveries."""
     if run.taken is None or observed.status.get("lastSuccessDate") == status.get("lastSnapshotTime"):
         return ()
     return (

@@ -1,4 +1,4 @@
-"""EtcdRestore: its snapshot is chosen here, and what came of it is told; the rest is up to the cluster's own looks."""
+"""The EtcdRestore controller: selects the snapshot and reports progress. The cluster's reconciler restores it."""
 
 from __future__ import annotations
 
@@ -58,41 +58,40 @@ from etcd_operator.rules.restore import describe_recovery
 from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space
 
 REQUEUE_SECONDS = 2.0
-PENDING_REQUEUE_SECONDS = 10.0  # seconds between looks at what no watch tells of
+PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports
 
 
 class EtcdRestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
-    """An EtcdRestore and its cluster at one moment."""
+    """An EtcdRestore and its target cluster."""
 
     cluster: str
     name_mismatch: bool = False
-    """An EtcdRestore of the older type has to have its cluster's name."""
+    """True if a legacy EtcdRestore is not named after its cluster, as that API requires."""
     template: dict[str, Any] | None = None
-    """Spec of the cluster to make where there is none."""
+    """The spec of the cluster to create if it does not exist."""
     context: JobContext | None = None
-    """None where there is no cluster."""
+    """None if the cluster does not exist."""
     cluster_invalid: bool = False
-    """The cluster's own resource has to be mended first."""
     version: str = ""
     request: RestoreRequest
     created_by_restore: bool = False
     started: bool = False
-    """The cluster has been looked at, and its members are written down."""
+    """True once the cluster's members ConfigMap exists."""
     waits_for: str = ""
-    """Another EtcdRestore of the same cluster that was there first."""
+    """The name of an earlier EtcdRestore of the same cluster."""
     blocker: str = ""
-    """Why the cluster would not take it up now, however good the snapshot is."""
+    """Why the cluster cannot start any restore now."""
     recovery_state: RecoveryState = RecoveryState()
     repeats: FinishedRecovery | None = None
-    """The finished restore that this resource seems to be a copy of."""
+    """The finished restore that this resource appears to repeat."""
     run: ObservedRestoreJob | None = None
     missing_secret: str = ""
     volumes: tuple[int, ...] = ()
-    """Bytes of each member's."""
+    """The size in bytes of each member's PVC."""
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdRestoreObservation:
-    """See the cluster, what is written down of it, and the Job where there is one."""
+    """Observe the target cluster, its recovery state and the selection Job."""
     name = target_cluster_name(resource)
     found = find_cluster(world, key.namespace, name)
     taken = restorable_snapshots(world, key.namespace)
@@ -152,7 +151,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
 
 
 def analyze(observed: EtcdRestoreObservation) -> Plan:
-    """Have the snapshot chosen, once, and report how far it is."""
+    """Plan the selection of the snapshot, which runs once, and report the progress of the restore."""
     before = legacy_final_status(observed.status)
     if before is not None:
         return Plan(status=before, conditions=(_final_condition(before),))
@@ -163,16 +162,18 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
         return _succeeded(observed, done)
     active = observed.recovery_state.restoring
     if active is not None and active.id == observed.request.id:
-        message = f"all members start from {active.chosen.key}" if active.stage == "Restoring" else "all members stop"
+        message = (
+            (f"Starting all members from {active.chosen.key}")
+            if active.stage == "Restoring"
+            else ("Stopping all members")
+        )
         return _in_progress(observed, active.stage, message + undo_advice(active.safety))
     if observed.name_mismatch:
         return _failed(
-            observed, "NameDiffers", f"spec.etcdCluster.name has to be {observed.key.name}, the name of this resource"
+            observed, "NameDiffers", f"spec.etcdCluster.name must be {observed.key.name}, the name of this resource"
         )
     if observed.cluster_invalid:
-        return _in_progress(
-            observed, "Pending", f"the cluster {observed.cluster} cannot be read; see its own conditions"
-        )
+        return _in_progress(observed, "Pending", f"Cluster {observed.cluster} is invalid; see its conditions")
     if observed.context is None:
         return _create_cluster(observed)
     if observed.created_by_restore:
@@ -180,12 +181,12 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
             return _failed(
                 observed,
                 "NotRestored",
-                f"{observed.cluster} was made, and went on with the volumes of an earlier cluster of its name; "
-                "make another EtcdRestore to put the snapshot into them",
+                f"Cluster {observed.cluster} was created, but it reused the PVCs of an earlier cluster with that "
+                "name. Create another EtcdRestore to overwrite them with the snapshot.",
             )
         if observed.run is not None and observed.run.ended and not observed.run.succeeded:
-            return _in_progress(observed, "Verifying", f"{observed.run.why}; {observed.cluster} waits")
-        return _in_progress(observed, "Verifying", f"{observed.cluster} chooses the snapshot that it starts from")
+            return _in_progress(observed, "Verifying", f"{observed.run.why}; cluster {observed.cluster} cannot start")
+        return _in_progress(observed, "Verifying", f"Cluster {observed.cluster} is selecting its initial snapshot")
     if observed.repeats is not None:
         return block(
             "AlreadyRestored",
@@ -196,7 +197,7 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
 
 def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> Plan:
     if observed.waits_for:
-        return _in_progress(observed, "Pending", f"EtcdRestore {observed.waits_for} comes first")
+        return _in_progress(observed, "Pending", f"Waiting for EtcdRestore {observed.waits_for} to finish")
     if (problem := name_too_long(observed.key)) is not None:
         return _failed(observed, problem.code, problem.message)
     if observed.request.source is None and observed.key.kind == coreos_v1beta2_restore.KIND.key:
@@ -205,7 +206,7 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
         return _in_progress(observed, "Pending", observed.request.complaint)
     if observed.missing_secret:
         return _in_progress(observed, "Pending", missing_secret_message(observed.missing_secret))
-    if observed.blocker:  # before its Job: what that has chosen is forgotten after a while, and all read through again
+    if observed.blocker:  # checked first: a finished Job expires, and its successor would read the snapshot again
         return _in_progress(observed, "Pending", observed.blocker)
     run = observed.run
     if run is not None and run.ended and not run.succeeded:
@@ -216,35 +217,38 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
         return _in_progress(
             observed,
             "Verifying",
-            f"{run.outcome.chosen.key} was verified; the cluster takes a safety snapshot, then stops",
+            f"Verified {run.outcome.chosen.key}; the cluster takes a safety snapshot, then stops",
         )
-    message = (run.complaint if run is not None else "") or "the snapshot is chosen and read through"
+    message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
     manifest = selection_job(context, observed.request, observed.request.source, observed.version)
-    return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "a snapshot is chosen"))
+    return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "Selecting a snapshot"))
 
 
 def _create_cluster(observed: EtcdRestoreObservation) -> Plan:
     if observed.template is None:
         return _in_progress(
-            observed, "Pending", f"there is no etcd cluster {observed.cluster}; create it, or give a template"
+            observed, "Pending", f"etcd cluster {observed.cluster} does not exist; create it or set spec.template"
         )
     call = create_cluster_call(
         v1.KIND.resource, observed.key.namespace, observed.cluster, observed.meta.uid, observed.template
     )
     return _in_progress(
-        observed, "Verifying", f"{observed.cluster} is made", (Step(call, "there is no such cluster yet"),)
+        observed,
+        "Verifying",
+        f"Creating cluster {observed.cluster}",
+        (Step(call, "Creating the cluster from spec.template"),),
     )
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
-    """Make the cluster; one that is there by now is left as it is."""
+    """Create the cluster, unless it already exists."""
     if not isinstance(call, CreateCluster):
-        raise TypeError(f"{key.kind} has no call {type(call).__name__}")
+        raise TypeError(f"{key.kind} does not support the call {type(call).__name__}")
     await create_restored_cluster(call, v1.KIND.resource, client)
 
 
 def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
-    """The status of the older type as its users read it."""
+    """Add the `succeeded` and `reason` fields of the legacy API to the status."""
     phase = status.get("phase", "")
     reason = status.get("message", "") if phase == "Failed" else ""
     return {**status, "succeeded": phase == "Succeeded", "reason": reason}
@@ -288,20 +292,19 @@ def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[
 
 
 def _final_condition(status: Mapping[str, Any]) -> Condition:
-    """The condition of one that is over, from its status."""
     return final_condition(status, "Restored", str(status.get("message", "")))
 
 
 def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: ClusterRecord, world: World) -> str:
     if spec.paused:
-        return f"{key.name} is paused, and nothing is done to it: take spec.paused out"
+        return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
     conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
     accepted = conditions.get("Accepted", {})
     continues = cluster.submitted is not None and conditions.get("Progressing", {}).get("reason") != accepted.get(
         "reason"
     )
     if accepted.get("status") == "False" and not continues:
-        return f"{key.name} must be fixed first: {accepted.get('message', '')}"
+        return f"Cluster {key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:
         return f"PVC {', '.join(deleted)} is being deleted; see the AtRisk condition of {key.name}"
     pods = [p for p in world.owned(key, POD) if p.metadata.labels.get(names.APPLICATION) == APPLICATION]
@@ -309,7 +312,9 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
     if can_restore_without(stuck, record, spec.size):
         return ""
     hanging = next(iter(stuck.values()))
-    return f"all members have to stop for it, and {hanging.metadata.name} cannot: {pod_problem(hanging, world.now)}"
+    return (
+        f"All members must stop for the restore, but {hanging.metadata.name} cannot: {pod_problem(hanging, world.now)}"
+    )
 
 
 def _pvc_sizes(world: World, namespace: str, name: str) -> tuple[int, ...]:

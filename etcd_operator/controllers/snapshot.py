@@ -1,4 +1,4 @@
-"""EtcdSnapshot: one Job, and what became of it."""
+"""The EtcdSnapshot controller: runs one Job and reports its result."""
 
 from __future__ import annotations
 
@@ -32,7 +32,7 @@ EtcdSnapshotObservation = OnDemandSnapshot[SnapshotTaken, SnapshotSource]
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnapshotObservation:
-    """See the cluster, and the Job where there is one."""
+    """Observe the cluster and the snapshot Job, if they exist."""
     observed: EtcdSnapshotObservation = observe_snapshot_request(key, resource, JOB_SUFFIX)
     found = find_cluster(world, key.namespace, observed.spec.cluster_name)
     if found is None:
@@ -50,7 +50,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
 
 
 async def _observe_cluster_tls(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, world: World) -> TlsAccess:
-    """How the members speak: as they were made, else as is asked for. Only what others certified has to be read."""
+    """Observe the deployed TLS configuration, or else the desired one. Only user-provided Secrets need to be read."""
     manifest = world.store(STATEFUL_SET).get(key.namespace, key.name)
     observed = desired_tls_config(key.name, spec.tls)
     effective = (
@@ -62,7 +62,7 @@ async def _observe_cluster_tls(key: Key, cluster: CustomResource, spec: EtcdClus
 
 
 def analyze(observed: EtcdSnapshotObservation) -> Plan:
-    """Make the Job once, and report it. Raises Refused where only a person can go on."""
+    """Plan the Job, which runs once, and report its result. Raises Refused if manual action is required."""
 
     def job(source: SnapshotSource, destination: Destination) -> JobTemplate:
         return snapshot_task(source, snapshot_options(source.key, destination, resource_name=observed.key.name))

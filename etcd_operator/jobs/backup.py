@@ -35,12 +35,12 @@ from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_re
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
 log = logging.getLogger(__name__)
-CONNECT_TIMEOUT_SECONDS = 30.0  # for a cluster that elects, or whose Service is as new as itself
+CONNECT_TIMEOUT_SECONDS = 30.0  # covers a leader election and a newly created Service
 HASH_TIMEOUT_SECONDS = 300.0
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Take one snapshot, and say in the termination message what became of it. Returns the exit code."""
+    """Take one snapshot, write the result to the termination message and return the exit code."""
     options = parser().parse_args(arguments)
 
     def work() -> bytes:
@@ -51,19 +51,21 @@ def main(arguments: Sequence[str]) -> int:
 
 
 def parser() -> argparse.ArgumentParser:
-    """The options; objects/backup.py writes them."""
+    """Return the parser for the options that objects/backup.py generates."""
     known = snapshot_parser("etcd-operator", CONNECT_TIMEOUT_SECONDS)
     known.add_argument("--endpoint", dest="endpoints", action="append", required=True, metavar="URL")
-    known.add_argument("--tls", dest="tls_folder", default="", metavar="FOLDER", help="CA, client certificate and key")
-    known.add_argument("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify")
-    known.add_argument("--prefix", required=True, help="what keys begin with; for --style once, the key")
+    known.add_argument("--tls", dest="tls_folder", default="", metavar="FOLDER", help="client TLS Secret directory")
+    known.add_argument(
+        "--tls-server-name", dest="server_name", default="", metavar="NAME", help=("expected TLS server name")
+    )
+    known.add_argument("--prefix", required=True, help="key prefix, or the whole key with --style once")
     known.add_argument("--style", default="plain", choices=("plain", "backup", "once", "2017"))
     known.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS")
     return known
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
-    """All that a run needs to know."""
+    """The parameters of one snapshot run."""
 
     endpoints: tuple[str, ...]
     tls_folder: str = ""
@@ -71,16 +73,16 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     prefix: str
     style: KeyStyle = "plain"
     longest: float = 3600.0
-    """Seconds after which a run is over for certain: an upload that is older than this is nobody's."""
+    """The timeout of a run in seconds. An upload older than this is abandoned."""
 
 
 def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, patience: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
-    """Take it, and let those go that retention does not keep. Raises Failure; then nothing that counts was written."""
+    """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
     etcd = SnapshotClient(request.endpoints, request.tls_folder, request.server_name)
     bucket = Bucket(request.place)
-    # A bucket that cannot be read is found out before etcd is troubled.
+    # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), patience, (UNREACHABLE, NO_QUORUM))
     owner = msgspec.structs.replace(request.owner, cluster_id=f"{member.cluster_id:x}")
@@ -92,7 +94,7 @@ def take_snapshot(
     key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, request.schedule)
     before = _existing_manifest(bucket, key, owner)
     checked = _stream_to_bucket(etcd, member, bucket, key, request.longest)
-    if before is not None:  # what is there now has to fit it, whatever becomes of this run
+    if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
         write_manifest(bucket, msgspec.structs.replace(before, **changed))
     revision = read_revision(lambda first, length: bucket.read(key, first, length))
@@ -111,7 +113,7 @@ def take_snapshot(
         compact_revision=compacted,
     )
     write_manifest(bucket, manifest)
-    log.info("The snapshot is written", extra={"key": key, "bytes": checked.size, "revision": revision})
+    log.info("Snapshot uploaded", extra={"key": key, "bytes": checked.size, "revision": revision})
     deleted, newest, warning = apply_retention(bucket, request, owner, clock())
     return (
         SnapshotResult(
@@ -127,19 +129,19 @@ def take_snapshot(
 
 
 def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float) -> None:
-    """Give up what killed runs left: such parts show nowhere and cost money for ever. Not every server lists them."""
+    """Abort the multipart uploads of killed runs, which are invisible but billed. Not every server lists them."""
     with contextlib.suppress(Failure):
         for key, number in bucket.unfinished(listing_prefix(request.style, request.prefix), before):
-            if belongs_to_series(request.style, request.prefix, key):  # another's may take longer
+            if belongs_to_series(request.style, request.prefix, key):  # other series may have a longer timeout
                 bucket.abort(key, number)
 
 
 def delete_incomplete_snapshots(
     bucket: Bucket, request: SnapshotRequest, existing: Sequence[StoredObject], before: float
 ) -> None:
-    """Delete what a killed run left without a manifest: that is no snapshot to anybody, and no retention knows it.
+    """Delete the objects that killed runs left without a manifest, which restores and retention ignore.
 
-    Only under a prefix that is claimed: what another cluster left there is not ours to delete.
+    Call this only for a prefix that the cluster owns, so that another cluster's objects are never deleted.
     """
     if request.count is None and request.max_age is None:
         return
@@ -152,24 +154,23 @@ def delete_incomplete_snapshots(
 
 
 def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | None:
-    """What is there under the key. Raises Failure where that is another's.
+    """Return the manifest that is stored for the key. Raises Failure if it belongs to another owner.
 
-    Names hold the time, but for an EtcdBackup's single one and those of 2017: they may be written anew by whoever wrote
-    them before.
+    Keys of the styles `once` and `2017` contain no timestamp, so their owner may overwrite them.
     """
     found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
     if found is None:
         return None
     if not owner.is_same(found.owner):
         theirs = f"{found.owner} ({found.owner.uid})"
-        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is a snapshot of {theirs}; name another key")
+        raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is a snapshot of {theirs}; use a different key")
     return found if found.key == key else None
 
 
 def _stream_to_bucket(
     etcd: SnapshotClient, member: Candidate, bucket: Bucket, key: str, timeout: float
 ) -> VerifiedStream:
-    log.info("The snapshot begins", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
+    log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
         checked = VerifiedStream(_blobs(stub, member, timeout))
         upload(bucket, key, checked)
@@ -183,18 +184,20 @@ def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
             left = piece.remaining_bytes
             yield piece.blob
     except grpc.RpcError as error:
-        raise Failure(STREAM_CUT, f"{member.url} broke off: {error.code().name}: {error.details()}") from None
+        raise Failure(
+            STREAM_CUT, f"The stream from {member.url} failed: {error.code().name}: {error.details()}"
+        ) from None
     if left:
-        raise Failure(STREAM_CUT, f"{member.url} ended with {left} bytes to come")
+        raise Failure(STREAM_CUT, f"The stream from {member.url} ended with {left} bytes remaining")
 
 
 def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[int, int]:
-    """The hash of what the snapshot holds, for a drill to compare with; 0 where the member cannot say any more."""
+    """Return the KV hash and compact revision for drills to compare, or zeros if the member cannot provide them."""
     try:
         with etcd.maintenance(member.url) as stub:
             response = stub.HashKV(rpc.HashKVRequest(revision=revision), timeout=HASH_TIMEOUT_SECONDS)
     except grpc.RpcError as error:
-        log.warning("No hash of this revision", extra={"revision": revision, "error": str(error.details())})
+        log.warning("Cannot get the KV hash", extra={"revision": revision, "error": str(error.details())})
         return 0, 0
     return response.hash, response.compact_revision
 
@@ -202,7 +205,7 @@ def _kv_hash(etcd: SnapshotClient, member: Candidate, revision: int) -> tuple[in
 def apply_retention(
     bucket: Bucket, request: SnapshotRequest, owner: Owner, now: float
 ) -> tuple[int, list[Manifest], str]:
-    """Retention and the list of what there is. The snapshot is safe by now: what fails here is told, and no more."""
+    """Prune and list the snapshots. The new snapshot is already stored, so a failure here is only a warning."""
     series, ours = (
         listing_prefix(request.style, request.prefix),
         partial(belongs_to_series, request.style, request.prefix),

@@ -1,4 +1,4 @@
-"""What objects are called, in each of the ways that users know. Pure."""
+"""The S3 keys of snapshots in each key style."""
 
 from __future__ import annotations
 
@@ -9,9 +9,9 @@ from etcd_operator.observation.backup_result import KeyStyle
 
 
 def snapshot_key(style: KeyStyle, prefix: str, moment: float, revision: int, version: str, schedule: str = "") -> str:
-    """The key of a snapshot that begins now. Its revision is at least this one: writes go on until it has begun.
+    """Return the key of a snapshot that starts now.
 
-    Several schedules of a cluster may be due in one second, and write under one prefix.
+    The revision is a lower bound, because writes continue. The schedule name separates runs that start in one second.
     """
     time = datetime.fromtimestamp(moment, UTC)
     match style:
@@ -26,7 +26,7 @@ def snapshot_key(style: KeyStyle, prefix: str, moment: float, revision: int, ver
 
 
 def listing_prefix(style: KeyStyle, prefix: str) -> str:
-    """What the keys of a series begin with."""
+    """Return the prefix that all keys of a series share."""
     match style:
         case "plain" | "2017":
             return f"{prefix}/"
@@ -37,7 +37,7 @@ def listing_prefix(style: KeyStyle, prefix: str) -> str:
 
 
 def is_scheduled_key(prefix: str, schedule: str, key: str) -> bool:
-    """Whether `key_of` made it for a schedule of ours, in the style `plain`."""
+    """Whether `snapshot_key` generated the key for this schedule in the `plain` style."""
     pattern = rf"{re.escape(prefix)}/\d{{8}}T\d{{6}}Z-\d+-{re.escape(schedule)}\.db"
     return bool(schedule) and re.fullmatch(pattern, key) is not None
 
@@ -46,7 +46,7 @@ _SERIES_SUFFIX = re.compile(r"\d+_[\d:-]+")
 
 
 def belongs_to_series(style: KeyStyle, prefix: str, key: str) -> bool:
-    """It is one of them: a listing also has those of others whose path only begins alike."""
+    """Whether a listed key is part of the series, and not of another one whose path has the same beginning."""
     rest = key.removeprefix(listing_prefix(style, prefix))
     if style == "backup":
         return _SERIES_SUFFIX.fullmatch(rest) is not None

@@ -1,4 +1,4 @@
-"""Which member a snapshot is taken from. Choosing is pure; asking blocks, since a Job has nothing else to do."""
+"""Selects the member to take a snapshot from. The client is blocking, because a Job has no other work."""
 
 from __future__ import annotations
 
@@ -17,29 +17,28 @@ from etcd_operator.observation.tls_keys import ACCEPTED_SECRET_KEYS, describe_mi
 
 READ_TIMEOUT_SECONDS = 5.0
 MAX_LAG_ENTRIES = 1000
-"""Raft entries that a follower may lack and still be asked in the leader's place."""
+"""The number of Raft entries that a follower may lag and still be preferred to the leader."""
 UNREACHABLE = "EtcdUnreachable"
 NO_QUORUM = "NoQuorum"
 ETCD_REFUSED = "EtcdRefused"
-TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason
+TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason, not a secret
 CA_FILE_NAMES = {keys.authorities for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
-"""Names under which a Secret may say whom to trust."""
 WINDOW_BYTES = 4 << 20
-"""What etcd may send ahead of the upload: at most this much comes in each round trip."""
+"""The HTTP/2 window: how much etcd may send ahead of the upload, per round trip."""
 _CHANNEL_OPTIONS = (
     *BASE_CHANNEL_OPTIONS,
-    # Left to itself gRPC widens the window to what the line could carry, and all of it fills up where S3 is slower.
+    # By default gRPC grows the window to the link's capacity, and the buffer fills up when S3 is slower.
     ("grpc.http2.bdp_probe", 0),
     ("grpc.http2.lookahead_bytes", WINDOW_BYTES),
     ("grpc.max_receive_message_length", 64 << 20),
-    # A member whose machine is gone never ends the stream.
+    # Without keepalives, the stream from a dead node never ends.
     ("grpc.keepalive_time_ms", 20_000),
     ("grpc.keepalive_timeout_ms", 20_000),
 )
 
 
 class Candidate(Struct, frozen=True, kw_only=True):
-    """A member as it answers."""
+    """A member that responded to a status request."""
 
     url: str
     id: int
@@ -53,23 +52,22 @@ class Candidate(Struct, frozen=True, kw_only=True):
 
 
 def select_member(members: Iterable[Candidate]) -> Candidate:
-    """The follower that has most, so that the leader has nothing to do with it; the leader where all others lag.
+    """Return the most up-to-date follower, to spare the leader, or the leader if all followers lag. Raises Failure.
 
-    A member without a leader may lack what was acknowledged long ago, and a learner serves no snapshot.
-    Raises Failure.
+    A member without a leader may lack acknowledged writes, and a learner does not serve snapshots.
     """
     answered = list(members)
     if not answered:
-        raise Failure(UNREACHABLE, "no member of the cluster answers")
+        raise Failure(UNREACHABLE, "No member of the cluster responds")
     fit = [m for m in answered if m.leader and not m.learner and not m.corrupt]
     if not fit:
-        raise Failure(NO_QUORUM, "no member that answers knows a leader: a snapshot might lack acknowledged writes")
+        raise Failure(NO_QUORUM, "No reachable member has a leader, so a snapshot might lack acknowledged writes")
     most = max(m.raft_index for m in fit)
     return max(fit, key=lambda m: (m.raft_index >= most - MAX_LAG_ENTRIES, m.id != m.leader, m.raft_index))
 
 
 class SnapshotClient:
-    """The members behind some endpoints."""
+    """A client for the members behind a list of endpoints."""
 
     def __init__(self, endpoints: Sequence[str], tls_folder: str = "", server_name: str = "") -> None:
         self._endpoints = [e if "://" in e else f"http://{e}" for e in endpoints]
@@ -78,7 +76,7 @@ class SnapshotClient:
         self._options = (*_CHANNEL_OPTIONS, *named)
 
     def candidates(self) -> list[Candidate]:
-        """All that answer, each once: those that the endpoints lead to, and those that they list."""
+        """Return each responding member once, whether it is behind an endpoint or only in the member list."""
         found: dict[int, Candidate] = {}
         listed: list[str] = []
         for url in self._endpoints:
@@ -92,7 +90,7 @@ class SnapshotClient:
 
     @contextmanager
     def maintenance(self, url: str) -> Iterator[Any]:
-        """A connection to one member."""
+        """Connect to the Maintenance API of one member."""
         with self._channel(url) as channel:
             yield rpc.MaintenanceStub(channel)
 
@@ -120,7 +118,7 @@ class SnapshotClient:
         )
 
     def _client_urls(self, url: str) -> list[str]:
-        """One of each member; empty where no quorum can say."""
+        """Return one client URL per member, or none if there is no quorum."""
         try:
             with self._channel(url) as channel:
                 request = rpc.MemberListRequest(linearizable=True)
@@ -138,12 +136,12 @@ class SnapshotClient:
 
 
 def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:
-    """CA, key and certificate, under any of the names that users' Secrets have had; or the CA alone."""
+    """Read the CA, key and certificate under any accepted file names, or only the CA if there is nothing else."""
     present = {f.name for f in folder.iterdir() if not f.name.startswith("..")} if folder.is_dir() else set()
     if len(present) == 1 and present <= CA_FILE_NAMES:
         return (folder / present.pop()).read_bytes(), None, None
     keys = find_secret_keys("client", present)
     if keys is None:
-        raise Failure(TLS_SECRET_INVALID, f"the client's TLS Secret lacks {describe_missing_keys('client', present)}")
+        raise Failure(TLS_SECRET_INVALID, f"The client TLS Secret lacks {describe_missing_keys('client', present)}")
     authority, key, certificate = (folder / name for name in (keys.authorities, keys.key, keys.certificate))
     return authority.read_bytes(), key.read_bytes(), certificate.read_bytes()

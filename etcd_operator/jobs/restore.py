@@ -1,4 +1,4 @@
-"""`python -m etcd_operator restore`: what Jobs and init containers run. It needs S3 or etcd, and no Kubernetes."""
+"""Entry point of `python -m etcd_operator restore`, which Jobs and init containers run."""
 
 from __future__ import annotations
 
@@ -35,14 +35,14 @@ _PERMANENT_FAILURES = PERMANENT_REASONS | {
 
 
 def main(arguments: Sequence[str]) -> int:
-    """Do one thing, and say in the termination message what became of it. Returns the exit code."""
+    """Run one restore step, write the result to the termination message and return the exit code."""
     options = parser().parse_args(arguments)
     return run_restore_job(lambda: options.do(options), _PERMANENT_FAILURES, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
-    """The commands; objects/restore_args.py writes them."""
-    top = argparse.ArgumentParser(prog="etcd-operator restore", description="Put a snapshot back.")
+    """Return the parser for the subcommands that objects/restore_args.py generates."""
+    top = argparse.ArgumentParser(prog="etcd-operator restore", description="Run one step of a restore or drill.")
     commands = top.add_subparsers(required=True)
 
     def add(name: str, do: Callable[[argparse.Namespace], RestoreResult], text: str, *option_groups: Any) -> None:
@@ -51,24 +51,24 @@ def parser() -> argparse.ArgumentParser:
         for add_options in (add_termination_log_option, *option_groups):
             add_options(command)
 
-    add("choose", _choose, "choose a snapshot, and read it through", _query_options)
-    add("fetch", _fetch, "bring the chosen one to a volume", _object_options, _volume_options, _pod_options)
-    add("swap", _swap, "put what was restored in place", _volume_options)
-    add("keep", _keep, "copy the data before a cluster of one is made of it", _volume_options)
-    add("tidy", _tidy, "take the old data away", _folder_options)
-    add("drill", _drill, "bring the newest snapshot to a volume", _query_options, _folder_options)
-    add("compare", _compare, "compare the etcd beside with what was snapshotted", _folder_options)
-    add("check", _check, "wait until the etcd beside is a cluster of one", _member_options, _volume_options)
+    add("choose", _choose, "select and verify a snapshot", _query_options)
+    add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
+    add("swap", _swap, "replace the data directory with the restored one", _volume_options)
+    add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
+    add("tidy", _tidy, "delete the data from before a restore", _folder_options)
+    add("drill", _drill, "download the newest snapshot for a drill", _query_options, _folder_options)
+    add("compare", _compare, "compare the pod's etcd with the drill's snapshot", _folder_options)
+    add("check", _check, "wait until the pod's etcd is a single-member cluster", _member_options, _volume_options)
     return top
 
 
 def _query_options(command: argparse.ArgumentParser) -> None:
     add_bucket_options(command)
     command.add_argument("--prefix", default="")
-    command.add_argument("--key", default="", help="this very object")
+    command.add_argument("--key", default="", help="exact key of the snapshot; overrides the other filters")
     command.add_argument("--before", default="", metavar="TIME", help="RFC 3339")
     command.add_argument("--before-revision", type=int)
-    command.add_argument("--etcd-version", default="", help="the version that it is restored with")
+    command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
 
 
 def _object_options(command: argparse.ArgumentParser) -> None:
@@ -84,12 +84,12 @@ def _folder_options(command: argparse.ArgumentParser) -> None:
 
 def _volume_options(command: argparse.ArgumentParser) -> None:
     _folder_options(command)
-    command.add_argument("--id", required=True, help="of the restore")
+    command.add_argument("--id", required=True, help="ID of the restore or rebuild")
 
 
 def _pod_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--pod", required=True)
-    command.add_argument("--pending", required=True, help="the restore, and the pods that have yet to be restored")
+    command.add_argument("--pending", required=True, help="restore ID, followed by the pods that still need restoring")
 
 
 def _member_options(command: argparse.ArgumentParser) -> None:
@@ -139,7 +139,7 @@ def _swap(options: argparse.Namespace) -> RestoreResult:
 def _keep(options: argparse.Namespace) -> RestoreResult:
 
     kept = back_up_data(MemberDataDir(options.folder, options.id))
-    return RestoreResult(message="" if kept else "there is no room for a copy of the data")
+    return RestoreResult(message="" if kept else "Not enough free space to back up the data directory")
 
 
 def _tidy(options: argparse.Namespace) -> RestoreResult:

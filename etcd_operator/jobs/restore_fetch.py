@@ -1,9 +1,8 @@
 """Downloads the selected snapshot, or writes an empty placeholder, to a member's volume.
 
-A snapshot of an etcd that holds nothing, for pods that have nothing to restore. A container that restores cannot be
-left out of one pod of a StatefulSet, and etcd's image has no shell that could ask whether it is needed. So where a
-member was restored before, or is not to be, it restores this into a corner that is then thrown away. Made by `etcdctl
-snapshot save` of a new etcd 3.5; older and newer ones take it alike.
+One pod of a StatefulSet cannot skip an init container, and etcd's image has no shell to make the restore conditional. A
+pod with nothing to restore therefore restores the placeholder and discards the result. The placeholder is `etcdctl
+snapshot save` of an empty etcd 3.5; older and newer versions accept it too.
 """
 
 from __future__ import annotations
@@ -26,7 +25,7 @@ from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME
 log = logging.getLogger(__name__)
 
 WAL_BYTES = 128 << 20
-"""etcd sets 64 MB aside for the log that it writes, and for the next one."""
+"""etcd preallocates 64 MB each for the current and the next WAL file."""
 _COMPRESSED_EMPTY_SNAPSHOT = (
     "eNrt2j1v00AYB/DYCW9VRNkZqE6qQCKkfmlt4hFYkMpSVCQKIbjORbXql8p2IqrSgQ8AfAGGjkxIDN1BMLEzwABSJyQUdhbgTB5HcUVrJKiIyv"
     "8X2efHPsd3PsvSc3KpNFChsv++2pfTjVP5/Znv5AjFx6l8szTx8fzdS60SAAAAAAAAAIwd6Q/z/2NUTn9qPv12//Zr3FEAAAAAAACA8SMPy4nh"
@@ -40,7 +39,7 @@ _COMPRESSED_EMPTY_SNAPSHOT = (
 
 
 class SnapshotObject(Struct, frozen=True):
-    """The object that was chosen."""
+    """The S3 object of the selected snapshot."""
 
     place: BucketConfig
     key: str
@@ -49,28 +48,25 @@ class SnapshotObject(Struct, frozen=True):
 
 
 def needs_restore(volume: MemberDataDir, id_: str, pod: str, pending: str) -> bool:
-    """`pending` is what the cluster's record says at the container's start: the restore, and who is yet to be.
+    """Whether this pod must be restored. `pending` is the restore ID followed by the pods that still need it.
 
-    A pod whose member has answered since is not on the list any more: on another volume it would come back as a member
-    that has forgotten what it voted for, so it starts empty, and the operator replaces it. A record that does not know
-    this restore is an old one that the kubelet still had, or the pod is: the old data must not come up again by that.
-    Raises Failure.
+    A member that has responded since is no longer listed: restored again, it would forget its votes, so it starts empty
+    and is replaced. Raises Failure if the ID differs: the ConfigMap or the pod is stale, and etcd must not start on the
+    old data.
     """
     restore, *pods = pending.split() or [""]
     if volume.done:
         return False
     if restore != id_:
-        raise Failure(
-            RESTORE_NOT_PENDING, f"the record of the cluster speaks of {restore or 'no restore'}, not of {id_}"
-        )
+        raise Failure(RESTORE_NOT_PENDING, f"The members ConfigMap lists {restore or 'no restore'}, not {id_}")
     return pod in pods
 
 
 def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: bool) -> None:
-    """Leave a snapshot at its place: the real one where it is wanted, else one of nothing. Raises Failure."""
+    """Write the snapshot to the volume if it is `needed`, or else the placeholder. Raises Failure."""
     volume.begin()
     if not needed:
-        log.info("Nothing is to be restored here", extra={"done_before": volume.done})
+        log.info("Nothing to restore on this volume", extra={"done_before": volume.done})
         volume.snapshot.write_bytes(empty_snapshot())
         return
     if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
@@ -94,13 +90,13 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
         remove(part)
         raise Failure(
             failure.CHECKSUM_MISMATCH,
-            f"{snapshot.place.bucket}/{snapshot.key} has changed since it was chosen: {size} bytes, SHA-256 {digest}",
+            f"{snapshot.place.bucket}/{snapshot.key} has changed since it was selected: {size} bytes, SHA-256 {digest}",
         )
     part.rename(volume.snapshot)
 
 
 def ensure_free_space(volume: MemberDataDir, size: int) -> None:
-    """Before anything is begun: for the snapshot, and what is restored from it, beside the old data. Raises Failure."""
+    """Raise Failure unless the snapshot and the restored data fit on the volume next to the old data."""
     needed = 2 * size + WAL_BYTES
     if shutil.disk_usage(volume.folder).free < needed:
         volume.remove_earlier_copies()
@@ -108,8 +104,8 @@ def ensure_free_space(volume: MemberDataDir, size: int) -> None:
     if free < needed:
         raise Failure(
             VOLUME_TOO_SMALL,
-            f"{free} bytes are free on the volume, and {needed} are needed beside the old data, which is kept until "
-            "the restored cluster is well; make the volume larger",
+            f"The volume has {free} bytes free, but the restore needs {needed} in addition to the old data, which "
+            "is kept until the restored cluster is healthy. Expand the volume.",
         )
 
 
@@ -119,5 +115,5 @@ def _sha256(file: Path) -> str:
 
 
 def empty_snapshot() -> bytes:
-    """The file, with the checksum at its end."""
+    """Return the placeholder snapshot, including its trailing checksum."""
     return zlib.decompress(base64.b64decode(_COMPRESSED_EMPTY_SNAPSHOT))

@@ -31,20 +31,20 @@ DRILL_SELECTION_FILE = "chosen.json"
 
 
 class SnapshotQuery(Struct, frozen=True, kw_only=True):
-    """Which one."""
+    """The criteria for selecting a snapshot."""
 
     prefix: str = ""
     key: str = ""
-    """This very object; the others say nothing then."""
+    """An exact key, which overrides the other filters."""
     before: float | None = None
     """Seconds since the epoch."""
     before_revision: int | None = None
     version: str = ""
-    """Of the etcd that it is to be restored with."""
+    """The etcd version that will restore the snapshot."""
 
 
 def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
-    """The object, read through from end to end. Raises Failure; nothing was changed then."""
+    """Select a snapshot and verify it by reading it completely. Raises Failure, and changes nothing."""
     manifest = (
         read_manifest(bucket, query.key)
         if query.key
@@ -53,7 +53,7 @@ def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
     key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
     if not key:
         raise Failure(
-            SNAPSHOT_MISSING, f"no good snapshot under {bucket.name}/{query.prefix} fits{_describe_query(query)}"
+            SNAPSHOT_MISSING, f"Found no usable snapshot under {bucket.name}/{query.prefix}{_describe_query(query)}"
         )
     if manifest is not None and (blocker := version_conflict(manifest.version, query.version)):
         raise Failure(*blocker)
@@ -63,9 +63,8 @@ def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
     if manifest is not None and (checked.sha256, checked.size) != (manifest.sha256, manifest.size):
         raise Failure(
             failure.CHECKSUM_MISMATCH,
-            f"{bucket.name}/{key} is not what was written "
-            f"({checked.size} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}); "
-            "name another one by its key",
+            f"{bucket.name}/{key} does not match its manifest {key}{MANIFEST_SUFFIX} ({checked.size} bytes read, "
+            f"{manifest.size} recorded); select another snapshot by its key",
         )
     return SelectedSnapshot(
         bucket=bucket.name,
@@ -81,12 +80,12 @@ def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
 
 
 def catalogue_under(bucket: Bucket, prefix: str) -> Catalog:
-    """Those right below a prefix: what lies deeper is another cluster's, whose prefix begins with this one."""
+    """Return the snapshots directly under a prefix. Deeper keys belong to other clusters."""
     return Catalog(bucket, f"{prefix}/", lambda key: key.rpartition("/")[0] == prefix)
 
 
 def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest | None:
-    """The last one that fits, by the time at which it was taken."""
+    """Return the most recently taken snapshot that matches the query."""
     fitting = [
         m
         for m in good
@@ -97,7 +96,7 @@ def newest_matching(good: Iterable[Manifest], query: SnapshotQuery) -> Manifest 
 
 
 def newest_legacy_backup(bucket: Bucket, query: SnapshotQuery) -> str:
-    """Of objects without manifests, as the first coreos/etcd-operator wrote them: the revision stands in the name."""
+    """Return the newest matching key among the early coreos/etcd-operator's backups, which have no manifests."""
     known = []
     for stored in bucket.list_(f"{query.prefix}/"):
         name = _LEGACY_BACKUP_NAME.fullmatch(stored.key.removeprefix(f"{query.prefix}/"))
@@ -109,24 +108,23 @@ def newest_legacy_backup(bucket: Bucket, query: SnapshotQuery) -> str:
 
 
 def version_conflict(taken_from: str, query: str) -> tuple[str, str] | None:
-    """Why a snapshot of one version cannot be restored with another; None where it can.
+    """Return the reason and message if a snapshot cannot be restored with this version, or else None.
 
-    An older minor does not know the newer one's storage format: 3.6 ends at once over 3.7's ("version 3.7.0 is not
-    supported"), and 3.5 takes 3.6's without a word and without understanding all of it. Upwards the way is that of an
-    upgrade, one minor at a time.
+    An older minor cannot read a newer storage format: 3.6 exits on 3.7 data, and 3.5 silently accepts 3.6 data without
+    understanding all of it. A newer etcd may be one minor ahead, as in an upgrade.
     """
     before, now = parse_version(taken_from), parse_version(query)
     if before is None or now is None or before.line == now.line:
         return None
     if before.line > now.line:
         return SNAPSHOT_TOO_NEW, (
-            f"the snapshot was taken from {before}, and {now} does not understand what is newer than itself; "
-            f"restore it with {before.major}.{before.minor}"
+            f"The snapshot was taken with etcd {before}, which is too new for {now}; restore it with "
+            f"{before.major}.{before.minor}"
         )
     if before.major != now.major or now.minor - before.minor > 1:
         return SNAPSHOT_TOO_OLD, (
-            f"the snapshot was taken from {before}, and {now} is more than one minor later; "
-            f"restore it with {before.major}.{before.minor}, then upgrade"
+            f"The snapshot was taken with etcd {before}, more than one minor version before {now}; restore it "
+            f"with {before.major}.{before.minor}, then upgrade"
         )
     return None
 
@@ -141,14 +139,14 @@ def _describe_query(query: SnapshotQuery) -> str:
 
 
 def read_manifest(bucket: Bucket, key: str) -> Manifest | None:
-    """None for an object that another program wrote: then etcd's own checksum at its end is all there is to go by."""
+    """Return the manifest, or None for a snapshot from another tool, which only etcd's trailing checksum can verify."""
     found = read_manifest_at(bucket, key + MANIFEST_SUFFIX)
     return found if found is not None and found.key == key else None
 
 
 def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
-    """Choose as a restore would, and keep what was read. Raises Failure."""
-    remove(folder / "data")  # of an attempt before, where the pod began anew
+    """Select a snapshot as a restore would, and download it. Raises Failure."""
+    remove(folder / "data")  # left by an earlier attempt if the pod restarted
     selected = select_snapshot(bucket, query)
     _reject_newer_corrupt(bucket, query, selected)
     try:
@@ -160,16 +158,16 @@ def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> Se
 
 
 def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
-    """A restore passes over a snapshot that was cut; a drill is there to find it."""
+    """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
     for manifest in catalogue_under(bucket, query.prefix).spoiled():
         if manifest.time > selected.time:
             raise Failure(
                 failure.CHECKSUM_MISMATCH,
-                f"{bucket.name}/{manifest.key} is not of the {manifest.size} bytes that were written; "
-                f"{selected.key} is the newest that can be restored",
+                f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes; the "
+                f"newest restorable snapshot is {selected.key}",
             )
 
 
 def read_drill_selection(folder: Path) -> SelectedSnapshot:
-    """What was brought."""
+    """Return the snapshot that `download_for_drill` selected."""
     return msgspec.json.decode((folder / DRILL_SELECTION_FILE).read_bytes(), type=SelectedSnapshot)

@@ -1,4 +1,4 @@
-"""Asking the etcd that runs beside, in the same pod."""
+"""Verifies the etcd that runs in the same pod after a rebuild or during a drill."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
 from etcd_operator.observation.restore_result import DRILL_DIFFERS, ETCD_UNREACHABLE, SelectedSnapshot
 
 STARTUP_TIMEOUT_SECONDS = 600.0
-"""For an etcd that reads a large database, or replays a long log."""
+"""Allows for loading a large database or replaying a long log."""
 READ_TIMEOUT_SECONDS = 30.0
 HASH_TIMEOUT_SECONDS = 300.0
 _MEMBER_ID_METRIC = re.compile(r'^etcd_server_id\{server_id="([0-9a-f]+)"\} 1$', re.MULTILINE)
@@ -25,7 +25,7 @@ _REVISION_METRIC = re.compile(r"^etcd_debugging_mvcc_current_revision (\S+)$", r
 
 
 class LocalStatus(Struct, frozen=True, kw_only=True):
-    """What it says of itself, after all that is committed was applied."""
+    """The status of the local member after it has applied all committed entries."""
 
     member: int
     revision: int
@@ -33,18 +33,18 @@ class LocalStatus(Struct, frozen=True, kw_only=True):
 
 
 class LocalEtcd:
-    """The etcd on this pod's loopback."""
+    """A client for the etcd on this pod's loopback address."""
 
     def __init__(self, port: int = CLIENT_PORT, patience: float = STARTUP_TIMEOUT_SECONDS) -> None:
         self._address = f"127.0.0.1:{port}"
         self._patience = patience
 
     def status(self) -> LocalStatus:
-        """Wait until it leads. Raises Failure."""
+        """Wait until the member is the leader, and return its status. Raises Failure."""
         return self._retry(self._query)
 
     def hash_at(self, revision: int) -> tuple[int, int] | None:
-        """Hash of all keys and values at a revision, and the revision that it counts from; None where only root may."""
+        """Return the KV hash at a revision and the compact revision, or None if authentication prevents the request."""
         try:
             with self._channel() as channel:
                 response = rpc.MaintenanceStub(channel).HashKV(
@@ -65,15 +65,15 @@ class LocalEtcd:
         return self._status_from_metrics()
 
     def _status_from_metrics(self) -> LocalStatus:
-        """Where users and roles are in force, which are part of the data: by its probe and its metrics.
+        """Read the status from /health and /metrics, because the restored data has authentication enabled.
 
-        Nobody else can be reached here, so who is healthy decides alone.
+        No peer is reachable from this pod, so a healthy member is the only member.
         """
         self._read("/health")
         metrics = self._read("/metrics")
         member, revision = _MEMBER_ID_METRIC.search(metrics), _REVISION_METRIC.search(metrics)
         if member is None or revision is None:
-            raise ConnectionError("its metrics do not say who it is")
+            raise ConnectionError("/metrics does not report the member ID and revision")
         return LocalStatus(member=int(member[1], 16), revision=int(float(revision[1])), members=1)
 
     def _read(self, path: str) -> str:
@@ -90,7 +90,7 @@ class LocalEtcd:
 
     def _status_from_api(self) -> LocalStatus:
         with self._channel() as channel:
-            # Only a leader answers this, and only after it has applied what is committed.
+            # A linearizable read succeeds only with a leader that has applied all committed entries.
             listed = rpc.ClusterStub(channel).MemberList(
                 rpc.MemberListRequest(linearizable=True), timeout=READ_TIMEOUT_SECONDS
             )
@@ -108,38 +108,38 @@ class LocalEtcd:
             except (grpc.RpcError, OSError) as error:
                 if time.monotonic() >= until:
                     why = error.details() if isinstance(error, grpc.RpcError) else error
-                    raise Failure(ETCD_UNREACHABLE, f"etcd does not serve: {why}") from None
+                    raise Failure(ETCD_UNREACHABLE, f"etcd did not start serving: {why}") from None
                 time.sleep(0.5)
 
 
 def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:
-    """The revision of a cluster of one, which this member must be. Raises Failure."""
+    """Return the revision of the local etcd. Raises Failure unless `member` is its only member."""
     status = local_etcd.status()
     if (status.member, status.members) != (member, 1):
         raise Failure(
-            ETCD_UNREACHABLE, f"member {status.member:x} of {status.members} answers, where {member:x} should be alone"
+            ETCD_UNREACHABLE,
+            f"Expected only member {member:x}, but found {status.member:x} in a cluster of {status.members}",
         )
     return status.revision
 
 
 def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
-    """The revision of what was restored, which must be what the manifest says, with the same contents.
+    """Return the restored revision. Raises Failure if the revision or the KV hash differs from the manifest.
 
-    Where no hash could be asked when the snapshot was taken, or can be now, revision and etcd's own checksum have to
-    do. Raises Failure.
+    If either hash is unavailable, only the revision and etcd's own checksum are verified.
     """
     status = local_etcd.status()
     if status.revision != selected.revision:
         raise Failure(
             DRILL_DIFFERS,
-            f"{selected.key}: revision {status.revision} was restored, {selected.revision} was snapshotted",
+            f"{selected.key}: restored revision {status.revision}, expected {selected.revision}",
         )
     if selected.hash_kv:
         found, since = local_etcd.hash_at(selected.revision) or (selected.hash_kv, selected.compact_revision)
         if (found, since) != (selected.hash_kv, selected.compact_revision):
             raise Failure(
                 DRILL_DIFFERS,
-                f"{selected.key}: the restored keys and values have the hash {found} (from revision {since}), "
-                f"those that were snapshotted {selected.hash_kv} (from {selected.compact_revision})",
+                f"{selected.key}: the restored data has KV hash {found} (compact revision {since}), expected "
+                f"{selected.hash_kv} (compact revision {selected.compact_revision})",
             )
     return status.revision

@@ -17,11 +17,11 @@ from contextlib import suppress
 from pathlib import Path
 
 SPARE_BYTES = 192 << 20
-"""What etcd needs beside a copy and its own growth: 64 MB for each file of its log, and room to write."""
+"""Headroom beyond the copy and the data's growth: 64 MB for each WAL file, and room for writes."""
 
 
 class MemberDataDir:
-    """The volume of one member, for one restore."""
+    """The paths on one member's volume for one restore."""
 
     def __init__(self, folder: Path, id_: str) -> None:
         self.folder = folder
@@ -35,11 +35,11 @@ class MemberDataDir:
 
     @property
     def done(self) -> bool:
-        """This restore was made here."""
+        """Whether this restore has completed on the volume."""
         return self.marker.exists()
 
     def begin(self) -> None:
-        """Room for a new attempt; what earlier ones left half-made goes."""
+        """Prepare a new attempt by deleting the partial results of earlier ones."""
         for left in self.folder.glob("restore-*"):
             if left != self.scratch:
                 remove(left)
@@ -48,16 +48,16 @@ class MemberDataDir:
         self.scratch.mkdir(exist_ok=True)
 
     def remove_earlier_copies(self) -> None:
-        """What was before earlier restores goes; that a Job should have taken away, and maybe never could."""
+        """Delete the data from before earlier restores, which a cleanup Job may have failed to remove."""
         for left in self.folder.glob("before-*"):
             if left != self.before:
                 remove(left)
 
     def swap(self) -> None:
-        """Put the restored data in place of the old; not what was restored of a placeholder.
+        """Replace the old data with the restored data, unless the placeholder was restored.
 
-        `before` is there as soon as the old data is safe, even if there was none: so after a cut it is known whose
-        data `data` is. etcd has not been started on it before the marker is written.
+        `before` is created even if there was no old data, so after a crash it shows whether `data` is old or restored.
+        etcd does not start on the restored data until the marker exists.
         """
         if self.done or not self.real.exists():
             return
@@ -77,20 +77,20 @@ class MemberDataDir:
         fsync_path(self.folder)
 
     def end(self) -> None:
-        """The snapshot and what was restored from it beside are no longer needed."""
+        """Delete the scratch directory."""
         remove(self.scratch)
 
 
 def back_up_data(volume: MemberDataDir) -> bool:
-    """Copy the data before something is done to it that cannot be taken back; False where there is no room for that.
+    """Copy the data directory before a rebuild. Returns False if no copy could be made.
 
-    `--force-new-cluster` can leave a member that never starts again (etcd before 3.5.36, 3.6.17 and 3.7.4, where a
-    crash came between two of its files), and there is no other one. Each later attempt begins from the copy, until one
-    has served: a Job that comes late or twice must not put the copy in the place of what clients have written since.
+    `--force-new-cluster` can leave the only remaining member unable to start (before 3.5.36, 3.6.17 and 3.7.4, after a
+    crash between two file writes). Each retry therefore starts from the copy, but only until one attempt has served: a
+    late or duplicate Job must not overwrite what clients have written since.
     """
     if volume.done:
         return True
-    remove(volume.scratch)  # what an earlier attempt has copied in part takes the room
+    remove(volume.scratch)  # a partial copy from an earlier attempt uses space
     if volume.before.exists():
         remove(volume.data)
         _copy_atomically(volume, volume.before, volume.data)
@@ -99,21 +99,21 @@ def back_up_data(volume: MemberDataDir) -> bool:
         return False
     try:
         _copy_atomically(volume, volume.data, volume.before)
-    except OSError:  # a file that cannot be read, a quota: etcd may start all the same
+    except OSError:  # an unreadable file or a quota; etcd may still be able to start
         remove(volume.scratch)
         return False
     return True
 
 
 def mark_rebuilt(volume: MemberDataDir) -> None:
-    """The cluster of one answered. On a volume that takes no more files it is one all the same."""
+    """Mark the volume as rebuilt. The rebuild has succeeded even if the marker cannot be written."""
     with suppress(OSError):
         volume.marker.touch()
         fsync_path(volume.folder)
 
 
 def _has_space_for_copy(volume: MemberDataDir) -> bool:
-    """For the copy, and for the data to double: the copy stays until all members are well, and nodes may be away."""
+    """Whether the copy fits and the data can still double, since the copy stays until all members are healthy."""
     return shutil.disk_usage(volume.folder).free >= 2 * _tree_size(volume.data) + SPARE_BYTES
 
 
@@ -131,13 +131,13 @@ def _tree_size(folder: Path) -> int:
 
 
 def _copy_and_fsync(source: str, target: str) -> None:
-    """With the certainty that it is on the disk: by its name alone the copy counts as whole."""
+    """Copy a file durably, because a renamed copy is assumed to be complete."""
     shutil.copy2(source, target)
     fsync_path(Path(target))
 
 
 def remove_old_data(folder: Path) -> list[str]:
-    """Take away what restores have left; returns the names. The marker of the last one stays."""
+    """Delete the old data and scratch directories, and return their names. Markers are kept."""
     left = [p for p in folder.iterdir() if p.name.startswith(("before-", "restore-"))]
     for path in left:
         remove(path)
@@ -145,7 +145,7 @@ def remove_old_data(folder: Path) -> list[str]:
 
 
 def remove(path: Path) -> None:
-    """Remove a file or a folder that may not be there."""
+    """Remove a file or directory if it exists."""
     if path.is_dir() and not path.is_symlink():
         shutil.rmtree(path)
     else:
@@ -153,7 +153,7 @@ def remove(path: Path) -> None:
 
 
 def fsync_path(path: Path) -> None:
-    """Renames count only when the folder itself is on the disk, and copies when the file is."""
+    """Flush a file, or the renames in a directory, to disk."""
     opened = os.open(path, os.O_RDONLY)
     try:
         os.fsync(opened)

@@ -1,11 +1,8 @@
 """The etcd snapshot format: verifies the trailing SHA-256 and reads the revision from the bbolt file.
 
-The revision of an etcd database, read out of the file itself: exact, and a proof that it can be read. The file is a
-bbolt database: pages with a header each, two meta pages at the beginning that name the root bucket's page, and B+
-trees. The revision is that of the last key in the bucket `key`; but a compaction may have taken the last ones away (a
-deletion leaves nothing), and then it is what the bucket `meta` says of the compaction. Only some pages are read: a
-handful of requests, whatever the size. Sources: etcd-io/bbolt, internal/common (page.go, meta.go, inode.go); etcd,
-server/storage/mvcc (store.restore, BytesToRev).
+The revision is that of the last key in the bucket `key`, or the compact revision in the bucket `meta` if compaction
+removed the last keys. Reading it takes a few range requests at any size, and shows that the file is a database.
+Sources: bbolt internal/common (page.go, meta.go, inode.go); etcd server/storage/mvcc (store.restore, BytesToRev).
 """
 
 from __future__ import annotations
@@ -27,18 +24,17 @@ _LEAF_ELEMENT = struct.Struct("<IIII")  # flags, position, key size, value size
 _BRANCH, _LEAF = 0x01, 0x02
 _HEAD_BYTES = 8192
 _MAX_PAGE_BYTES = 64 << 10
-_MAX_OVERFLOW_PAGES = 1 << 14  # pages: more than any that holds keys or buckets; values of these are not read
+_MAX_OVERFLOW_PAGES = 1 << 14  # more than any page of keys or buckets needs; values are not read
 _MAX_DEPTH = 64
 ReadRange = Callable[[int, int], bytes]
-"""Bytes of the file from an offset on."""
+"""Reads the file, given an offset and a length."""
 Element = tuple[bytes, bytes]
 
 
 class VerifiedStream:
-    """Passes a snapshot on piece by piece. When all has gone through, it is known to be what etcd sent.
+    """Yields the chunks of a snapshot and verifies its checksum at the end.
 
-    What is passed on holds the checksum too, as `etcdctl snapshot save` writes it: `etcdutl snapshot restore` looks
-    for it there.
+    The output includes the trailing checksum, which `etcdutl snapshot restore` expects.
     """
 
     def __init__(self, blobs: Iterable[bytes]) -> None:
@@ -46,12 +42,11 @@ class VerifiedStream:
         self._database = hashlib.sha256()
         self._tail = b""
         self.size = 0
-        """Bytes that have gone through."""
         self.sha256 = ""
-        """Of all of it, once it has gone through."""
+        """The digest of the whole stream, set after the last chunk."""
 
     def __iter__(self) -> Iterator[bytes]:
-        """Raises Failure at the end of a stream whose checksum is not right, so that no upload of it is completed."""
+        """Yield the chunks. Raises Failure at the end if the checksum is wrong, so that the upload is not completed."""
         for blob in self._blobs:
             self.size += len(blob)
             pending = self._tail + blob if len(blob) < DIGEST_BYTES else b""
@@ -66,20 +61,18 @@ class VerifiedStream:
         whole = self._database.copy()
         whole.update(self._tail)
         if self.size <= DIGEST_BYTES:
-            raise Failure(STREAM_CUT, f"etcd ended the stream after {self.size} bytes")
+            raise Failure(STREAM_CUT, f"The snapshot ended after only {self.size} bytes")
         if self._tail != self._database.digest():
-            raise Failure(
-                CHECKSUM_MISMATCH, f"the checksum that etcd sent does not fit the {self.size} bytes before it"
-            )
+            raise Failure(CHECKSUM_MISMATCH, f"The snapshot's checksum does not match its {self.size} bytes")
         self.sha256 = whole.hexdigest()
 
 
 def read_revision(read: ReadRange) -> int:
-    """The revision of the database. Raises Failure for anything that is no etcd database."""
+    """Return the revision of the database. Raises Failure if the file is not an etcd database."""
     try:
         return _BoltReader(read).revision()
     except (struct.error, IndexError, ValueError) as error:
-        raise Failure(NOT_AN_ETCD_SNAPSHOT, f"this is no database of etcd: {error}") from None
+        raise Failure(NOT_AN_ETCD_SNAPSHOT, f"The file is not an etcd database: {error}") from None
 
 
 class _BoltReader:
@@ -100,16 +93,16 @@ class _BoltReader:
         head = self._read(0, _HEAD_BYTES)
         first = _META.unpack_from(head, _PAGE.size)
         if first[0] != BBOLT_MAGIC:
-            raise ValueError("it does not begin as one does")
+            raise ValueError("it has no bbolt header")
         page_bytes = first[2]
         if not 512 <= page_bytes <= _MAX_PAGE_BYTES:
-            raise ValueError(f"its pages are of {page_bytes} bytes")
+            raise ValueError(f"its page size of {page_bytes} bytes is invalid")
         second = _META.unpack_from(self._read(page_bytes, _PAGE.size + _META.size), _PAGE.size)
         newest = max((m for m in (first, second) if m[0] == BBOLT_MAGIC), key=lambda m: m[-1])
         return page_bytes, newest[4]
 
     def _bucket(self, name: bytes) -> bytes | int:
-        """The root of a bucket: its page, or the page itself where the bucket is so small that it stands inline."""
+        """Return a bucket's root page number, or the page itself if the bucket is stored inline."""
         for key, value in self._elements(self._root):
             if key == name:
                 root, _sequence = struct.unpack_from("<QQ", value)
@@ -126,7 +119,7 @@ class _BoltReader:
         return page if not overflow else page + self._read((at + 1) * self._page_bytes, overflow * self._page_bytes)
 
     def _elements(self, at: bytes | int, depth: int = 0) -> list[Element]:
-        """All keys and values below a page; for the small trees of buckets and of `meta`."""
+        """Return all keys and values under a page. Use it only for small trees."""
         page = self._page(at)
         _, flags, count, _ = _PAGE.unpack_from(page)
         if flags & _BRANCH and depth < _MAX_DEPTH:
@@ -136,7 +129,6 @@ class _BoltReader:
         return [_leaf(page, i) for i in range(count)]
 
     def _last_key(self, at: bytes | int) -> bytes:
-        """Down the right-most branch."""
         for _ in range(_MAX_DEPTH):
             page = self._page_head(at)
             _, flags, count, _ = _PAGE.unpack_from(page)
@@ -145,17 +137,17 @@ class _BoltReader:
             if not flags & _BRANCH or not count:
                 raise ValueError("a page is neither branch nor leaf")
             at = _child(page, count - 1)
-        raise ValueError("its tree has no end")
+        raise ValueError("its tree is too deep")
 
     def _page_head(self, at: bytes | int) -> bytes:
-        """So much of a page that all its keys are in it: values of a megabyte need not be fetched."""
+        """Read enough of a page to include all its keys, without fetching a large last value."""
         if isinstance(at, bytes):
             return at
         page = self._read(at * self._page_bytes, self._page_bytes)
         _, flags, count, overflow = _PAGE.unpack_from(page)
         if not overflow or not count:
             return page
-        # Keys of a leaf stand among its values; the last one begins where its element says.
+        # A leaf interleaves keys and values; the last element gives the position of the last key.
         element = _PAGE.size + (count - 1) * 16
         if element + 16 > len(page):
             return self._page(at)
@@ -183,5 +175,5 @@ def _leaf(page: bytes, index: int) -> Element:
 def _leaf_key(page: bytes, index: int) -> bytes:
     key = _leaf(page, index)[0]
     if len(key) < 8:
-        raise ValueError("its last key is no revision")
+        raise ValueError("its last key is not a revision")
     return key

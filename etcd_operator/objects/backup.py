@@ -39,49 +39,48 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import Credentials, TlsObservation
 
 SNAPSHOT_APPLICATION = "etcd-snapshot"
-"""The label that keeps these pods out of the Services and the count of members."""
+"""The application label, which keeps these pods out of the Services and the member count."""
 DEFAULT_TIMEOUT_SECONDS = 7200.0
-"""After which a run is ended: a database of 8 GiB, the most that etcd is made for, at 1.2 MB a second."""
+"""Enough for 8 GiB, etcd's suggested maximum database size, at 1.2 MB per second."""
 TLS_DIR = f"{SECRETS_DIRECTORY}/tls"
 
 
 class SnapshotSource(Struct, frozen=True, kw_only=True):
-    """Whose snapshot it is, how its members are reached, and what its pods need to run."""
+    """The cluster to snapshot, how to connect to it, and the settings of the Job's pods."""
 
     key: Key
-    """Of the resource that hears of the Job: the cluster, where it is one of ours."""
+    """The resource that is reconciled when the Job changes: the cluster, if the operator manages it."""
     operator: str
     owner: Mapping[str, Any]
-    """Owner reference: what the Job goes with."""
     uid: str
-    """Stands for the cluster in the bucket."""
+    """Identifies the cluster in the bucket."""
     endpoints: tuple[str, ...]
     tls_secret: str = ""
     tls_keys: tuple[str, ...] = ()
-    """What of it the program sees; all if none is named."""
+    """The keys of the TLS Secret to mount; all of them if empty."""
     server_name: str = ""
-    """What members' certificates are asked for, in place of the names that they are dialled by."""
+    """The name to verify in the members' certificates, instead of the host that is dialed."""
     image: str
     pod_template: Mapping[str, Any] = {}
-    """The members': the Job's pods tolerate and pull what they do."""
+    """The members' pod template, from which the Job inherits tolerations and pull settings."""
 
 
 class SnapshotOptions(Struct, frozen=True, kw_only=True):
-    """What one run, or each run of a schedule, is to do."""
+    """The destination, naming and retention of a snapshot or a schedule."""
 
     destination: Destination
     prefix: str
     style: KeyStyle = "plain"
     schedule: str = ""
-    """Name of the schedule; empty for a single one."""
+    """Empty for an on-demand snapshot."""
     resource_name: str = ""
-    """Name of the resource by hand."""
+    """The name of the EtcdSnapshot, if there is one."""
     retention: Retention = Retention()
     longest: float = DEFAULT_TIMEOUT_SECONDS
 
 
 def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTemplate:
-    """One run."""
+    """Return the Job template for one snapshot run."""
     key = source.key
     labels = names.labels(source.operator, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
@@ -99,7 +98,7 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
 
 
 def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[str, object]:
-    """The options that jobs/backup.py reads."""
+    """Return the options that jobs/backup.py parses."""
     return {
         "endpoint": list(source.endpoints),
         "tls": TLS_DIR if source.tls_secret else None,
@@ -119,10 +118,9 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
 
 
 def snapshot_job(observed: Observation, name: str, destination: Destination | None = None) -> Manifest | None:
-    """A Job that takes one snapshot of this cluster, under a name of the caller's.
+    """Return a snapshot Job for `destination` or the first schedule's destination, or None if there is neither.
 
-    To be applied while `seen.snapshots.run(name)` is None, and never again: a Job cannot be changed. What became of it
-    stands there. Without a destination it goes to where the first schedule puts its own; None where there is none.
+    Jobs are immutable, so apply it only while `observed.snapshots.run(name)` is None.
     """
     place = destination or default_destination(observed.spec.snapshots)
     if place is None:
@@ -131,7 +129,7 @@ def snapshot_job(observed: Observation, name: str, destination: Destination | No
 
 
 def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Manifest:
-    """The CronJob of a schedule."""
+    """Return the CronJob for a schedule."""
     options = snapshot_options(observed.key, schedule.destination, schedule)
     name = cron_job_name(observed.key.name, schedule.name)
     return build_cron_job(
@@ -142,7 +140,7 @@ def snapshot_cron_job(observed: Observation, schedule: SnapshotSchedule) -> Mani
 def snapshot_options(
     key: Key, destination: Destination, schedule: SnapshotSchedule | None = None, resource_name: str = ""
 ) -> SnapshotOptions:
-    """What a run is to do."""
+    """Return the options for a schedule or an on-demand snapshot."""
     prefix = key_prefix(destination, key.namespace, key.name)
     if schedule is None:
         return SnapshotOptions(destination=destination, prefix=prefix, resource_name=resource_name)
@@ -153,12 +151,12 @@ def snapshot_options(
 
 
 def key_style(key: Key) -> KeyStyle:
-    """How those of a schedule are named: users of the first type know where their backups are."""
+    """Return the key style for scheduled snapshots. coreos v1beta1 clusters keep the keys that their users expect."""
     return "2017" if key.kind == coreos_v1beta1.KIND.key else "plain"
 
 
 def observed_source(observed: Observation) -> SnapshotSource:
-    """How the cluster is reached."""
+    """Return how a Job reaches the observed cluster."""
     owner, image = owner_reference(observed.resource, observed.meta), observed.snapshots.image
     key, uid = observed.key, observed.meta.uid
     return cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
@@ -176,7 +174,7 @@ def cluster_source(
     """Return how a Job reaches the cluster with this key and UID."""
     tls_config = tls.config
     named = credentials.server_name if credentials is not None else client_service_host(key)
-    # Where members ask for no certificate, all that a Job needs is whom to trust.
+    # If the members require no client certificate, the Job needs only the CA.
     only_trust = (tls.keys_of("server").authorities,) if tls_config.server and not tls_config.client else ()
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return SnapshotSource(

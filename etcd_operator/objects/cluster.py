@@ -1,4 +1,4 @@
-"""The objects a cluster is made of, as they are wanted now."""
+"""Builds the desired StatefulSet, Services and other objects of a cluster."""
 
 from __future__ import annotations
 
@@ -27,13 +27,12 @@ from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, encode_t
 from etcd_operator.observation.v2_log import with_frequent_snapshots
 
 DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
-"""Set aside for a member where the resource says nothing. Pods without any request share what others leave: on a busy
-machine members then miss their heartbeats, and are restarted by their own probes."""
+"""Without requests, members on a busy node miss heartbeats and are restarted by their probes."""
 _EMPTY_DIR = {"name": names.DATA_VOLUME, "emptyDir": {}}
 
 
 def pvc_spec(storage: Storage) -> dict[str, Any]:
-    """The claim of one member."""
+    """Return the PVC spec for one member."""
     spec: dict[str, Any] = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": storage.size}}}
     if storage.storage_class_name is not None:
         spec["storageClassName"] = storage.storage_class_name
@@ -43,17 +42,17 @@ def pvc_spec(storage: Storage) -> dict[str, Any]:
 
 
 def members_config_map(observed: Observation, record: ClusterRecord) -> names.Manifest:
-    """The ConfigMap that pods start by, and the record of their volumes and of restores."""
+    """Return the ConfigMap that holds the pods' startup settings and the cluster record."""
     return names.TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
 
 
 def maintenance_config_map(observed: Observation, state: MaintenanceState) -> names.Manifest:
-    """The ConfigMap of what healing and maintenance note for later looks."""
+    """Return the ConfigMap that holds the remediation and maintenance state."""
     return names.TEMPLATES.render("notes", **_template_values(observed), data=encode_maintenance_state(state))
 
 
 def auth_config_map(key: Key, owner: Mapping[str, Any], name: str, data: Mapping[str, str]) -> names.Manifest:
-    """What is written down of users and roles."""
+    """Return the ConfigMap that records the managed users and roles."""
     return names.TEMPLATES.render(
         "auth", name=name, namespace=key.namespace, labels=names.object_labels(key), owner=owner, data=data
     )
@@ -70,13 +69,13 @@ def _template_values(observed: Observation) -> dict[str, Any]:
 
 
 def pvc_size(pvc: Mapping[str, Any]) -> int | None:
-    """Bytes that a claim spec asks for; None where it does not say. Raises QuantityError."""
+    """Return the bytes that a PVC spec requests, or None if it has no size. Raises QuantityError."""
     size = ((pvc.get("resources") or {}).get("requests") or {}).get("storage")
     return None if size is None else to_bytes(size)
 
 
 class ClusterObjects:
-    """Builds the manifests of one cluster, each when it is asked for."""
+    """Builds the manifests of one cluster on demand."""
 
     def __init__(
         self, observed: Observation, record: ClusterRecord, replicas: int, version: Version, image: str
@@ -100,11 +99,11 @@ class ClusterObjects:
             yield self.pod_monitor()
 
     def members(self) -> names.Manifest:
-        """The ConfigMap that pods start by, and the record of their volumes."""
+        """Return the members ConfigMap."""
         return members_config_map(self._observed, self._record)
 
     def certificates(self) -> Iterator[names.Manifest]:
-        """What cert-manager is asked for."""
+        """Yield the cert-manager Certificates, if the cluster uses cert-manager."""
         observed = self._observed
         if observed.tls.config.mode == "CertManager" and observed.tls.cert_manager_installed:
             metadata = {k: self._values[k] for k in ("namespace", "labels")}
@@ -112,15 +111,15 @@ class ClusterObjects:
             yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, observed.tls.config, metadata)
 
     def headless_service(self) -> names.Manifest:
-        """Gives each member its name."""
+        """Return the Service that gives each member a DNS name."""
         return names.TEMPLATES.render("headless_service", **self._values)
 
     def client_service(self) -> names.Manifest:
-        """Where clients connect."""
+        """Return the Service that clients connect to."""
         return names.TEMPLATES.render("client_service", **self._values)
 
     def budget(self) -> names.Manifest:
-        """As many evictions as leave a quorum. A single member may move, unless its PVC is being deleted."""
+        """Return a PodDisruptionBudget that preserves quorum. A lone member may move, unless its PVC is terminating."""
         spare = max(0, self._replicas - 1) // 2
         if self._replicas == 1 and not self._observed.ephemeral:
             spare = 1
@@ -138,12 +137,12 @@ class ClusterObjects:
         return budget
 
     def pod_monitor(self) -> names.Manifest:
-        """Lets a Prometheus find the members."""
+        """Return the PodMonitor through which Prometheus discovers the members."""
         port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
         return names.TEMPLATES.render("pod_monitor", **self._values, port=port)
 
     def stateful_set(self) -> names.Manifest:
-        """The members."""
+        """Return the StatefulSet that runs the members."""
         storage = self._observed.spec.storage
         return names.TEMPLATES.render(
             "stateful_set",
@@ -176,7 +175,7 @@ class ClusterObjects:
         return {} if effective.mode == "Off" else {TLS_ANNOTATION: encode_tls_config(effective)}
 
     def _pvc_spec_annotation(self) -> dict[str, str]:
-        """As long as a StatefulSet lives its claim template does, and so does the note."""
+        """Record the PVC spec that the StatefulSet was created for. Like the PVC template, it never changes."""
         stateful_set = self._observed.stateful_set
         requested = stateful_set.asked if stateful_set is not None else pvc_spec(self._observed.spec.storage)
         if self._observed.ephemeral or requested is None:
@@ -184,7 +183,7 @@ class ClusterObjects:
         return {names.PVC_SPEC_ANNOTATION: msgspec.json.encode(requested, order="sorted").decode()}
 
     def _pvc_template(self) -> dict[str, Any]:
-        """A StatefulSet's claim templates can never be changed: one that asks for something else stays as it is."""
+        """Return the desired PVC template, or the existing one if it differs, because the field is immutable."""
         desired = pvc_spec(self._observed.spec.storage)
         stateful_set = self._observed.stateful_set
         if stateful_set is None or stateful_set.claim_spec is None or is_superset(stateful_set.claim_spec, desired):
@@ -222,7 +221,6 @@ class ClusterObjects:
         return merge_pod_template(generated, user)
 
     def _with_restore(self, pod: names.Manifest, active: ActiveRestore) -> names.Manifest:
-        """A member's pod that is restored first."""
         observed = self._observed
         urls = [names.peer_url(observed, i) for i in range(len(active.members))]
         return restore_containers.with_restore_containers(
@@ -239,7 +237,7 @@ class ClusterObjects:
 
 
 def is_superset(present: Any, desired: Any) -> bool:
-    """All that is wanted is there; the API server fills in more. Amounts count by value: 1Gi is 1024Mi."""
+    """Whether `present` contains all of `desired`. Quantities are compared by value, so 1Gi equals 1024Mi."""
     if isinstance(desired, Mapping):
         return isinstance(present, Mapping) and all(is_superset(present.get(k), v) for k, v in desired.items())
     if present == desired:

@@ -1,4 +1,4 @@
-"""etcd's command line by version: which flags there are, and where its health is asked."""
+"""etcd's flags, environment variables and health endpoints by version."""
 
 from __future__ import annotations
 
@@ -13,13 +13,13 @@ from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT
 from etcd_operator.api.v1 import EtcdOptions
 from etcd_operator.api.versions import Version
 
-SECONDS_PER_HOUR = 3600.0  # seconds
+SECONDS_PER_HOUR = 3600.0
 _METRICS_LISTENER_SINCE = Version(3, 3, 0)
 _CORRUPTION_CHECKS = {
     "InitialCorruptCheck": ("experimental-initial-corrupt-check", Version(3, 4, 0)),
     "CompactHashCheck": ("experimental-compact-hash-check-enabled", Version(3, 5, 5)),
 }
-"""By their feature gates: the flags of before there were any, and since when."""
+"""For each feature gate, the flag that preceded it and the version that added the flag."""
 _FEATURE_GATES_SINCE = Version(3, 6, 0)
 _LOG_LEVEL_SINCE = Version(3, 4, 0)
 _ZAP_DEFAULT_SINCE = Version(3, 5, 0)
@@ -34,8 +34,9 @@ _REMOVED_VARIABLES = {
     "ETCD_LOG_PACKAGE_LEVELS": Version(3, 5, 0),
 }
 _ADDED_VARIABLES = {"ETCD_FEATURE_GATES": _FEATURE_GATES_SINCE, "ETCD_LOG_LEVEL": _LOG_LEVEL_SINCE}
-"""Variables by the version that no longer or first knows them, as `--help` of 3.4.23, 3.5.35, 3.6.16 and 3.7.3 has it.
-etcd logs "unrecognized environment variable" and starts all the same."""
+"""The version that removed or added each variable, from `--help` of 3.4.23, 3.5.35, 3.6.16 and 3.7.3. etcd only logs a
+warning for an unknown variable.
+"""
 _LIVEZ_SINCE = {(3, 4): Version(3, 4, 29), (3, 5): Version(3, 5, 11)}
 
 RESERVED_VARIABLES = frozenset(
@@ -46,24 +47,24 @@ RESERVED_VARIABLES = frozenset(
         "ETCD_DISCOVERY", "ETCD_DISCOVERY_SRV", "POD_NAME",
     }
 )  # fmt: skip
-"""Environment variables that users may not set. etcd ends at once where a flag and its variable are both given."""
+"""Environment variables that users may not set. etcd exits if both a flag and its variable are given."""
 
 
 class HealthEndpoints(Struct, frozen=True):
-    """Where the kubelet asks how a member is. The metrics listener never asks for a client's certificate."""
+    """The targets of the kubelet's probes. The metrics listener never requires a client certificate."""
 
     port: int
     ready_path: str
-    """Empty where the only listener asks for certificates: then too the port is all there is."""
+    """Empty if the only listener uses TLS, in which case the probe checks only the port."""
     live_path: str
-    """Empty where no path says that a member lives without also asking for a quorum: then the port is all there is."""
+    """Empty if every health path requires a quorum, in which case the probe checks only the port."""
 
 
 def health_endpoints(version: Version, *, secured: bool = False) -> HealthEndpoints:
-    """Probes for a version, of which clients connect in plain text or are `secured`.
+    """Return the probe targets for a version. `secured` means that the client port uses TLS.
 
-    `/health` fails without a leader. As a liveness probe it would have the kubelet restart every healthy member of a
-    cluster that waits for its quorum. Source: etcd, "Monitoring etcd": `/livez` and `/readyz` from 3.4.29, 3.5.11, 3.6.
+    `/health` fails without a leader, so as a liveness probe it would restart healthy members that wait for a quorum.
+    `/livez` and `/readyz` exist since 3.4.29, 3.5.11 and 3.6 (etcd, "Monitoring etcd").
     """
     if version < _METRICS_LISTENER_SINCE and secured:
         return HealthEndpoints(CLIENT_PORT, "", "")
@@ -74,7 +75,7 @@ def health_endpoints(version: Version, *, secured: bool = False) -> HealthEndpoi
 
 
 def etcd_flags(version: Version, options: EtcdOptions, env: frozenset[str] = frozenset()) -> list[str]:
-    """Flags beyond those that say who a member is. One whose variable is in `env` is left to the user."""
+    """Return the flags other than the member's identity, omitting those whose variable the user sets in `env`."""
     flags: dict[str, str] = {}
     if version >= _METRICS_LISTENER_SINCE:
         flags["listen-metrics-urls"] = f"http://0.0.0.0:{METRICS_PORT}"
@@ -95,7 +96,7 @@ def etcd_flags(version: Version, options: EtcdOptions, env: frozenset[str] = fro
 
 
 def unsupported_settings(version: Version, options: EtcdOptions, env: Iterable[str]) -> list[str]:
-    """Settings that this version does not have: fields, and variables that it passes over in silence."""
+    """Return the spec fields and environment variables that this version ignores."""
     fields = []
     if options.max_request is not None and version < _MAX_REQUEST_SINCE:
         fields.append("spec.etcd.maxRequest")
@@ -111,12 +112,11 @@ def unsupported_settings(version: Version, options: EtcdOptions, env: Iterable[s
 
 
 def _corruption_check_flags(version: Version, options: EtcdOptions, env: frozenset[str]) -> dict[str, str]:
-    """Before a member serves, and whenever history is compacted (cheap: the compaction makes the hash as it goes).
+    """Return the flags that check for corruption at startup and at each compaction, which computes the hash anyway.
 
-    3.5 passes the first check whatever the data, unless raft took a snapshot before: it knows no peers yet (seen with
-    3.5.35); so there it is the second that finds. Members of neighbouring minors agree in it (seen with 3.5.35 beside
-    3.6.16, and with 3.6.16 beside 3.7.3). 3.6 knows the features' old flags as well, and ends at once where one is
-    given both ways.
+    3.5 passes the startup check on any data until it has a Raft snapshot, so it depends on the compaction check.
+    Adjacent minors compute the same hash (checked with 3.5.35, 3.6.16 and 3.7.3). 3.6 still accepts the old flags, and
+    exits if a feature is set both ways.
     """
     if not options.corruption_check:
         return {}
@@ -129,7 +129,7 @@ def _corruption_check_flags(version: Version, options: EtcdOptions, env: frozens
 
 
 def _logging_flags(version: Version, options: EtcdOptions) -> dict[str, str]:
-    """3.4 keeps to its old logger unless told otherwise, and that knows no levels; before, there is only --debug."""
+    """Return the log level flags. 3.4 has levels only with the zap logger, and earlier versions have only --debug."""
     if options.log_level is None:
         return {}
     if version < _LOG_LEVEL_SINCE:
@@ -139,17 +139,17 @@ def _logging_flags(version: Version, options: EtcdOptions) -> dict[str, str]:
 
 
 def env_var_name(flag: str) -> str:
-    """The environment variable of a flag."""
+    """Return the environment variable that corresponds to a flag."""
     return "ETCD_" + flag.upper().replace("-", "_")
 
 
 def milliseconds(duration: str) -> int:
-    """A Go duration in whole milliseconds, at least 1."""
+    """Convert a Go duration to whole milliseconds, at least 1."""
     return max(1, round((duration_seconds(duration) or 0) * 1000))
 
 
 def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str]) -> dict[str, str]:
-    """Before 3.3, whole hours only. A number without a unit is one of hours, of every version."""
+    """Return the auto-compaction flags. A number without a unit means hours; before 3.3 only whole hours are valid."""
     if options.auto_compaction_retention == "0":
         return {}
     text, mode = options.auto_compaction_retention, options.auto_compaction_mode
@@ -163,7 +163,7 @@ def _compaction_flags(version: Version, options: EtcdOptions, env: frozenset[str
 
 
 def etcd_env(pod_template: Mapping[str, Any]) -> dict[str, str]:
-    """The variables that the user gives to etcd's container; empty those whose value stands elsewhere."""
+    """Return the variables that the user sets on the etcd container. Those that use `valueFrom` have an empty value."""
     spec = pod_template.get("spec")
     containers = spec.get("containers") if isinstance(spec, Mapping) else None
     found = {}

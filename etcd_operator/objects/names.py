@@ -17,15 +17,15 @@ OPERATOR = "etcd-operator"
 APPLICATION = "etcd"
 
 RUN_AS_USER = 65532
-"""The user that etcd runs as; its image asks for none."""
+"""The UID that etcd runs as, because its image does not set one."""
 
 VERSION_ANNOTATION = "triad.dev/etcd-version"
 
 IMAGE_ANNOTATION = "triad.dev/etcd-image"
-"""Annotations of the StatefulSet: what its template runs, for when the resource asks for something it may not have."""
+"""StatefulSet annotations with the deployed version and image, which apply while the spec's are not allowed."""
 
 PVC_SPEC_ANNOTATION = "triad.dev/etcd-claim"
-"""Likewise, the claim that its claim template was made for."""
+"""StatefulSet annotation with the PVC spec that its PVC template was created for."""
 
 DATA_VOLUME = "data"
 
@@ -35,22 +35,22 @@ Manifest = dict[str, Any]
 
 
 def image_for_version(spec: EtcdClusterSpec, version: Version) -> str:
-    """The image of a version; upstream's tags begin with a v."""
+    """Return the image for a version. Upstream tags start with a v."""
     return spec.image or f"{spec.repository}:v{version}"
 
 
 def pod_labels(observed: Observation) -> dict[str, str]:
-    """Labels of the pods: the common ones, and the two that users' own selectors have used since 2017."""
+    """Return the labels of the member pods."""
     return object_labels(observed.key)
 
 
 def object_labels(key: Key) -> dict[str, str]:
-    """The same for whatever belongs to a cluster."""
+    """Return the standard labels and the two coreos/etcd-operator labels that users' selectors rely on."""
     return {**labels(OPERATOR, APPLICATION, key.kind, key.name), **_legacy_labels(key)}
 
 
 def pod_selector(observed: Observation) -> dict[str, str]:
-    """What selects them."""
+    """Return the label selector for the member pods."""
     return {**selector(APPLICATION, observed.key.kind, observed.key.name), **_legacy_labels(observed.key)}
 
 
@@ -59,12 +59,12 @@ def _legacy_labels(key: Key) -> dict[str, str]:
 
 
 def member_domain(key_name: str, namespace: str, cluster_domain: str | None) -> str:
-    """Domain of the members' names; without a cluster domain the pods' search path completes it."""
+    """Return the members' DNS domain. Without a cluster domain, the pods' search path completes it."""
     suffix = f".{cluster_domain.strip('.')}" if cluster_domain else ""
     return f"{key_name}.{namespace}.svc{suffix}"
 
 
 def peer_url(observed: Observation, ordinal: int) -> str:
-    """The URL that a member is known by to its peers: a name, since pods' addresses change."""
+    """Return a member's peer URL. It uses a DNS name, because pod IP addresses change."""
     domain = member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
     return f"{observed.tls.config.peer_scheme}://{observed.pod_name(ordinal)}.{domain}:{PEER_PORT}"

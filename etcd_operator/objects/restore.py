@@ -1,4 +1,4 @@
-"""The Jobs of restores and rebuilds. Pure."""
+"""Builds the Jobs for restores and rebuilds, and the CronJobs for drills."""
 
 from __future__ import annotations
 
@@ -35,18 +35,18 @@ from etcd_operator.observation.recovery import ActiveRebuild
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreJobType, RestoreRequest, RestoreSource
 
 RESTORE_APPLICATION = "etcd-restore"
-"""The label that keeps these pods out of the Services and the count of members."""
+"""The application label, which keeps these pods out of the Services and the member count."""
 RESTORE_ID_LABEL = "triad.dev/restore-id"
 RESTORE_PART_LABEL = "triad.dev/restore-part"
 RESTORE_MEMBER_LABEL = "triad.dev/restore-member"
 RESTORE_NAME_LABEL = "triad.dev/restore"
-"""Labels: which restore, what of it, whose volume, and the resource by hand that it belongs to."""
+"""Labels with the restore's ID, the Job's type, the pod whose volume it uses, and the EtcdRestore's name."""
 _TTL_SECONDS = 900
 _TTL_WITH_PVC_SECONDS = 30
 
 
 class JobContext(Struct, frozen=True):
-    """Whose Jobs they are, and what their pods need to run."""
+    """The owner of the Jobs and the settings of their pods."""
 
     kind: str
     namespace: str
@@ -58,7 +58,7 @@ class JobContext(Struct, frozen=True):
 
 
 def job_context(observed: Observation) -> JobContext:
-    """The cluster's own."""
+    """Return the context for Jobs that the cluster owns."""
     owner = owner_reference(observed.resource, observed.meta)
     key, restores = observed.key, observed.restores
     return JobContext(
@@ -67,12 +67,12 @@ def job_context(observed: Observation) -> JobContext:
 
 
 def cluster_selection_job(observed: Observation, request: RestoreRequest, source: RestoreSource) -> Manifest:
-    """Chooses for the cluster itself."""
+    """Return a selection Job that the cluster owns."""
     return selection_job(job_context(observed), request, source, member_version(observed))
 
 
 def member_version(observed: Observation) -> str:
-    """The version that restores."""
+    """Return the etcd version that performs a restore: the deployed one, or else the spec's."""
     stateful_set = observed.stateful_set
     return (
         str(stateful_set.version)
@@ -82,7 +82,7 @@ def member_version(observed: Observation) -> str:
 
 
 def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
-    """Chooses a snapshot and reads it through."""
+    """Return the Job that selects and verifies a snapshot."""
     secret = source.destination.secret_name
     return _job(
         context,
@@ -96,10 +96,10 @@ def selection_job(context: JobContext, request: RestoreRequest, source: RestoreS
 
 
 def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> tuple[Step, ...]:
-    """Make a Job, once. Where its pod does not start and another is wanted by now, it goes; the next look makes that.
+    """Return the step that creates a Job, or that deletes one whose pod cannot start so that it is recreated.
 
-    A Job's template cannot be changed: what was corrected (an image, a toleration, the pull secrets) never reached it.
-    Its name is free only when its pod has gone: no two pods may work on one volume.
+    A Job's template is immutable, so a corrected image or toleration needs a new Job. Foreground deletion frees the
+    name only after the pod is gone, so that two pods never use one volume.
     """
     if run is None:
         return (Step(Apply(manifest), why),)
@@ -111,11 +111,11 @@ def ensure_job(manifest: Manifest, run: ObservedRestoreJob | None, why: str) -> 
     if run.applied in {"", with_applied_hash(manifest)["metadata"]["annotations"][APPLIED_HASH]}:
         return ()
     gone = Delete("batch/v1", "Job", manifest["metadata"]["namespace"], run.name, run.uid, propagation="Foreground")
-    return (Step(gone, f"its pod does not start ({run.complaint}), and by now it would be made otherwise"),)
+    return (Step(gone, f"Recreating Job {run.name} with new settings: its pod cannot start ({run.complaint})"),)
 
 
 def cleanup_job(observed: Observation, pod: str) -> Manifest:
-    """Takes the old data from a member's volume, beside the member."""
+    """Return the Job that deletes the old data from a member's volume, on the member's node."""
     return _job(
         job_context(observed),
         observed.recovery_state.last_id,
@@ -129,7 +129,7 @@ def cleanup_job(observed: Observation, pod: str) -> Manifest:
 
 
 def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
-    """Copies the survivor's data, starts etcd on it as a cluster of one, and ends when that answers."""
+    """Return the Job that backs up the survivor's data and turns it into a single-member cluster."""
     forced = ("--force-new-cluster", f"--name={active.survivor}")
     keep = {"name": "keep", "image": observed.restores.image, "command": [], "arguments": keep_args(active.id)}
     return _job(
@@ -145,11 +145,11 @@ def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
 
 
 def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manifest:
-    """Restores the newest snapshot of a schedule into a throw-away member at its times, operator or no operator."""
+    """Return the CronJob that test-restores a schedule's newest snapshot. It runs even while the operator is down."""
     context = job_context(observed)
     version = member_version(observed)
     parsed = parse_version(version)
-    assert parsed is not None  # noqa: S101 - refuse_version came first
+    assert parsed is not None  # noqa: S101 - validated by an earlier rule
     image, secret = member_image(observed), schedule.destination.secret_name
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     source = RestoreSource(destination=schedule.destination, prefix=prefix)
@@ -180,9 +180,9 @@ def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manife
 
 
 def member_image(observed: Observation) -> str:
-    """The image that members run."""
+    """Return the image that the members run."""
     stateful_set, version = observed.stateful_set, parse_version(observed.spec.version)
-    assert version is not None  # noqa: S101 - refuse_version came first
+    assert version is not None  # noqa: S101 - validated by an earlier rule
     return (
         stateful_set.image
         if stateful_set is not None and stateful_set.image
@@ -221,7 +221,7 @@ def _job(
         kept=_TTL_SECONDS if part == "choose" else _TTL_WITH_PVC_SECONDS,
         template=context.registry.pod_template(
             _pod_template(context, labels, **pod)
-        ),  # `begin` compares the Job's hash
+        ),  # `ensure_job` compares the Job's hash
     )
 
 

@@ -1,7 +1,4 @@
-"""Command lines of the programs that a restore runs; jobs/restore.py and etcd read them. Pure.
-
-Secrets are files: never here, where everybody may see them.
-"""
+"""Command lines for jobs/restore.py and etcd's tools. Pod specs are readable, so credentials are passed as files."""
 
 from __future__ import annotations
 
@@ -16,39 +13,38 @@ from etcd_operator.observation.restore import RestoreSource
 
 DATA_DIR = "/var/etcd"
 ETCDUTL_SINCE = Version(3, 5, 0)
-"""The first release with etcdutl; before it, etcdctl restores."""
+"""Earlier versions restore with etcdctl."""
 BUMP_REVISION_SINCE = Version(3, 5, 10)
 """Source: etcd's CHANGELOG-3.5 (etcdutl snapshot restore --bump-revision, #16165), and 3.6."""
 DEFAULT_REVISION_BUMP = 1_000_000_000
-"""Revisions that nobody has seen yet, whatever was written after the snapshot; what Kubernetes' documentation and
-etcd's "Disaster recovery" name."""
+"""Exceeds any plausible number of writes since the snapshot. The Kubernetes and etcd docs suggest this value."""
 
 
 def subcommand_args(part: str, *options: str) -> list[str]:
-    """Of the operators' image."""
+    """Return the operator image's arguments for a `restore` subcommand."""
     return ["etcd_operator", "restore", part, *options]
 
 
 def bucket_args(to: S3Location) -> list[str]:
-    """Where the bucket is."""
+    """Return the options that locate the bucket."""
     return format_args(without_empty({**bucket_options(to), "path-style": to.path_style}))
 
 
 def choose_args(source: RestoreSource, version: str) -> list[str]:
-    """Which snapshot is looked for."""
+    """Return the arguments that select a snapshot."""
     query = {"prefix": source.prefix, "key": source.key, "before": source.before}
     options = format_args(without_empty({**query, "before-revision": source.before_revision, "etcd-version": version}))
     return subcommand_args("choose", *bucket_args(source.destination), *options)
 
 
 def drill_args(source: RestoreSource, version: str) -> list[str]:
-    """The newest one, to a throw-away volume."""
+    """Return the arguments that download the newest snapshot for a drill."""
     options = [f"--prefix={source.prefix}", f"--etcd-version={version}", f"--folder={DATA_DIR}"]
     return subcommand_args("drill", *bucket_args(source.destination), *options)
 
 
 def fetch_args(active: ActiveRestore) -> list[str]:
-    """The object that was chosen, to the pod's volume."""
+    """Return the arguments that download the selected snapshot to the pod's volume."""
     selected = active.chosen
     return subcommand_args(
         "fetch", *bucket_args(active.destination), f"--key={selected.key}", f"--size={selected.size}",
@@ -58,32 +54,32 @@ def fetch_args(active: ActiveRestore) -> list[str]:
 
 
 def swap_args(active: ActiveRestore) -> list[str]:
-    """What was restored, in place of the old data."""
+    """Return the arguments that replace the old data with the restored data."""
     return subcommand_args("swap", f"--folder={DATA_DIR}", f"--id={active.id}")
 
 
 def keep_args(id_: str) -> list[str]:
-    """A copy of the data, before it is made another cluster's."""
+    """Return the arguments that back up the data before a rebuild."""
     return subcommand_args("keep", f"--folder={DATA_DIR}", f"--id={id_}")
 
 
 def check_args(id_: str, member: int) -> list[str]:
-    """Whether it has become a cluster of one, which is noted on its volume."""
+    """Return the arguments that verify a rebuild and mark the volume as rebuilt."""
     return subcommand_args("check", f"--member={member:x}", f"--folder={DATA_DIR}", f"--id={id_}")
 
 
 def restore_command(version: Version) -> list[str]:
-    """What restores with this version."""
+    """Return the tool that restores a snapshot in this version."""
     return ["/usr/local/bin/etcdutl" if version >= ETCDUTL_SINCE else "/usr/local/bin/etcdctl"]
 
 
 def snapshot_restore_args(
     active: ActiveRestore, urls: Sequence[str], own_url: str, token: str, version: Version
 ) -> list[str]:
-    """A new cluster of these members, each under the name of its pod.
+    """Return the `snapshot restore` arguments for a new cluster whose members are named after their pods.
 
-    Revisions are bumped, and what was before counts as compacted: clients that watch are told that they missed
-    something, instead of seeing revisions that they know with other contents.
+    The revision is bumped and marked compacted, so that watchers resync instead of receiving known revisions with
+    different contents.
     """
     folder = f"{DATA_DIR}/restore-{active.id}"
     initial = ",".join(f"{pod}={url}" for pod, url in zip(active.members, urls, strict=True))
@@ -98,12 +94,12 @@ def snapshot_restore_args(
 
 
 def drill_restore_args() -> list[str]:
-    """A cluster of one for a drill; revisions are left as they are, to be compared."""
+    """Return the `snapshot restore` arguments for a drill. The revision is not bumped, so that it can be compared."""
     return ["snapshot", "restore", f"{DATA_DIR}/snapshot.db", f"--data-dir={DATA_DIR}/data"]
 
 
 def standalone_etcd_args(data: str, *more: str) -> list[str]:
-    """etcd for the pod's own eyes only."""
+    """Return the arguments for an etcd that listens only on loopback."""
     return [
         f"--data-dir={data}", f"--listen-client-urls=http://127.0.0.1:{CLIENT_PORT}",
         f"--advertise-client-urls=http://127.0.0.1:{CLIENT_PORT}", f"--listen-peer-urls=http://127.0.0.1:{PEER_PORT}",

@@ -1,4 +1,4 @@
-"""The init containers that put a snapshot back before etcd starts. Pure."""
+"""The init containers that restore a snapshot before etcd starts."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ def with_restore_containers(
     pod: dict[str, Any], active: ActiveRestore, *, name: str, image: str, operators_image: str, version: Version,
     urls: list[str], own_url: str,
 ) -> dict[str, Any]:  # fmt: skip
-    """The pod template with them. The cluster's token is new with each restore, and so is the cluster's ID."""
+    """Add the restore init containers to a pod template. Each restore gets a new cluster token and cluster ID."""
     token = f"{name}-{active.id}"
     added = TEMPLATES.render(
         "restore_containers",
@@ -50,7 +50,7 @@ def with_restore_containers(
 
 
 def with_cleanup_container(pod: dict[str, Any], operators_image: str) -> dict[str, Any]:
-    """The pod template with an init container that deletes the data from before a restore."""
+    """Add the init container that deletes the data from before a restore."""
     container = TEMPLATES.render(
         "tidy_container",
         name=CLEANUP_CONTAINER,
@@ -63,7 +63,7 @@ def with_cleanup_container(pod: dict[str, Any], operators_image: str) -> dict[st
 
 
 def cleanup_succeeded(pod: Pod) -> bool:
-    """Whether that init container has succeeded."""
+    """Whether the cleanup init container has succeeded."""
     ends = (
         status.state.terminated for status in pod.status.init_container_statuses if status.name == CLEANUP_CONTAINER
     )
@@ -71,7 +71,7 @@ def cleanup_succeeded(pod: Pod) -> bool:
 
 
 def restore_image(pod: dict[str, Any]) -> str:
-    """The operator image that `with_restore` or `with_tidying` put into a pod template, or an empty string."""
+    """Return the operator image that a pod template's restore or cleanup container runs, or an empty string."""
     containers = pod.get("spec", {}).get("initContainers") or ()
     return next(
         (container["image"] for container in containers if container["name"] in ("restore-fetch", CLEANUP_CONTAINER)),
@@ -80,10 +80,10 @@ def restore_image(pod: dict[str, Any]) -> str:
 
 
 def restore_in_template(state: RecoveryState) -> ActiveRestore | None:
-    """The restore that the pods' template carries out.
+    """Return the restore whose init containers belong in the pod template.
 
-    It leaves with the end of the restore, which is a rolling restart; but where a restart would take a member's data
-    with it, only when the template changes for another reason: pods that are not to be restored pass it by.
+    A rolling restart removes them after the restore. Ephemeral members would lose their data in it, so they keep the
+    containers, which then do nothing, until the template changes for another reason.
     """
     if state.restoring is not None:
         return state.restoring if state.restoring.stage == "Restoring" else None

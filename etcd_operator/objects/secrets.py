@@ -16,15 +16,12 @@ from etcd_operator.observation.tls import ca_secret_name
 
 
 def pod_template_secrets(pod_template: Mapping[str, Any]) -> list[str]:
-    """Names of the Secrets without which a pod of this template does not start, each once.
-
-    Pull secrets are left out: a pod starts without them where its image is there.
-    """
+    """Return the names of the Secrets that a pod needs to start. Pull secrets do not count: the image may be cached."""
     return list(dict.fromkeys(_secret_names(_mapping(pod_template.get("spec")))))
 
 
 def snapshot_secrets(spec: EtcdClusterSpec) -> list[str]:
-    """Names of the Secrets that the destinations of snapshots name."""
+    """Return the names of the Secrets that snapshot destinations reference."""
     named = (s.destination.secret_name for s in spec.snapshots)
     return list(dict.fromkeys(name for name in named if name))
 
@@ -54,14 +51,14 @@ def _mappings(value: Any) -> list[Mapping[str, Any]]:
 
 
 def credential_secrets(cluster: str) -> tuple[str, str]:
-    """The generated Secrets that clients depend on: the CA and the root password."""
+    """Return the names of the generated Secrets that clients depend on: the CA and the root password."""
     return ca_secret_name(cluster), root_secret_name(cluster)
 
 
 def certificate_secret(
     key: Key, owner: Mapping[str, Any] | None, name: str, annotations: Mapping[str, str], data: Mapping[str, str]
 ) -> Manifest:
-    """A Secret with a certificate. Only effects ask for one: no plan holds a key."""
+    """Return a certificate Secret. Only `act` calls this, so that no plan contains a private key."""
     return TEMPLATES.render(
         "certificate_secret", name=name, namespace=key.namespace, labels=object_labels(key), annotations=annotations,
         owner=owner, data=data,
@@ -69,14 +66,14 @@ def certificate_secret(
 
 
 def password_secret(key: Key, owner: Mapping[str, Any] | None, name: str, data: Mapping[str, str]) -> Manifest:
-    """A Secret with a password. Only effects ask for one."""
+    """Return a password Secret. Only `act` calls this, so that no plan contains a password."""
     return TEMPLATES.render(
         "password_secret", name=name, namespace=key.namespace, labels=object_labels(key), owner=owner, data=data
     )
 
 
 def secret_owner(resource: CustomResource, name: str) -> Mapping[str, Any] | None:
-    """The owner of a new Secret. Credentials have none if the volumes outlive the resource."""
+    """Return the owner of a new Secret. Credentials have none if the volumes outlive the resource."""
     storage = hub_of(resource).spec.storage
     retained = not storage.ephemeral and storage.when_deleted == "Retain"
     if retained and name in credential_secrets(resource.metadata.name):

@@ -17,19 +17,19 @@ from etcd_operator.observation.tls_keys import CERT_ROLES, CertRole
 
 DEFAULT_DOMAIN = "cluster.local"
 ROOT = "root"
-"""Common name of the operator's own certificate: etcd takes it for the user of that name."""
+"""The common name of the operator's client certificate, which etcd uses as the user name."""
 TLS_MOUNT_DIR = "/etc/etcd/tls"
 ALLOWED_HOSTNAME_SINCE = Version(3, 4, 0)
-"""The first release in which members can be told from clients although one authority certified both."""
+"""The first version that can distinguish peers from clients when one CA signs both."""
 _STABLE_FLAG_NAMES_SINCE = Version(3, 6, 0)
 TRUST_ANNOTATION = "triad.dev/etcd-trust"
-"""Annotation of the members' pods: which authorities they were started with. etcd reads those only then."""
+"""Pod annotation that identifies the trusted CAs, which etcd reads only at startup."""
 
 
 def certificate_subjects(key: Key, spec: EtcdClusterSpec) -> Mapping[str, Subject]:
-    """The three certificates of a cluster that the operator, or cert-manager, makes.
+    """Return the subjects of the three certificates that the operator or cert-manager issues.
 
-    Members' are good for both ends: members call each other, and each one's own gateway calls it by its server's.
+    Member certificates allow client authentication too: peers and the gRPC gateway connect with them.
     """
     return {
         "peer": Subject(common_name="etcd-peer", names=peer_names(key, spec), server=True, client=True),
@@ -39,7 +39,7 @@ def certificate_subjects(key: Key, spec: EtcdClusterSpec) -> Mapping[str, Subjec
 
 
 def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates:
-    """What the operator certifies of a cluster in mode Own."""
+    """Return the certificates that the operator issues in mode Own."""
     return DesiredCertificates(
         authority=ca_secret_name(key.name),
         common_name=f"etcd {key.name}"[:MAX_COMMON_NAME_LENGTH],
@@ -50,29 +50,29 @@ def desired_certificates(key: Key, spec: EtcdClusterSpec) -> DesiredCertificates
 
 
 def headless_service_host(key: Key) -> str:
-    """The domain of the members, as the pods' search path completes it."""
+    """Return the headless Service's host name, without the cluster domain."""
     return f"{key.name}.{key.namespace}.svc"
 
 
 def first_member_host(key: Key, spec: EtcdClusterSpec) -> str:
-    """What the others call the first member: good for a certificate that all share."""
+    """Return the first member's host name, which the shared peer certificate must cover."""
     suffix = f".{spec.cluster_domain.strip('.')}" if spec.cluster_domain else ""
     return f"{key.name}-0.{headless_service_host(key)}{suffix}"
 
 
 def client_service_host(key: Key) -> str:
-    """The name by which the operator knows a member, whichever it asks: that of the clients' Service."""
+    """Return the client Service's host name, which the operator verifies on every member."""
     return f"{key.name}-client.{key.namespace}.svc"
 
 
 def peer_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
-    """What members call each other, with and without the domain."""
+    """Return the names of the peer certificate, with and without the cluster domain."""
     whole = f"{headless_service_host(key)}.{dns_domain(spec)}"
     return (headless_service_host(key), whole, f"*.{headless_service_host(key)}", f"*.{whole}")
 
 
 def server_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
-    """What clients call a member or a Service: all that Kubernetes' DNS answers to, and what the resource adds."""
+    """Return the names of the server certificate: loopback, the Services, the members and `spec.tls.names`."""
     names = ["localhost", "127.0.0.1", "::1"]
     for service in (f"{key.name}-client", key.name, f"*.{key.name}"):
         names += (service, f"{service}.{key.namespace}", f"{service}.{key.namespace}.svc",
@@ -81,32 +81,32 @@ def server_names(key: Key, spec: EtcdClusterSpec) -> tuple[str, ...]:
 
 
 def dns_domain(spec: EtcdClusterSpec) -> str:
-    """Domain of the Kubernetes cluster; nearly all have the default one."""
+    """Return the DNS domain of the Kubernetes cluster."""
     return (spec.cluster_domain or DEFAULT_DOMAIN).strip(".")
 
 
 def tls_volume(role: CertRole, secret: str, keys: SecretKeys = STANDARD_KEYS) -> dict[str, Any]:
-    """The volume of one part."""
+    """Return the volume for one certificate."""
     return secret_keys.certificate_volume(f"{role}-tls", secret, keys)
 
 
 def tls_mount(role: CertRole) -> dict[str, Any]:
-    """Where a container finds it."""
+    """Return the volume mount for one certificate."""
     return {"name": f"{role}-tls", "mountPath": f"{TLS_MOUNT_DIR}/{role}", "readOnly": True}
 
 
 def tls_path(role: CertRole, file: str) -> str:
-    """The path of a file in a container."""
+    """Return the path of a certificate file in the container."""
     return f"{TLS_MOUNT_DIR}/{role}/{file}"
 
 
 def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClusterSpec) -> list[str]:
-    """The flags of a member. Empty where all is plain text."""
+    """Return a member's TLS flags."""
     flags: dict[str, str] = {}
     if tls_config.server:
         flags |= {"cert-file": tls_path("server", CERTIFICATE), "key-file": tls_path("server", KEY)}
         if tls_config.client_authentication:
-            # Not without: etcd asks every client for a certificate as soon as it knows an authority.
+            # Set the CA only here: with a trusted CA, etcd requires a certificate from every client.
             flags |= {"client-cert-auth": "true", "trusted-ca-file": tls_path("server", CA_BUNDLE)}
     if tls_config.peer:
         flags |= {
@@ -120,11 +120,10 @@ def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClust
 
 
 def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
-    """Admit as a member who shows a member's name, which no client's certificate carries.
+    """Return the flags that admit a peer by a member host name, which no client certificate contains.
 
-    That takes the place of etcd's own check, by which a caller's address must be that of a name in its certificate. It
-    rests on DNS, which knows a restarted pod's new address some seconds late, and which by address only tells names
-    with the cluster's domain: certificates for `*.<name>.<namespace>.svc` alone would never do.
+    This replaces etcd's check of the caller's address against its certificate. That check uses DNS, which lags behind a
+    pod restart, and whose reverse lookups never match a certificate for only `*.<name>.<namespace>.svc`.
     """
     if version < ALLOWED_HOSTNAME_SINCE:
         return {}
@@ -133,17 +132,17 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
 
 
 def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:
-    """Volumes of a member's pod."""
+    """Return the TLS volumes of a member pod."""
     return [tls_volume(role, secret, observed.keys_of(role)) for role, secret in _member_secrets(observed)]
 
 
 def member_mounts(observed: TlsObservation) -> list[dict[str, Any]]:
-    """Where etcd's container finds them."""
+    """Return the TLS volume mounts of the etcd container."""
     return [tls_mount(role) for role, _ in _member_secrets(observed)]
 
 
 def member_annotations(observed: TlsObservation) -> dict[str, str]:
-    """Annotations of a member's pod: another value restarts the members."""
+    """Return the TLS annotations of a member pod. A changed value restarts the members."""
     return {TRUST_ANNOTATION: observed.trust} if observed.config.mode != "Off" else {}
 
 
@@ -155,7 +154,7 @@ def _member_secrets(observed: TlsObservation) -> list[tuple[CertRole, str]]:
 def cert_manager_certificates(
     key: Key, spec: EtcdClusterSpec, tls_config: TlsConfig, metadata: Mapping[str, Any]
 ) -> Iterator[dict[str, Any]]:
-    """A Certificate for each part, renewed as the operator renews its own: after two thirds of its life."""
+    """Yield a Certificate for each role. Like the operator's own, they renew after two thirds of their lifetime."""
     issuer = spec.tls.issuer_ref
     if issuer is None:
         return

@@ -12,21 +12,21 @@ from common.resources.fields import PasswordSource
 from etcd_operator.api.v1_security import Auth, Permission
 
 ROOT = "root"
-"""The user and the role that may do everything; etcd asks for both before it checks anybody."""
+"""The superuser and its role. etcd requires both before authentication can be enabled."""
 Access = Literal["READ", "WRITE", "READWRITE"]
 _ACCESS: Mapping[str, Access] = {"Read": "READ", "Write": "WRITE", "ReadWrite": "READWRITE"}
 ALL_KEYS = b"\0"
-"""As a key: the first of all. As an end of a range: none."""
+"""As a key, the lowest key. As a range end, no upper bound."""
 USERS_KEY, ROLES_KEY, PASSWORDS_KEY, ENABLED_KEY = "users", "roles", "passwords", "enabled"
 FORMER_USERS_KEY, WAS_ENABLED_KEY = "former-users", "was-enabled"
 SYNCED_KEY = "settled"
-"""A digest of what was wanted, and etcd's revision of users and roles when all was so."""
+"""Holds a digest of the desired state, and the auth revision at which etcd matched it."""
 _RESTORED_PASSWORD_VERSION = "restored"  # noqa: S105 - a Secret version, not a password
-"""In place of a Secret's state: it fits none."""
+"""Matches no real Secret version, so the password is set again."""
 
 
 class Grant(Struct, frozen=True, order=True):
-    """What a role may do with a range of keys; `end` is empty for a single key."""
+    """A role's access to a key range. `end` is empty for a single key."""
 
     key: bytes
     end: bytes
@@ -34,22 +34,22 @@ class Grant(Struct, frozen=True, order=True):
 
 
 class DesiredUser(Struct, frozen=True, kw_only=True):
-    """A user as he is wanted."""
+    """The desired roles and password of a user."""
 
     roles: frozenset[str] = frozenset()
     password: PasswordSource | None = None
-    """Where his password stands; None where he comes by certificate only."""
+    """None for a user who authenticates only with a certificate."""
 
 
 class DesiredAuth(Struct, frozen=True, kw_only=True):
-    """Users and roles as they are wanted; root among them."""
+    """The desired users and roles, including root."""
 
     users: Mapping[str, DesiredUser]
     roles: Mapping[str, frozenset[Grant]]
 
 
 def desired_auth(cluster: str, auth: Auth) -> DesiredAuth:
-    """What the resource asks for."""
+    """Return the users and roles that the spec asks for."""
     root = auth.root_password_secret or PasswordSource(name=root_secret_name(cluster))
     users = {user.name: DesiredUser(roles=frozenset(user.roles), password=user.password_secret) for user in auth.users}
     users[ROOT] = DesiredUser(roles=frozenset({ROOT}), password=root)
@@ -58,7 +58,7 @@ def desired_auth(cluster: str, auth: Auth) -> DesiredAuth:
 
 
 def _grants(permissions: Iterable[Permission]) -> frozenset[Grant]:
-    """One for each range, as etcd keeps them: to read and to write it are one access."""
+    """Return one grant per range, as etcd stores them: read and write merge into READWRITE."""
     found: dict[tuple[bytes, bytes], Access] = {}
     for entry in map(to_grant, permissions):
         before = found.get((entry.key, entry.end), entry.access)
@@ -67,12 +67,12 @@ def _grants(permissions: Iterable[Permission]) -> frozenset[Grant]:
 
 
 def root_secret_name(cluster: str) -> str:
-    """The Secret with root's password where the resource names none; the operator makes it."""
+    """Return the name of the root password Secret that the operator generates if the spec names none."""
     return f"{cluster}-root"
 
 
 def to_grant(permission: Permission) -> Grant:
-    """A permission as etcd writes it. A prefix is the range up to the next key that does not begin with it."""
+    """Convert a permission to etcd's form, in which a prefix is a key range."""
     key, end = permission.key.encode(), (permission.range_end or "").encode()
     if permission.prefix:
         end = _prefix_range_end(key)
@@ -81,61 +81,61 @@ def to_grant(permission: Permission) -> Grant:
 
 
 def _prefix_range_end(prefix: bytes) -> bytes:
-    """The first key after all that begin with the prefix; no text has a byte that cannot be counted up."""
+    """Return the first key after all keys with the prefix. UTF-8 has no 0xff byte, so the increment cannot overflow."""
     return prefix[:-1] + bytes([prefix[-1] + 1]) if prefix else ALL_KEYS
 
 
 class LiveAuth(Struct, frozen=True, kw_only=True):
-    """Users and roles as etcd has them."""
+    """The users and roles in etcd."""
 
     enabled: bool = False
     revision: int = 0
-    """Goes up with every change of them."""
+    """Increases with every change to users or roles."""
     users: Mapping[str, frozenset[str]] = field(default_factory=dict)
-    """Roles by user."""
+    """The roles of each user."""
     roles: Mapping[str, frozenset[Grant]] = field(default_factory=dict)
 
 
 class ManagedAuth(Struct, frozen=True, kw_only=True):
-    """What was written down: whom the operator made, and of which state of a Secret a password is."""
+    """The record of the users, roles and passwords that the operator manages."""
 
     users: frozenset[str] = frozenset()
     roles: frozenset[str] = frozenset()
     passwords: Mapping[str, str] = field(default_factory=dict)
-    """By user: UID and resourceVersion of the Secret."""
+    """The UID and resourceVersion of the Secret from which each user's password was set."""
     enabled: bool = False
     former: frozenset[str] = frozenset()
-    """Users that it made and that are gone: a snapshot may bring them back."""
+    """Managed users that were deleted. A restore may bring them back."""
     was_enabled: bool = False
-    """It turned authentication off again: a snapshot may bring that back too."""
+    """True if the operator disabled authentication. A restore may enable it again."""
 
 
 class AuthObservation(Struct, frozen=True, kw_only=True):
-    """Users and roles of one cluster at one moment; no password."""
+    """The observed users and roles of a cluster. It contains no passwords."""
 
     live: LiveAuth | None = None
-    """None where no quorum could be asked, or where nothing was asked for."""
+    """None if there is no quorum or authentication is not configured."""
     managed: ManagedAuth = ManagedAuth()
     secrets: Mapping[str, str] = field(default_factory=dict)
-    """By user: the state of the Secret with his password."""
+    """The current version of each user's password Secret."""
     missing: tuple[str, ...] = ()
-    """Secrets that are named and not there."""
+    """Referenced Secrets that do not exist."""
     unusable: tuple[str, ...] = ()
-    """What is wrong with those that are there."""
+    """Messages about Secrets that exist but cannot be used."""
     settled: bool = False
-    """All was as wanted when it was last changed, and neither the wish nor etcd's state has changed since."""
+    """True if neither the spec nor etcd's auth state has changed since they last matched."""
 
 
 NO_AUTH = AuthObservation()
 
 
 def auth_config_map_name(cluster: str) -> str:
-    """Name of the ConfigMap."""
+    """Return the name of the ConfigMap that stores ManagedAuth."""
     return f"{cluster}-auth"
 
 
 def decode_managed_auth(data: Mapping[str, str]) -> ManagedAuth:
-    """What the ConfigMap says. What cannot be read is taken as not written."""
+    """Decode the ConfigMap's data, ignoring invalid entries."""
     pairs = (line.rpartition(" ") for line in data.get(PASSWORDS_KEY, "").splitlines())
     return ManagedAuth(
         users=frozenset(data.get(USERS_KEY, "").splitlines()),
@@ -148,7 +148,7 @@ def decode_managed_auth(data: Mapping[str, str]) -> ManagedAuth:
 
 
 def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
-    """The ConfigMap's data."""
+    """Encode the record as ConfigMap data."""
     return {
         SYNCED_KEY: settled,
         USERS_KEY: "".join(f"{name}\n" for name in sorted(managed.users)),
@@ -161,7 +161,7 @@ def encode_managed_auth(managed: ManagedAuth, settled: str) -> dict[str, str]:
 
 
 def managed_auth_after_restore(managed: ManagedAuth) -> ManagedAuth:
-    """Users and their passwords are as old as the snapshot: who was deleted since may be there again."""
+    """Adjust the record for a restore, which brings back old passwords and possibly deleted users."""
     return msgspec.structs.replace(
         managed,
         users=managed.users | managed.former,

@@ -11,12 +11,13 @@ from common.snapshot.manifest import Manifest
 from common.snapshot.result import MAX_LISTED_SNAPSHOTS, BaseResult, encode_with_newest
 
 KeyStyle = Literal["plain", "backup", "once", "2017"]
-"""plain: `<prefix>/<time>-<revision>-<schedule>.db`, ours; without the schedule for one by hand. backup and once:
-EtcdBackup's, a series and a single one. 2017: that of the first coreos/etcd-operator."""
+"""`plain` is `<prefix>/<time>-<revision>[-<schedule>].db`. `backup` and `once` are the periodic and one-time keys of an
+EtcdBackup, and `2017` is the format of the early coreos/etcd-operator.
+"""
 
 
 class SnapshotSummary(Struct, frozen=True, array_like=True):
-    """A snapshot in as few bytes as can be."""
+    """A snapshot in a compact encoding."""
 
     key: str
     time: str
@@ -27,27 +28,27 @@ class SnapshotSummary(Struct, frozen=True, array_like=True):
 
 
 class SnapshotResult(BaseResult, frozen=True, kw_only=True):
-    """One run."""
+    """The result of one snapshot Job."""
 
     bucket: str = ""
     taken: SnapshotSummary | None = None
     hash_kv: int = 0
     compact_revision: int = 0
     deleted: int = 0
-    """Snapshots that retention took away."""
+    """The number of snapshots that retention deleted."""
     warning: str = ""
-    """What went wrong after the snapshot was safe."""
+    """An error that occurred after the snapshot was stored."""
     newest: tuple[SnapshotSummary, ...] = ()
-    """Good ones of the same schedule in the bucket, newest first, as many as have room."""
+    """The schedule's usable snapshots, newest first, as many as fit in the message."""
 
 
 def summarize_manifest(manifest: Manifest) -> SnapshotSummary:
-    """A manifest in short."""
+    """Return the summary of a manifest."""
     return SnapshotSummary(
         manifest.key, manifest.time, manifest.revision, manifest.size, manifest.version, manifest.sha256
     )
 
 
 def encode_snapshot_result(result: SnapshotResult, newest: Sequence[Manifest] = ()) -> bytes:
-    """The message; as many of the newest go in as fit."""
+    """Encode the termination message, with as many of the newest snapshots as fit."""
     return encode_with_newest(result, [summarize_manifest(m) for m in newest[:MAX_LISTED_SNAPSHOTS]])

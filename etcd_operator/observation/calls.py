@@ -10,34 +10,34 @@ from etcd_operator.observation.members import Alarm
 
 
 class AddLearner(Call, frozen=True):
-    """Add a member without a vote for a pod whose volume is new."""
+    """Add a learner for a pod with an empty volume."""
 
     pod: str
     url: str
 
 
 class PromoteMember(Call, frozen=True):
-    """Give a learner that has caught up its vote."""
+    """Promote a learner that has caught up."""
 
     pod: str
     id: int
 
 
 class RemoveMember(Call, frozen=True):
-    """Take a member out of the list for good."""
+    """Remove a member from the cluster."""
 
     pod: str
     id: int
     lost: bool = False
-    """Only while it does not answer: it is taken out because its data is gone."""
+    """The member lost its data. Remove it only if it still does not respond."""
     unstarted: bool = False
-    """Only while it has not joined: somebody else added it, and it never came."""
+    """The member is unmanaged and never started. Remove it only if it still has not joined."""
     spoiled: bool = False
-    """Only while its data or its volume cannot be used, and the others that are sound can decide."""
+    """The member's data or volume is unusable. Remove it only if it still is and the healthy voters have a quorum."""
 
 
 class MoveLeader(Call, frozen=True):
-    """Hand the leadership over, so that no election interrupts the clients."""
+    """Transfer leadership, so that no election interrupts clients."""
 
     from_id: int
     to_id: int
@@ -45,28 +45,28 @@ class MoveLeader(Call, frozen=True):
 
 
 class EnableDowngrade(Call, frozen=True):
-    """Have the members speak a lower minor with each other, and bring their data into its form."""
+    """Lower the cluster version and the storage version to this minor."""
 
     major: int
     minor: int
 
 
 class CancelDowngrade(Call, frozen=True):
-    """Let the members agree on the highest minor again that all of them know."""
+    """Cancel a downgrade, so that the cluster version returns to the highest minor that all members support."""
 
     major: int
     minor: int
-    """What the downgrade led to."""
+    """The target of the cancelled downgrade."""
 
 
 class TurnLog(Call, frozen=True):
-    """Have the raft log go on to an index, by entries that mean nothing."""
+    """Advance the Raft log to an index with no-op entries."""
 
     until: int
 
 
 class RestartMember(Call, frozen=True):
-    """Delete a member's pod, so that it comes back from the present template."""
+    """Delete a member's pod, so that it is recreated from the current template."""
 
     pod: str
     uid: str
@@ -82,156 +82,156 @@ class SetSecretOwner(Call, frozen=True):
 
 
 class CareCall(Call, frozen=True):
-    """What care.act carries out."""
+    """Base class of the remediation and maintenance calls."""
 
 
 class Compact(CareCall, frozen=True):
-    """Forget the history before a revision, to make room."""
+    """Compact the history before a revision to free space."""
 
     revision: int
 
 
 class Defragment(CareCall, frozen=True):
-    """Rewrite one member's database without its holes; the member serves nobody meanwhile."""
+    """Defragment one member, which serves no requests meanwhile."""
 
     pod: str
     id: int
 
 
 class ConfirmNoVolume(CareCall, frozen=True):
-    """A live look that changes nothing: no member ever had a volume."""
+    """Confirm by a live read that no member ever had a volume."""
 
     stateful_set: str
-    """Its UID; empty where there is to be none."""
+    """The StatefulSet's UID; empty if it must not exist."""
 
 
 class ConfirmNothingLeft(CareCall, frozen=True):
-    """A live read that changes nothing: there is no member list, StatefulSet or PVC of an earlier cluster."""
+    """Confirm by a live read that no member list, StatefulSet or PVC of an earlier cluster exists."""
 
 
 class ConfirmClaimsStay(CareCall, frozen=True):
-    """A live read that changes nothing: the PVCs of these pods are not being deleted."""
+    """Confirm by a live read that the PVCs of these pods are not being deleted."""
 
     pods: tuple[str, ...]
 
 
 class Disarm(CareCall, frozen=True):
-    """Clear an alarm whose cause is mended."""
+    """Disarm an alarm whose cause is fixed."""
 
     alarm: Alarm
 
 
 class RestoreCall(Call, frozen=True):
-    """One of them."""
+    """Base class of the live checks that precede the steps of a restore or rebuild."""
 
 
 class ConfirmRestore(RestoreCall, frozen=True):
-    """Nothing is known of this restore yet, and no other one is under way."""
+    """Confirm that this restore is not recorded yet and that no other restore is in progress."""
 
     id: str
 
 
 class ConfirmStopped(RestoreCall, frozen=True):
-    """No pod is wanted, and none is left but a minority on dead nodes."""
+    """Confirm that the StatefulSet is scaled to zero and that at most a minority of pods remains, on dead nodes."""
 
     id: str
 
 
 class ConfirmLoss(RestoreCall, frozen=True):
-    """The new volumes of these voters are empty, no quorum answers, and stopping the pods releases no PVC."""
+    """Confirm that these voters' new volumes are empty, there is no quorum, and stopping the pods releases no PVC."""
 
     lost: tuple[str, ...]
 
 
 class ConfirmVolume(RestoreCall, frozen=True):
-    """The survivor's claim is the one that it was chosen for."""
+    """Confirm that the survivor still has the PVC that it had when it was selected."""
 
     pod: str
     uid: str
 
 
 class AuthCall(Call, frozen=True):
-    """What auth.effects carries out."""
+    """Base class of the calls that manage users and roles."""
 
 
 class MakeRootPassword(AuthCall, frozen=True):
-    """Make up a password for root, where there is none."""
+    """Generate the root password Secret if it does not exist."""
 
     secret: str
 
 
 class ChangeAuth(AuthCall, frozen=True):
-    """Make users and roles as they are wanted. The differences are taken anew right before."""
+    """Bring users and roles to the desired state. The changes are recomputed immediately before they are applied."""
 
     differences: tuple[str, ...]
-    """As they were seen, in words."""
+    """Descriptions of the changes at planning time."""
 
 
 class AuthChange(Struct, frozen=True, tag=True):
-    """One call of etcd's API."""
+    """One request to the etcd Auth API."""
 
 
 class AddRole(AuthChange, frozen=True):
-    """A role that may do nothing yet."""
+    """Add a role without permissions."""
 
     role: str
 
 
 class Allow(AuthChange, frozen=True):
-    """One more range of keys for a role, or another access to it."""
+    """Grant a role access to a key range, or change its access."""
 
     role: str
     grant: Grant
 
 
 class Forbid(AuthChange, frozen=True):
-    """One range of keys less."""
+    """Revoke a role's access to a key range."""
 
     role: str
     grant: Grant
 
 
 class AddUser(AuthChange, frozen=True):
-    """A user; his password is read when the call is made."""
+    """Add a user. The password is read when the change is applied."""
 
     user: str
 
 
 class SetPassword(AuthChange, frozen=True):
-    """Another password, from the Secret as it is now."""
+    """Set a user's password to the current value in its Secret."""
 
     user: str
 
 
 class GiveRole(AuthChange, frozen=True):
-    """One more role for a user."""
+    """Grant a role to a user."""
 
     user: str
     role: str
 
 
 class TakeRole(AuthChange, frozen=True):
-    """One role less."""
+    """Revoke a role from a user."""
 
     user: str
     role: str
 
 
 class DeleteUser(AuthChange, frozen=True):
-    """Only one that the operator made."""
+    """Delete a user that the operator created."""
 
     user: str
 
 
 class DeleteRole(AuthChange, frozen=True):
-    """Only one that the operator made."""
+    """Delete a role that the operator created."""
 
     role: str
 
 
 class Enable(AuthChange, frozen=True):
-    """Check from now on who is asking."""
+    """Enable authentication."""
 
 
 class Disable(AuthChange, frozen=True):
-    """Let everybody do everything."""
+    """Disable authentication."""

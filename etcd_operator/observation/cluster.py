@@ -1,4 +1,4 @@
-"""What is seen of one cluster at one moment, and the questions that rules ask of it."""
+"""The observed state of one cluster, and the queries that rules make on it."""
 
 from __future__ import annotations
 
@@ -29,14 +29,15 @@ from etcd_operator.observation.state import ClusterRecord, MaintenanceState
 from etcd_operator.observation.tls import NO_CERTIFICATES, Credentials, TlsObservation
 
 POD_CREATION_TIMEOUT_SECONDS = 60.0
-"""Seconds of trouble after which a pod that is not there is more than one that restarts."""
+"""How long a cluster must be progressing or degraded before an absent pod counts as missing, not restarting."""
 MIN_CONNECTED_SECONDS = 8.0
-"""Age in seconds of the youngest pod from which on members can be taken out. etcd refuses ("unhealthy cluster") until
-all have been connected for 5 (etcdserver.HealthInterval), and a start takes a moment."""
+"""The minimum pod age for removing a member: etcd requires 5 s of connection
+(etcdserver.HealthInterval), plus startup.
+"""
 
 
 class Observation(Struct, frozen=True, kw_only=True):
-    """One cluster at one moment."""
+    """The state of one cluster at one point in time."""
 
     key: Key
     resource: Resource
@@ -44,62 +45,60 @@ class Observation(Struct, frozen=True, kw_only=True):
     spec: EtcdClusterSpec
     not_acted_on: tuple[str, ...] = ()
     former: tuple[str, ...] = ()
-    """Objects of a deleted resource of this name, which the garbage collector has yet to take; nothing else is seen."""
+    """Objects of a deleted resource with this name that await garbage collection. If any exist, the rest is ignored."""
     rival: str = ""
-    """An older cluster that needs a Service of the same name as one of this; empty where there is none."""
+    """The name of an older cluster whose Service name conflicts with one of this cluster's, if any."""
     has_predecessor: bool = False
-    """Another operator made this cluster, and it may run."""
+    """True if another operator created this cluster, which may still be running."""
     now: float = 0.0
     unsettled_since: float = 0.0
-    """Seconds since the epoch at which the status began to say that something is under way or wrong; 0 where it does
-    not."""
+    """The Unix time at which Progressing or Degraded became True; 0 if neither is."""
     was_short_of_members: bool = False
-    """The previous status reported members as down or lost."""
+    """True if the previous status reported members as down or lost."""
     stateful_set: ObservedStatefulSet | None = None
     record: ClusterRecord | None = None
-    """What was written down of the members; None before the first look."""
+    """The contents of the members ConfigMap; None if it does not exist."""
     pods: tuple[ObservedPod, ...] = ()
     claims: tuple[ObservedPvc, ...] = ()
     members: tuple[Member, ...] = ()
-    """The member list, read through the leader; empty where no quorum answers."""
+    """The member list, read through the leader; empty without a quorum."""
     cluster_id: int = 0
-    """Of the members that answer; 0 while none does."""
+    """0 while no member responds."""
     foreign: tuple[str, ...] = ()
-    """Pods that answer with another cluster's ID."""
+    """Pods that respond with another cluster's ID."""
     denying: tuple[str, ...] = ()
-    """Pods whose members are there, and tell only root how they are, whom they do not take the operator for."""
+    """Pods that denied the status request because the operator is not root."""
     protocol: ClusterProtocol = ClusterProtocol()
     alarms: tuple[Alarm, ...] = ()
     outvoted: tuple[int, ...] | None = None
-    """While CORRUPT is raised: IDs of members whose data differs from a majority's; None where there is none."""
+    """During a CORRUPT alarm, the members whose hash differs from the majority's; None if there is no majority."""
     alike: tuple[int, ...] = ()
-    """While CORRUPT is raised: IDs of the members that are this majority."""
+    """During a CORRUPT alarm, the members of that majority."""
     notes: MaintenanceState = MaintenanceState()
-    """What healing and maintenance wrote down for later looks."""
     expandable: bool | None = None
-    """Whether volumes that are too small can grow; None where none is, or where it is not known."""
+    """Whether undersized PVCs can be expanded; None if there are none or it is unknown."""
     missing_secrets: tuple[str, ...] = ()
     secrets: tuple[ObjectMeta, ...] = ()
     """The Secrets that carry this cluster's labels."""
     monitored: bool = False
-    """The API server serves PodMonitors."""
+    """True if the PodMonitor CRD is installed."""
     snapshots: BackupObservation = BackupObservation()
     restores: RestoreObservation = RestoreObservation()
     auth: AuthObservation = NO_AUTH
     tls: TlsObservation = NO_CERTIFICATES
     credentials: Credentials | None = None
-    """With what the members were asked; for calls, rules have no use for it. None where they speak plain text."""
+    """The operator's client credentials, for use by calls and Job builders; None without TLS."""
 
     @property
     def created_at(self) -> float:
-        """When the resource was made, in seconds since the epoch."""
+        """The resource's creation time, as Unix time."""
         return epoch(self.meta.creation_timestamp)
 
     @property
     def ephemeral(self) -> bool:
-        """A member's data lives and dies with its pod. What the StatefulSet was made with counts, not a later wish.
+        """Whether members store their data in an emptyDir.
 
-        Where somebody deleted that, the record still knows the volumes that hold members' data.
+        The deployed StatefulSet decides, not the spec. If it was deleted, the record shows which volumes hold the data.
         """
         if self.stateful_set is not None:
             return self.stateful_set.claim_spec is None
@@ -109,27 +108,27 @@ class Observation(Struct, frozen=True, kw_only=True):
 
     @property
     def recovery_state(self) -> RecoveryState:
-        """How far restores and rebuilds are."""
+        """The progress of restores and rebuilds."""
         return self.record.recovery if self.record is not None else RecoveryState()
 
     @property
     def has_quorum(self) -> bool:
-        """The member list is known: a quorum answers."""
+        """Whether a quorum returned the member list."""
         return bool(self.members)
 
     @property
     def is_new(self) -> bool:
-        """Nothing of this cluster is there yet, not even the volumes of an earlier one of its name."""
+        """Whether nothing of this cluster exists, not even the PVCs of an earlier cluster with its name."""
         return self.record is None and self.stateful_set is None and not self.claims
 
     @property
     def was_available(self) -> bool:
-        """The resource, or the one that it was exported from, was available once."""
+        """Whether the resource, or the one that it was exported from, has ever been available."""
         return inventory.ANNOTATION in self.meta.annotations
 
     @property
     def never_had_volumes(self) -> bool:
-        """No member ever had a volume: no cluster was formed, and each claim that is there waits for its first."""
+        """Whether no cluster was ever formed and every PVC still waits for its first volume."""
         record = self.record
         formed = record is not None and (
             bool(record.volumes) or (record.existing and not self.recovery_state.restored_but_not_serving)
@@ -139,85 +138,85 @@ class Observation(Struct, frozen=True, kw_only=True):
 
     @property
     def bootstrapped(self) -> bool:
-        """A cluster was formed; from then on no member may start without data unless it was added.
+        """Whether a cluster was formed. After that, only a newly added member may start without data.
 
-        Volumes of an earlier cluster count: its data is there, and a new cluster must not be formed beside it.
+        The PVCs of an earlier cluster count, because a new cluster must not form next to its data.
         """
         return self.has_quorum or (not self.is_new if self.record is None else self.record.existing)
 
     @property
     def voters(self) -> tuple[Member, ...]:
-        """Members with a vote."""
+        """The voting members."""
         return tuple(m for m in self.members if not m.learner)
 
     @property
     def learner(self) -> Member | None:
-        """The member that is catching up; etcd allows one."""
+        """The learner, if any. etcd allows only one."""
         return next((m for m in self.members if m.learner), None)
 
     @property
     def joining(self) -> tuple[Member, ...]:
-        """Members that were added, or belong to the first start, and have not joined yet."""
+        """The added or initial members that have not joined yet."""
         return tuple(m for m in self.members if not m.started)
 
     @property
     def leader(self) -> Member | None:
-        """The leader, where it answers."""
+        """The leader, if it responds."""
         return next((m for m in self.members if m.leader and m.alive), None)
 
     @property
     def has_just_started_voter(self) -> bool:
-        """A member that answers started so recently that etcd takes none out yet."""
+        """Whether a voter started so recently that etcd still rejects member removals."""
         return any(m.alive and m.pod and m.pod_seconds < MIN_CONNECTED_SECONDS for m in self.voters)
 
     def has_quorum_without(self, *gone: Member) -> bool:
-        """True when the other voters that answer can decide on their own, after these were taken out."""
+        """Whether the responding voters would have a quorum after these members are removed."""
         rest = [m for m in self.voters if m not in gone]
         return sum(m.alive for m in rest) >= len(rest) // 2 + 1
 
     def tolerates_restart_of(self, member: Member) -> bool:
-        """True when the other voters that answer are a majority although it stays in the list: it may restart.
+        """Whether the other responding voters keep a quorum while this member restarts.
 
-        One or two members can never do without one; a restart is then the interruption that was asked for.
+        Always true for one or two voters, where the interruption is unavoidable.
         """
         others = sum(m.alive for m in self.voters if m.id != member.id)
         return len(self.voters) <= 2 or others >= len(self.voters) // 2 + 1
 
     def must_transfer_leadership(self, member: Member) -> bool:
-        """It leads, and can pass that on before it goes; a leader from before 3.3 cannot, and the others elect."""
+        """Whether the member is the leader and can transfer leadership before it stops, which requires 3.3."""
         able = member.version is None or member.version >= MOVE_LEADER_SINCE
         return member.leader and len(self.voters) > 1 and able
 
     def member_of(self, pod: str) -> Member | None:
-        """The member that runs in a pod."""
+        """Return the member that runs in a pod."""
         return next((m for m in self.members if m.pod == pod), None)
 
     def pod(self, name: str) -> ObservedPod | None:
-        """A pod by its name."""
+        """Return the pod with this name."""
         return next((p for p in self.pods if p.name == name), None)
 
     def pvc_of(self, pod: str) -> ObservedPvc | None:
-        """The claim of a pod."""
+        """Return a pod's PVC."""
         return next((c for c in self.claims if c.pod == pod), None)
 
     def volume_uid(self, pod: str) -> str:
-        """UID of what holds a pod's data: its claim, or the pod itself; empty where there is none."""
+        """Return the UID of a pod's PVC, or of the pod if it is ephemeral; empty if there is none."""
         holder: ObservedPod | ObservedPvc | None = self.pod(pod) if self.ephemeral else self.pvc_of(pod)
         return holder.uid if holder is not None else ""
 
     @property
     def pod_problems(self) -> str:
-        """Why pods do not run, to follow a sentence; empty where all do."""
+        """The reasons why pods are not running, as a suffix for a message; empty if all are running."""
         message = [f"; {p.name}: {p.complaint}" for p in self.pods if p.complaint]
         if self.missing_pods:
             message.append(
-                f"; {self.missing_pods[0]} is not made: kubectl describe statefulset {self.key.name} says why"
+                f"; pod {self.missing_pods[0]} was not created: see kubectl describe statefulset {self.key.name}"
             )
         return "".join(message)[:500]
 
     @property
     def missing_pods(self) -> tuple[str, ...]:
-        """Pods that its StatefulSet should have made. A quota or a policy that refuses them shows in events alone."""
+        """Pods that the StatefulSet has failed to create. A rejection by a quota or policy appears only in events."""
         stateful_set = self.stateful_set
         if (
             stateful_set is None
@@ -228,23 +227,24 @@ class Observation(Struct, frozen=True, kw_only=True):
         return tuple(name for i in range(stateful_set.replicas) if self.pod(name := self.pod_name(i)) is None)
 
     def pod_name(self, ordinal: int) -> str:
-        """Name of a pod of the StatefulSet."""
+        """Return the name of the pod with this ordinal."""
         return f"{self.key.name}-{ordinal}"
 
     def best_successor(self, leader: Member) -> Member | None:
-        """The most up-to-date healthy voter besides the leader, rather one that is to stay."""
+        """Return the most up-to-date healthy voter other than the leader, preferring one that is not being removed."""
         others = [m for m in self.voters if m.alive and m.id != leader.id]
         return max(others, key=lambda m: (m.ordinal < self.spec.size, m.raft_index, -m.ordinal), default=None)
 
     def versions(self) -> Sequence[Version]:
-        """Versions that members run now."""
+        """Return the versions that the members run."""
         return [m.version for m in self.members if m.version is not None]
 
     @property
     def reported_minor(self) -> MinorVersion | None:
-        """The minor that the members have agreed on, by their own word (from 3.5 on), or by what was written down.
+        """The cluster version that the members report (since 3.5), or else the highest one on record.
 
-        While no quorum tells, a member may have agreed on a newer one unseen; on older pods it then ends, and says so.
+        Without a quorum the record may be outdated. A member that is too old for its data then exits and names the
+        version.
         """
         if self.protocol.line is not None:
             return self.protocol.line
@@ -253,17 +253,16 @@ class Observation(Struct, frozen=True, kw_only=True):
 
     @property
     def cluster_minor(self) -> MinorVersion | None:
-        """The highest minor that the members can have agreed on; None where nothing is known of it.
+        """The highest cluster version that the members can have agreed on; None if unknown.
 
-        Where they do not say so themselves, the record knows what they spoke when all were last well. No member runs
-        less than what is spoken: etcd ends in one that does.
+        It is at most the oldest running version, because etcd exits if it is older than the cluster version.
         """
         oldest = min((v.line for v in self.versions()), default=None)
         return min((line for line in (self.reported_minor, oldest) if line is not None), default=None)
 
     @property
     def template_release(self) -> tuple[Version, str] | None:
-        """Version and image of the members' pods; None where that is not known."""
+        """The deployed version and image; None if unknown."""
         stateful_set = self.stateful_set
         if stateful_set is not None:
             return None if stateful_set.version is None else (stateful_set.version, stateful_set.image)
@@ -272,6 +271,6 @@ class Observation(Struct, frozen=True, kw_only=True):
 
     @property
     def template_too_old(self) -> bool:
-        """Pods of the present template could not join: the members have agreed on a newer minor than they know."""
+        """Whether the pod template's version is below the cluster version, so that its pods cannot join."""
         deployed = self.stateful_set.version if self.stateful_set is not None else None
         return deployed is not None and self.cluster_minor is not None and deployed.line < self.cluster_minor

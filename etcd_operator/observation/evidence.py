@@ -22,17 +22,17 @@ def volume_is_empty(observed: Observation, pod: str, member_id: int) -> bool:
 
 
 def lost_voters(observed: Observation) -> tuple[str, ...]:
-    """Pods of the recorded voters whose volume was replaced by an empty one."""
+    """Return the pods of the recorded voters whose volume was replaced by an empty one."""
     return tuple(pod for pod in _replaced_voters(observed) if _new_volume_is_empty(observed, pod))
 
 
 def unverified_voters(observed: Observation) -> tuple[str, ...]:
-    """Pods of the recorded voters whose PVC was replaced, and that have not reported an empty volume."""
+    """Return the pods of the recorded voters whose PVC was replaced and that have not reported it empty."""
     return tuple(pod for pod in _replaced_voters(observed) if not _new_volume_is_empty(observed, pod))
 
 
 def unverified_pvcs(observed: Observation) -> list[str]:
-    """PVCs that the record does not know and whose pods have not reported them empty: the record may be outdated."""
+    """Return the PVCs that are neither in the record, which may be outdated, nor reported empty by their pods."""
     recorded = observed.record.volumes if observed.record is not None else {}
     return [
         c.name
@@ -47,7 +47,7 @@ def _replaced_voters(observed: Observation) -> list[str]:
 
 
 def _new_volume_is_empty(observed: Observation, pod: str) -> bool:
-    """An emptyDir does not outlive its pod. What a new PVC holds, only etcd can report."""
+    """Whether a replacement volume is empty. A new emptyDir always is; for a new PVC, only etcd can report it."""
     if observed.ephemeral:
         return True
     running = observed.pod(pod)
@@ -55,7 +55,7 @@ def _new_volume_is_empty(observed: Observation, pod: str) -> bool:
 
 
 def deletion_releases_data(observed: Observation, pod: str) -> bool:
-    """Whether deleting the pod lets a PVC go that may hold data."""
+    """Whether deleting the pod releases a terminating PVC that may hold data."""
     pvc = observed.pvc_of(pod)
     return pvc is not None and pvc.terminating and not pvc.waits and pod not in lost_voters(observed)
 
@@ -66,13 +66,13 @@ def holds_last_copy(observed: Observation, pod: str) -> bool:
 
 
 def has_durable_quorum(observed: Observation, voters: Iterable[Member]) -> bool:
-    """Whether a majority of these voters answers and keeps its PVCs. False if the member list is unknown."""
+    """Whether a majority of these voters responds and keeps its PVCs. False if the member list is unknown."""
     durable = [member.alive and not deletion_releases_data(observed, member.pod) for member in voters]
     return sum(durable) > len(durable) // 2
 
 
 def voters_at_risk(observed: Observation, leaving: Member | None = None) -> list[str]:
-    """Voters on terminating PVCs, if the voters that remain without `leaving` have no durable quorum."""
+    """Return the voters on terminating PVCs, if the voters other than `leaving` have no durable quorum."""
     remaining = [member for member in observed.voters if member != leaving]
     if has_durable_quorum(observed, remaining):
         return []

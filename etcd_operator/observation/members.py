@@ -14,80 +14,77 @@ from etcd_operator.observation.tls import TLS_OFF, TlsConfig
 NOSPACE = "NOSPACE"
 """The database has reached its quota: only reads and deletes are served."""
 CORRUPT = "CORRUPT"
-"""Members' data differ: neither reads nor writes are served by any of them."""
+"""The members' data differs: no member serves reads or writes."""
 NO_MEMBER_ID = 0
-"""The member of an alarm that could not be laid at anybody's door: no majority had the same data."""
+"""The member ID of a CORRUPT alarm for which etcd found no majority hash."""
 CONTAINER_CREATION_TIMEOUT_SECONDS = 180.0
-"""Seconds after which a container that is yet to be created waits for what may never come: a ConfigMap that is not
-there, a volume that is still attached to another node. The kubelet says which in events alone."""
+"""After this, ContainerCreating counts as stuck, as with a missing ConfigMap or a volume attached to another node."""
 UNRESPONSIVE_TIMEOUT_SECONDS = 300.0
-"""Age in seconds at which the pod of a member that never answered is taken for one that will not come up by itself."""
+"""The pod age after which a member that does not respond is not expected to recover by itself."""
 MAX_MEMBERS = 16
-"""Numbers of claims that are looked for: more than any size that was ever allowed, and the one that joins."""
+"""The number of PVC ordinals to check: more than the largest allowed size plus a joining member."""
 
 
 class Alarm(Struct, frozen=True, order=True):
-    """One alarm."""
+    """An active etcd alarm."""
 
     member: int
     name: str
 
 
 class DataFault(Enum):
-    """What is wrong."""
+    """A problem with a member's data or volume. The values are used in messages."""
 
     NONE = ""
-    BROKEN = "its data is broken"
-    UNUSABLE = "its volume cannot be written to"
+    BROKEN = "its data is corrupt"
+    UNUSABLE = "its volume is not writable"
     FULL = "its volume is full"
     EMPTY = "it found no data on its volume"
-    """Proof that there is none: a member that has a log never reads the list in which it does not find itself."""
+    """Conclusive, because only a member without a WAL searches the initial cluster for its name."""
 
 
 class VolumeState(Enum):
-    """What became of the data of a member."""
+    """The state of the volume that holds a member's data."""
 
     THERE = "there"
     GONE = "gone"
     REPLACED = "replaced"
     """Its PVC is missing or has a new UID. The data may be intact: no pod has reported an empty volume."""
     STRANDED = "stranded"
-    """It is on a node that has gone for good, and cannot be used on any other."""
+    """The volume is local to a node that no longer exists."""
     UNKNOWN = "unknown"
-    """It was never seen where the member keeps its data: it has not answered since."""
+    """The member has not responded yet, so its volume was never recorded."""
 
 
 class Member(Struct, frozen=True, kw_only=True):
-    """A member as the cluster lists it, and as it answers itself."""
+    """An entry of the member list, combined with the member's own status."""
 
     id: int
     pod: str
-    """Name of the pod that its peer URL leads to; empty for a member that is not ours."""
+    """The pod that the peer URL refers to; empty for an unmanaged member."""
     url: str
     ordinal: int = -1
-    """Number of that pod; -1 for a member that is not ours."""
+    """-1 for an unmanaged member."""
     learner: bool = False
     started: bool = True
-    """It has joined: etcd lists its clients' URLs from then on."""
+    """True once the member has joined and published its client URLs."""
     alive: bool = False
-    """It answers, under this ID, and knows a leader."""
+    """True if the member responds with this ID and has a leader."""
     leader: bool = False
     raft_index: int = 0
     revision: int = 0
-    """Of the key space, as it knows it."""
     db_size: int = 0
-    """Bytes of its database."""
     db_size_in_use: int = 0
     version: Version | None = None
     volume: VolumeState = VolumeState.THERE
     pod_seconds: float = 0.0
-    """Age of its pod."""
+    """The age of the member's pod."""
     storage: Version | None = None
-    """The form that its data has, where it says so (3.6 and later)."""
+    """The storage version, reported since 3.6."""
 
     @property
     def unresponsive(self) -> bool:
-        """It does not answer although its pod is there for long."""
+        """Whether the member does not respond although its pod has had time to start."""
         return not self.alive and self.pod_seconds >= UNRESPONSIVE_TIMEOUT_SECONDS
 
 
@@ -99,52 +96,51 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     uid: str
     ready: bool = False
     outdated: bool = False
-    """It was made from another template than the present one."""
+    """True if the pod was created from an earlier template."""
     terminating: bool = False
     overdue: bool = False
-    """It should have ended, and never will by itself: its node is dead."""
+    """True if the pod is stuck in Terminating because its node is dead."""
     complaint: str = ""
-    """Why its container does not run, in the kubelet's words."""
+    """Why the pod is not running, as Kubernetes reports it."""
     address: str = ""
     resource_version: str = ""
-    """Of the state that was seen: for a deletion that rests on it."""
+    """The precondition for a deletion that is based on this observation."""
     sign: DataFault = DataFault.NONE
-    """What its member says is wrong with its data or its volume, where it ended again and again."""
+    """The data or volume fault that the crash-looping member reports."""
     found_no_data: bool = False
     """The last exit of its member reported an empty volume. The member may have joined and written data since."""
     tidied: bool = False
-    """Its init container has deleted the data from before a restore."""
+    """True if its init container has deleted the data from before a restore."""
     needs: MinorVersion | None = None
-    """The minor that its member's data asks for, or more, where the member ended since it is older."""
+    """The lowest minor that can read the member's data, if the member exited because it is older."""
     trust: str = ""
-    """Which authorities it was started with; see `tls`."""
+    """Identifies the CAs that the pod was started with."""
 
 
 class ObservedPvc(ObservedPVC, frozen=True, kw_only=True):
-    """A claim of the StatefulSet."""
+    """A member's PVC."""
 
     pod: str
     ordinal: int
     peers_by_tls: bool = False
-    """It was made for a member that speaks TLS with its peers."""
+    """True if the PVC was created for a member that uses peer TLS."""
 
 
 class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
-    """The StatefulSet."""
+    """The cluster's StatefulSet."""
 
     uid: str
     replicas: int
     version: Version | None = None
-    """Version of etcd in its template, as the operator noted it."""
     image: str = ""
     restore_image: str = ""
     """The operator image that its restore init containers run, if it has any."""
     claim_spec: dict[str, Any] | None = None
-    """Of its claim template; None for one whose members use an emptyDir."""
+    """The spec of its PVC template; None if the members use an emptyDir."""
     asked: dict[str, Any] | None = None
-    """The claim that it was made for, without what the API server or a webhook added; None where nobody noted it."""
+    """The PVC spec that it was created for, before defaulting and webhooks; None if that was not recorded."""
     prune_protection: dict[str, str] = {}
-    """The annotations against pruning that its claim template has."""
+    """The annotations on its PVC template that prevent pruning."""
     token: str = ""
     """The initial cluster token in its pod template."""
     service_name: str = ""
@@ -152,19 +148,18 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     terminating: bool = False
     resource_version: str = ""
     terms: TlsConfig = TLS_OFF
-    """What it was made with: TLS or none, and by whose certificates."""
+    """The TLS configuration that it was deployed with."""
     trust: str = ""
-    """Which authorities its template starts members with."""
+    """Identifies the CAs that its pod template trusts."""
     settled: bool = True
-    """Its controller has seen the present template, so that `PodSeen.outdated` can be relied on."""
+    """True if its controller has observed the current template, so that `ObservedPod.outdated` is reliable."""
 
 
 class ClusterProtocol(Struct, frozen=True):
-    """What the members have agreed on."""
+    """The cluster-wide version and authentication state."""
 
     line: MinorVersion | None = None
-    """The minor that they speak with each other; None before 3.5, which cannot be asked."""
+    """The cluster version; None before 3.5, which cannot report it."""
     downgrade_to: MinorVersion | None = None
-    """Where a downgrade under way leads."""
     authenticates: bool = False
-    """Before 3.5, and asked only when that is to be left: users and roles are in force."""
+    """True if authentication is enabled. Queried only before an upgrade from 3.4."""

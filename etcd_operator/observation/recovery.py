@@ -1,4 +1,6 @@
-"""How far a restore or a rebuild is, as it stands in the cluster's record: whoever finds it can go on from there."""
+"""The progress of restores and rebuilds. It is stored in the cluster record, so that a restarted
+operator resumes them.
+"""
 
 from __future__ import annotations
 
@@ -21,51 +23,49 @@ class SafetySnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", kw
     key: str = ""
     revision: int = 0
     skipped: str = ""
-    """Why there is none."""
+    """Why no safety snapshot was taken."""
 
 
 class ActiveRestore(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
-    """A snapshot that is put back into all members."""
+    """A restore in progress."""
 
     id: str
     asked_by: str = ""
-    """In words, for messages."""
+    """What requested the restore, for messages."""
     stage: Literal["Stopping", "Restoring"]
     chosen: SelectedSnapshot
     destination: S3Location
     members: tuple[str, ...]
-    """The pods."""
     pending: tuple[str, ...] = ()
-    """Those that have not answered yet. Only they may be restored."""
+    """The pods that have not responded yet. Only these may be restored."""
     bump: int | None = None
     before: int = 0
-    """Revision of the cluster when it was last seen before; 0 where it did not answer."""
+    """The last known revision before the restore; 0 if the cluster did not respond."""
     old_cluster: int = 0
-    """ID of the cluster before; what answers with it is not restored."""
+    """The cluster ID before the restore. A member that reports it has not been restored."""
     served_since: float = 0.0
-    """Seconds since the epoch at which a quorum of the restored members first answered."""
+    """The Unix time at which a quorum of the restored members first responded."""
     safety: SafetySnapshot | None = None
 
 
 class ActiveRebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
-    """A cluster of one that is made of a survivor's volume."""
+    """A rebuild in progress, which turns a survivor's volume into a single-member cluster."""
 
     id: str
     stage: Literal["Stopping", "Forcing", "Starting"]
     survivor: str
-    """The pod."""
     member: int
     volume: str
-    """UID of its claim."""
+    """The UID of the survivor's PVC."""
     before: int
-    """Highest revision that was known."""
+    """The highest known revision before the rebuild."""
     lost: tuple[str, ...]
     """Pods whose volumes are gone."""
     after: int = 0
 
 
 class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
-    """One that has come to its end."""
+    """A completed restore or rebuild."""
 
     id: str
     asked_by: str = ""
@@ -76,57 +76,57 @@ class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", 
     before: int = 0
     after: int = 0
     snapshot: int = 0
-    """Revision of the snapshot; after lies above it where revisions were bumped."""
+    """The snapshot's revision. `after` is higher if the revision was bumped."""
     safety: SafetySnapshot | None = None
 
 
 class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
-    """All that is written down of restores and rebuilds."""
+    """The persisted state of a cluster's restores and rebuilds."""
 
     awaits: bool = False
-    """The cluster is new, and starts from a snapshot that has yet to be chosen."""
+    """True while a new cluster waits for its initial snapshot to be selected."""
     restoring: ActiveRestore | None = None
     lasting: ActiveRestore | None = None
-    """One that is over, and still stands in the pods' template: a pod that goes takes its emptyDir with it."""
+    """A finished restore that stays in the pod template, because restarting the pods would erase their emptyDirs."""
     rebuild: ActiveRebuild | None = None
     doubted_since: float = 0.0
-    """Seconds since the epoch at which a majority was first seen to have lost its data."""
+    """The Unix time at which a majority was first observed to have lost its data."""
     leftovers: tuple[str, ...] = ()
-    """Pods whose volumes still hold the data from before."""
+    """Pods whose volumes still hold the old data."""
     finished: tuple[FinishedRecovery, ...] = ()
     """Oldest first."""
     last_id: str = ""
-    """Of the last restore that pods were told of."""
+    """The ID of the last restore or rebuild that reached the pods."""
 
     @property
     def in_progress(self) -> bool:
-        """Something is under way, or may have to begin by itself."""
+        """Whether a restore or rebuild is running or may be about to start."""
         return self.awaits or bool(self.restoring or self.rebuild or self.doubted_since)
 
     @property
     def restored_but_not_serving(self) -> bool:
-        """Members start from a snapshot, and no quorum has answered yet: a pod made anew is restored as well."""
+        """Whether the members are restoring and no quorum has responded yet, so a recreated pod is restored too."""
         active = self.restoring
         return active is not None and active.stage == "Restoring" and not active.served_since
 
     @property
     def phase(self) -> str:
-        """In one word; empty where nothing is under way."""
+        """The current phase; empty if nothing is in progress."""
         if self.restoring is not None:
             return self.restoring.stage
         return "Rebuilding" if self.rebuild is not None else ""
 
     def is_finished(self, id_: str) -> bool:
-        """It came to its end."""
+        """Whether the restore or rebuild with this ID has finished."""
         return any(f.id == id_ for f in self.finished)
 
     def with_finished(self, active: FinishedRecovery) -> tuple[FinishedRecovery, ...]:
-        """The list with one more."""
+        """Return the history with this entry appended."""
         return (*self.finished, active)[-MAX_HISTORY:]
 
     @property
     def pending(self) -> str:
-        """What pods are told: the restore, and who has yet to be restored."""
+        """The value that init containers read: the restore ID, followed by the pods that still need restoring."""
         active = self.restoring
         if active is not None and active.stage == "Restoring":
             return " ".join((active.id, *active.pending))
@@ -134,10 +134,10 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
 
 
 def decode_recovery_state(text: str) -> RecoveryState:
-    """What cannot be read is taken as not written."""
+    """Decode the state. Invalid input yields an empty state."""
     return decode_or(text, RecoveryState()) if text else RecoveryState()
 
 
 def encode_recovery_state(progress: RecoveryState) -> str:
-    """Empty where nothing ever happened."""
+    """Encode the state. An empty state yields an empty string."""
     return "" if progress == RecoveryState() else msgspec.json.encode(progress).decode()

@@ -19,121 +19,119 @@ from etcd_operator.observation.restore_result import RestoreResult
 
 RestoreJobType = Literal["choose", "rebuild", "tidy", "drill"]
 SnapshotLocation = tuple[Destination, str]
-"""Where an EtcdSnapshot went, and its key."""
+"""The destination and key of an EtcdSnapshot."""
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
-"""Who asks for the restore that a new cluster starts from."""
+"""The `asked_by` value of a new cluster's initial restore."""
 
 
 class RestoreSource(Struct, frozen=True, kw_only=True):
-    """Where to look for a snapshot, and for which."""
+    """The location of the snapshots and the criteria for selecting one."""
 
     destination: Destination
     prefix: str = ""
     key: str = ""
     before: str = ""
-    """RFC 3339."""
+    """An RFC 3339 time."""
     before_revision: int | None = None
     bump: int | None = None
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):
-    """Somebody asks for a snapshot to be put back."""
+    """A request to restore a snapshot."""
 
     id: str
     asked_by: str
-    """In words: the resource, or the field."""
+    """The resource or field that requests the restore, for messages."""
     resource_name: str = ""
-    """Name of the EtcdRestore, where it is one."""
+    """The name of the EtcdRestore, if there is one."""
     source: RestoreSource | None = None
     complaint: str = ""
-    """Why there is no source; empty where there is one."""
+    """Why `source` is None."""
 
 
 class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
-    """A Job of a restore."""
+    """A Job of a restore, rebuild or drill."""
 
     name: str
     uid: str = ""
     applied: str = ""
-    """The hash of what it was made from; see common.kube.compare."""
+    """The hash of the manifest that created it; see common.kube.compare."""
     id: str
     part: str
     pod: str = ""
-    """The member's pod whose volume it works on."""
+    """The member pod whose volume it uses."""
     schedule: str = ""
-    """Of a drill."""
+    """Set only for a drill."""
     ended_at: float = 0.0
-    """Seconds since the epoch."""
     ended: bool = False
     terminating: bool = False
-    """It is being deleted, and goes when its pod has."""
     stranded: bool = False
-    """Its pod is stuck on a dead node, so Kubernetes does not replace it."""
+    """True if its pod is stuck on a dead node, so that Kubernetes does not replace it."""
     succeeded: bool = False
     outcome: RestoreResult = RestoreResult()
     complaint: str = ""
-    """Why it does not get on, in the kubelet's words."""
+    """Why it makes no progress, as Kubernetes reports it."""
 
     @property
     def why(self) -> str:
-        """Why it failed, in a sentence."""
-        return self.outcome.message or self.outcome.reason or "the Job failed without a word"
+        """The failure message."""
+        return self.outcome.message or self.outcome.reason or "The Job failed without a termination message"
 
 
 class Survivor(Struct, frozen=True, kw_only=True):
-    """A member that answers although no quorum does."""
+    """A member that responds while the cluster has no quorum."""
 
     pod: str
     id: int
     raft_index: int
-    """What it knows to be committed."""
+    """The highest index that it knows to be committed."""
     revision: int
     voters: frozenset[int] = frozenset()
-    """IDs of those that vote, by the member list that it has; empty where it did not say."""
+    """The voter IDs in its local member list; empty if it did not return one."""
 
 
 class RestoreObservation(Struct, frozen=True, kw_only=True):
-    """All that is known of one cluster's restores."""
+    """The restore requests, Jobs and drills of one cluster."""
 
     requests: tuple[RestoreRequest, ...] = ()
-    """EtcdRestores that have not come to their end, oldest first."""
+    """The unfinished EtcdRestores, oldest first."""
     runs: tuple[ObservedRestoreJob, ...] = ()
     survivors: tuple[Survivor, ...] = ()
     image: str = ""
-    """The operators' image."""
+    """The operator image."""
     registry: Registry = Registry()
     stopped: bool = False
-    """The StatefulSet's controller says that no pod is wanted, and that none is left but those on dead nodes."""
+    """True if the StatefulSet's controller reports zero replicas, apart from pods stuck on dead nodes."""
     taken: Mapping[str, tuple[Destination, str]] = {}
-    """Where EtcdSnapshots that succeeded went, and their keys; by their names."""
+    """The destination and key of each successful EtcdSnapshot, by name."""
     drills: ObservedDrills = ObservedDrills()
 
     def run(self, id_: str, part: RestoreJobType, pod: str = "") -> ObservedRestoreJob | None:
-        """One of its Jobs."""
+        """Return the Job with this restore ID, type and pod, if it exists."""
         return next((r for r in self.runs if (r.id, r.part, r.pod) == (id_, part, pod)), None)
 
 
 def make_restore_id(*text: str) -> str:
-    """A name for one restore: it stands in names of Jobs and folders, and never means another one."""
+    """Derive a unique restore ID, which is used in Job and directory names."""
     return hashlib.sha256("\0".join(text).encode()).hexdigest()[:ID_LENGTH]
 
 
 def resolve_source(
     requested: RestoreFrom, prefix: str, schedules: Sequence[SnapshotSchedule], taken: Mapping[str, SnapshotLocation]
 ) -> RestoreSource | str:
-    """Where to look, or why that is not known.
+    """Return the source of a restore, or a message that says why it is unknown.
 
-    What is not said is as the cluster's first schedule says it; `prefix` is that of a destination which names none.
+    The destination defaults to that of the first schedule, and its prefix defaults to `prefix`.
     """
     if requested.snapshot_name is not None:
         found = taken.get(requested.snapshot_name)
         if found is None:
-            return f"there is no EtcdSnapshot {requested.snapshot_name} that has succeeded"
+            return f"EtcdSnapshot {requested.snapshot_name} does not exist or has not succeeded"
         return RestoreSource(destination=found[0], key=found[1], bump=requested.bump_revision)
     destination = requested.destination or default_destination(schedules)
     if destination is None:
-        return "say where the snapshots are: in source.destination, or in the cluster's schedules"
+        return "The snapshot location is unknown; set source.destination or add a snapshot schedule to the cluster"
     return RestoreSource(
         destination=destination,
         prefix=(destination.prefix or prefix).strip("/"),
@@ -145,24 +143,24 @@ def resolve_source(
 
 
 def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource_name: str = "") -> RestoreRequest:
-    """A wish, with its source or with what is missing."""
+    """Return a request with either its source or the reason why it has none."""
     if isinstance(source, str):
         return RestoreRequest(id=id_, asked_by=asked_by, resource_name=resource_name, complaint=source)
     return RestoreRequest(id=id_, asked_by=asked_by, resource_name=resource_name, source=source)
 
 
 def restore_from_id(uid: str, requested: RestoreFrom) -> str:
-    """Of what spec.restoreFrom asks for: another choice is another restore."""
+    """Return the restore ID for `spec.restoreFrom`. Changing the field changes the ID."""
     return make_restore_id(uid, msgspec.json.encode(requested).decode())
 
 
 def resolve_legacy_source(spec: RestoreSpec) -> RestoreSource | str:
-    """Where the backup is, or why that cannot be served."""
+    """Return the source of a legacy EtcdRestore, or a message that says why it is not supported."""
     if spec.backup_storage_type != "S3" or spec.s3 is None:
-        return f"spec.backupStorageType: {spec.backup_storage_type} is not served; S3 with spec.s3 is"
+        return f"spec.backupStorageType: {spec.backup_storage_type} is not supported; use S3 and set spec.s3"
     bucket, _, key = spec.s3.path.partition("/")
     if not bucket or not key:
-        return "spec.s3.path: write <bucket>/<key>"
+        return "spec.s3.path: must be <bucket>/<key>, such as backups/db"
     destination = Destination(
         bucket=bucket,
         endpoint=spec.s3.endpoint or None,

@@ -24,15 +24,15 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     sha256: str
     revision: int
     version: str = ""
-    """Of the etcd that it was taken from; empty for an object without a manifest."""
+    """The etcd version that took the snapshot; empty if it has no manifest."""
     time: str = ""
     hash_kv: int = 0
     compact_revision: int = 0
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):
-    """One run."""
+    """The result of one restore step."""
 
     chosen: SelectedSnapshot | None = None
     revision: int = 0
-    """Of an etcd that was asked."""
+    """The revision of the etcd that was verified."""

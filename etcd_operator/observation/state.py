@@ -1,23 +1,18 @@
 """Persisted state: the ConfigMaps `<name>-members` (also read by the pods) and `<name>-care`.
 
-Why anything is written down: raft rests on a member never forgetting what it voted for. etcd itself would let a member
-that lost its volume start again under its old ID, since `--initial-cluster-state=existing` only compares peer URLs. So
-two things stand here.
+Raft requires that a member never forgets its votes, but etcd lets a member that lost its volume restart under its old
+ID, because `--initial-cluster-state=existing` compares only peer URLs. Two keys of `<name>-members` prevent this.
 
-`ETCD_INITIAL_CLUSTER` names by its pod only a member that is to start without data: all of them at the first start,
-later the one that was added and has not joined yet. The others stand there under their IDs. A pod that finds no data
-looks for its own name in the list, and if it is not there it ends with "couldn't find local name in the initial
-cluster configuration". A pod that has its data never reads the list. (etcd: embed.PeerURLsMapAndToken is called for
-members without a WAL only; ServerConfig.hasLocalMember.)
+`ETCD_INITIAL_CLUSTER` lists a member under its pod name only while it may start without data: at bootstrap, or after it
+was added. Other members are listed by ID, so a pod that lost its data exits with "couldn't find local name in the
+initial cluster configuration". A member with a WAL never reads the list (etcd: embed.PeerURLsMapAndToken,
+ServerConfig.hasLocalMember).
 
-`members` says which member's data is on which volume (UID of the claim, or of the pod for an emptyDir). A new UID alone
-does not prove that the data is gone; see `evidence`.
+`members` maps each member to the UID of its PVC, or of its pod for an emptyDir. A new UID alone does not prove that the
+data is gone; see `evidence`. The keys `recovery` and `restore-pending` track a restore; see `recovery`.
 
-`recovery` and `restore-pending` say how far a restore is, and which pods have yet to be restored; see restore/.
-
-What healing and maintenance write down for later looks, in the ConfigMap `<name>-care`. Only what the world itself does
-not tell: when something was last tried, and since when it is so. It is made when there is something to note for the
-first time. Without it nothing is lost but patience: what was tried is tried again at once.
+`<name>-care` holds the timestamps of remediation and maintenance, and is created on first use. Losing it only resets
+the backoffs.
 """
 
 from __future__ import annotations
@@ -48,12 +43,14 @@ _JOINED_MEMBER_NAME = re.compile(r"member-([0-9a-f]+)")
 INITIAL_BACKOFF_SECONDS = 60.0
 MAX_BACKOFF_SECONDS = 3600.0
 BACKOFF_RESET_SECONDS = 7200.0
-"""Seconds between tries of one thing: after the first, at most, and after which the next counts as the first again."""
+"""The first backoff, the longest backoff, and the idle time after which the attempt count resets."""
 _MAINTENANCE_KEY = "notes"
 RECLAIM_ATTEMPT = "space"
-"""In `Notes.tries`: the healing of NOSPACE. No pod has this name: those end with their number."""
+"""The key in `MaintenanceState.tries` for reclaiming space after NOSPACE. Pod names end in a
+number, so none collides.
+"""
 DISARM_ATTEMPT = "room"
-"""The same of an alarm that was cleared without more, since the quota seemed to be larger by now."""
+"""The key for only disarming NOSPACE, after the quota appears to have been raised."""
 
 
 class MemberVolume(Struct, frozen=True):
@@ -61,39 +58,37 @@ class MemberVolume(Struct, frozen=True):
 
     id: int
     volume: str
-    """UID of the volume that it was seen on."""
+    """The UID of the PVC, or of the pod for an emptyDir."""
     voter: bool = True
     vote_uncertain: bool = False
-    """Its vote was about to be given or taken away, and was not seen since."""
+    """True if the member was about to be promoted or removed, and the result has not been observed."""
 
 
 class ClusterRecord(Struct, frozen=True):
-    """The contents of the ConfigMap."""
+    """The contents of the members ConfigMap."""
 
     initial_cluster: tuple[tuple[str, str], ...]
-    """Names and peer URLs, as a member that starts without data needs them."""
+    """The names and peer URLs that a member needs to start without data."""
     existing: bool = False
-    """The cluster was formed."""
+    """True once the cluster was formed."""
     cluster_id: int = 0
     volumes: dict[str, MemberVolume] = {}
-    """By name of the pod."""
+    """By pod name."""
     line: MinorVersion | None = None
-    """Major and minor that the members spoke with each other when all of them were last well."""
+    """The cluster version when all members were last healthy."""
     recovery: RecoveryState = RecoveryState()
-    """Restores and rebuilds."""
     version: str = ""
     image: str = ""
-    """What the pods were made with last: for when somebody deletes the StatefulSet, where it stands as well."""
+    """The deployed version and image, kept here in case the StatefulSet is deleted."""
     v2_log: int | None = None
-    """The raft index below which the log may hold requests of the v2 API, STILL_WRITTEN while there may be more; see
-    old_log. None where it holds none."""
+    """The Raft index below which the log may hold v2 requests, V2_LOG_STILL_WRITTEN, or None; see `v2_log`."""
 
     def may_start_empty(self, pod: str) -> bool:
-        """A pod of this name may start without data."""
+        """Whether this pod may start without data."""
         return any(name == pod for name, _ in self.initial_cluster)
 
     def joined_members(self) -> dict[str, int]:
-        """IDs of the members that had joined, by the pods that their URLs lead to."""
+        """Return the IDs of the members that have joined, by pod name."""
         found = {}
         for name, url in self.initial_cluster:
             pod, id_ = pod_of_url(url), _JOINED_MEMBER_NAME.fullmatch(name)
@@ -103,12 +98,12 @@ class ClusterRecord(Struct, frozen=True):
 
 
 def pod_of_url(url: str) -> str:
-    """The pod that a peer URL of ours leads to."""
+    """Return the pod name in a managed member's peer URL."""
     return url.partition("://")[2].partition(".")[0]
 
 
 def decode_record(data: Mapping[str, str]) -> ClusterRecord:
-    """Read the ConfigMap's data. What cannot be read is taken as not written."""
+    """Decode the ConfigMap's data, ignoring invalid entries."""
     pairs = [p.partition("=") for p in data.get(INITIAL_CLUSTER, "").split(",") if "=" in p]
     recorded: dict[str, MemberVolume] = {}
     for line in data.get(MEMBERS_KEY, "").splitlines():
@@ -120,7 +115,7 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
         cluster_id = int(data.get(CLUSTER_ID_KEY, ""), 16)
     cluster_minor = parse_version(data.get(CLUSTER_VERSION_KEY, "") + ".0")
     spoken_line = None if cluster_minor is None else cluster_minor.line
-    # Only the word `new` may let a cluster be formed: anything else errs on the side of the data.
+    # Only the exact value `new` allows bootstrapping, so that a damaged record cannot endanger the data.
     initial, existing = tuple((n, u) for n, _, u in pairs), data.get(INITIAL_STATE) != "new"
     version, _, image = data.get(TEMPLATE_KEY, "").partition(" ")
     under_way = decode_recovery_state(data.get(RECOVERY_KEY, ""))
@@ -139,7 +134,7 @@ def _parse_v2_log(text: str) -> int | None:
 
 
 def encode_record(record: ClusterRecord) -> dict[str, str]:
-    """The ConfigMap's data."""
+    """Encode the record as ConfigMap data."""
     data = {
         INITIAL_CLUSTER: ",".join(f"{name}={url}" for name, url in record.initial_cluster),
         INITIAL_STATE: "existing" if record.existing else "new",
@@ -165,52 +160,52 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
 
 
 class Attempts(Struct, frozen=True):
-    """How often something was tried, and when last (seconds since the epoch)."""
+    """The number of attempts, and the Unix time of the last one."""
 
     count: int
     last: float
 
     def backoff_until(self, free: int) -> float:
-        """Not before then is it tried again. The pauses double, after so many tries that cost none."""
+        """Return the earliest time of the next attempt. The backoff doubles after the first `free` attempts."""
         paid = min(self.count, 16) - free
         return self.last + min(MAX_BACKOFF_SECONDS, INITIAL_BACKOFF_SECONDS * 2.0 ** (paid - 1)) if paid > 0 else 0.0
 
 
 class MaintenanceState(Struct, frozen=True, kw_only=True, omit_defaults=True, rename="camel"):
-    """All notes of one cluster. Times are seconds since the epoch."""
+    """The remediation and maintenance state of one cluster. Times are Unix times."""
 
     defragmented: dict[str, float] = {}
-    """By pod: when its member was last told to defragment."""
+    """The start of the last defragmentation, by pod name."""
     space_since: float = 0.0
-    """When the healing of NOSPACE began that is under way; 0 while none is."""
+    """The start of the current NOSPACE remediation; 0 if there is none."""
     tries: dict[str, Attempts] = {}
-    """By what was tried: a pod whose member was replaced, or SPACE."""
+    """By the pod whose member was replaced, RECLAIM_ATTEMPT or DISARM_ATTEMPT."""
     unstarted: dict[str, float] = {}
-    """By ID in hexadecimal: when a member that somebody else added was first seen not started."""
+    """When each unmanaged member was first observed as not started, by hexadecimal ID."""
 
     def with_attempt(self, what: str, now: float) -> MaintenanceState:
-        """With one try more."""
+        """Return the state with one more attempt recorded."""
         before = self.tries.get(what)
         count = 1 if before is None or now - before.last > BACKOFF_RESET_SECONDS else before.count + 1
         return msgspec.structs.replace(self, tries={**self.tries, what: Attempts(count, now)})
 
     def backoff_until(self, what: str, now: float, free: int = 0) -> float:
-        """When it may be tried again; 0 where that is now."""
+        """Return the earliest time of the next attempt, or 0 if it may run now."""
         before = self.tries.get(what)
         ends = before.backoff_until(free) if before is not None else 0.0
         return ends if ends > now else 0.0
 
 
 def maintenance_config_map_name(cluster: str) -> str:
-    """Name of the ConfigMap."""
+    """Return the name of the ConfigMap that stores MaintenanceState."""
     return f"{cluster}-care"
 
 
 def decode_maintenance_state(data: Mapping[str, str]) -> MaintenanceState:
-    """Read the ConfigMap's data. What cannot be read is taken as not written."""
+    """Decode the ConfigMap's data. Invalid data yields an empty state."""
     return decode_or(data.get(_MAINTENANCE_KEY, "{}"), MaintenanceState())
 
 
 def encode_maintenance_state(state: MaintenanceState) -> dict[str, str]:
-    """The ConfigMap's data."""
+    """Encode the state as ConfigMap data."""
     return {_MAINTENANCE_KEY: msgspec.json.encode(state, order="deterministic").decode()}

@@ -1,8 +1,7 @@
 """A cluster's TLS configuration, its observed certificates and the operator's client credentials.
 
-A cluster keeps what it was made with. A member's peers know it by an URL with its scheme, and trust one authority; both
-are the same in all members or they are no cluster. So the terms are written down in an annotation of the StatefulSet,
-and whether members speak TLS with each other also on their volumes' claims, which outlive it.
+The TLS mode is fixed at creation, because all members must share one peer URL scheme and CA. It is recorded on the
+StatefulSet, and the use of peer TLS also on the PVCs, which outlive it.
 """
 
 from __future__ import annotations
@@ -22,41 +21,38 @@ from etcd_operator.observation.tls_keys import CertRole
 
 TlsMode = Literal["Own", "Secrets", "CertManager", "Off"]
 TLS_ANNOTATION = "triad.dev/etcd-tls"
-"""Annotation of the StatefulSet (the terms) and of the claims (`peers`)."""
+"""Holds the TlsConfig on the StatefulSet, and PVC_PEER_TLS on the PVCs."""
 PVC_PEER_TLS = "peers"
 DEFAULT_TLS_MODE: TlsMode = "Own"
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """How a cluster's members speak."""
+    """The TLS mode of a cluster and the names of its Secrets. An empty name means that the certificate is not used."""
 
     mode: TlsMode = "Off"
     peer: str = ""
-    """Secret with which members speak to each other; empty where they do so in plain text."""
     server: str = ""
-    """Secret with which they speak to clients."""
     client: str = ""
-    """Secret with which the operator, and its Jobs, connect."""
+    """The Secret that the operator and its Jobs connect with."""
     client_authentication: bool = True
-    """Clients must show a certificate."""
 
     @property
     def peer_scheme(self) -> str:
-        """Of the URLs that members know each other by."""
+        """The scheme of the peer URLs."""
         return "https" if self.peer else "http"
 
     @property
     def client_scheme(self) -> str:
-        """Of the URLs that clients connect to."""
+        """The scheme of the client URLs."""
         return "https" if self.server else "http"
 
     @property
     def secrets(self) -> tuple[str, ...]:
-        """Names of all of them."""
+        """The names of all Secrets in use."""
         return tuple(name for name in (self.peer, self.server, self.client) if name)
 
     def is_compatible_with(self, other: TlsConfig) -> bool:
-        """Members of the one could be restarted as members of the other, one by one."""
+        """Whether a rolling restart can move the members from one configuration to the other."""
         return (self.mode, bool(self.peer), bool(self.server)) == (other.mode, bool(other.peer), bool(other.server))
 
 
@@ -64,7 +60,7 @@ TLS_OFF = TlsConfig()
 
 
 def desired_tls_config(name: str, tls: TLS) -> TlsConfig:
-    """The terms that a resource asks for; where it leaves them open, those of a new cluster."""
+    """Return the configuration that the spec asks for, with the defaults of a new cluster."""
     mode = tls.mode or DEFAULT_TLS_MODE
     if mode == "Off":
         return TLS_OFF
@@ -86,15 +82,14 @@ def desired_tls_config(name: str, tls: TLS) -> TlsConfig:
 
 
 def ca_secret_name(name: str) -> str:
-    """Name of the Secret with the authority of a cluster in mode Own."""
+    """Return the name of the CA Secret in mode Own."""
     return f"{name}-ca"
 
 
 def effective_tls_config(desired: TlsConfig, deployed: TlsConfig | None, by_tls: bool | None) -> TlsConfig:
-    """The terms that hold: those that it was made with, with what can change while it runs.
+    """Return the desired configuration if the cluster can move to it, or else the one that it must keep.
 
-    Where there is no StatefulSet, `by_tls` says whether members that are there all the same, or were, speak TLS with
-    each other; None where there are none. They would find none of the others by another scheme.
+    Without a StatefulSet, `by_tls` says whether existing members use peer TLS, and is None if there are none.
     """
     if deployed is not None:
         return desired if desired.is_compatible_with(deployed) else deployed
@@ -104,47 +99,46 @@ def effective_tls_config(desired: TlsConfig, deployed: TlsConfig | None, by_tls:
 
 
 def tls_change_blocker(tls: TLS, desired: TlsConfig, effective: TlsConfig) -> str:
-    """Why the wish is not what holds; empty where it is, or where the resource leaves it open."""
+    """Return why the desired TLS mode cannot be applied; empty if it can be or the spec sets no mode."""
     if tls.mode is None or desired.is_compatible_with(effective):
         return ""
     was = "without TLS" if effective.mode == "Off" else f"with spec.tls.mode {effective.mode}"
-    return f"spec.tls (the cluster was made {was}, and stays so; make a new one and restore a snapshot into it)"
+    return f"spec.tls (the cluster was created {was}, which cannot change; restore a snapshot into a new cluster)"
 
 
 def encode_tls_config(tls_config: TlsConfig) -> str:
-    """The terms as an annotation."""
+    """Encode the configuration as an annotation value."""
     return msgspec.json.encode(tls_config).decode()
 
 
 def decode_tls_config(annotation: str) -> TlsConfig:
-    """What the annotation says; a StatefulSet without one is from before there was TLS."""
+    """Decode the annotation. A StatefulSet without it does not use TLS."""
     return decode_or(annotation, TLS_OFF) if annotation else TLS_OFF
 
 
 class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
-    """The certificates of one cluster at one moment."""
+    """The observed certificates of one cluster."""
 
     config: TlsConfig = TLS_OFF
     keys: Mapping[CertRole, SecretKeys] = field(default_factory=dict)
-    """Under which keys of their Secrets they stand; the standard ones if not said."""
+    """The Secret keys of each certificate, if they are not the standard ones."""
     problems: tuple[str, ...] = ()
-    """What a person must mend about Secrets that are not the operator's to make."""
+    """Problems with user-provided Secrets that require manual action."""
     pending: tuple[str, ...] = ()
-    """Secrets that cert-manager has not made yet."""
+    """Secrets that cert-manager has not issued yet."""
     taken: tuple[str, ...] = ()
-    """Secrets of the names that it needs, which are somebody else's."""
+    """Secrets that have a name the operator needs but belong to something else."""
     deployed_trust: str = ""
-    """What the StatefulSet's template says of it; empty before there is one."""
+    """The value of `trust` in the StatefulSet's pod template; empty if there is no StatefulSet."""
     cert_manager_installed: bool = False
-    """The API server serves cert-manager's types."""
 
     def keys_of(self, role: CertRole) -> SecretKeys:
-        """Under which keys of its Secret a part stands."""
+        """Return the Secret keys that hold a certificate."""
         return self.keys.get(role, STANDARD_KEYS)
 
     @property
     def trust(self) -> str:
-        """Which authorities members must trust; changes where they have to be restarted for it."""
+        """Identifies the CAs that the members must trust. It changes when they must restart to load them."""
         if self.config.mode == "Own":
             return (
                 str(self.authority.trust) if self.authority is not None else self.deployed_trust or FIRST_TRUST_REVISION
@@ -156,14 +150,14 @@ NO_CERTIFICATES = TlsObservation()
 
 
 class Credentials(Struct, frozen=True, kw_only=True):
-    """Whom to trust, and who is asking. Its representation shows no key."""
+    """The operator's TLS client credentials. The repr omits the key."""
 
     authorities: bytes
-    """Certificates (PEM) of those who may have certified a member."""
+    """The CA bundle (PEM) that verifies the members."""
     server_name: str
-    """A name that every member's certificate carries."""
+    """A name in every member's server certificate."""
     certificate: bytes = b""
-    """The operator's own (PEM); empty where members ask for none."""
+    """The client certificate (PEM); empty if the members require none."""
     key: bytes = b""
 
     def __repr__(self) -> str:

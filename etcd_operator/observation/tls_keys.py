@@ -20,14 +20,14 @@ ACCEPTED_SECRET_KEYS: Mapping[CertRole, tuple[SecretKeys, ...]] = {
     "client": (STANDARD_KEYS, SecretKeys("etcd-client.crt", "etcd-client.key", "etcd-client-ca.crt"),
                SecretKeys("etcd-crt.pem", "etcd-key.pem", "etcd-ca-crt.pem")),
 }  # fmt: skip
-"""Kubernetes' own names, those of coreos/etcd-operator, and those that it had until release 0.4 of 2017."""
+"""The standard Kubernetes keys, those of coreos/etcd-operator, and those that it used until release 0.4."""
 
 
 def find_secret_keys(role: CertRole, present: Collection[str]) -> SecretKeys | None:
-    """Under which keys a Secret holds this part; None where none of the accepted three are complete."""
+    """Return the first accepted set of keys that the Secret has completely, or None."""
     return secret_keys.find_keys(ACCEPTED_SECRET_KEYS[role], present)
 
 
 def describe_missing_keys(role: CertRole, present: Collection[str]) -> str:
-    """What to tell of a Secret that holds none of them completely: the keys that the nearest one lacks."""
+    """Return the keys that the Secret lacks from the closest accepted set, formatted for a message."""
     return secret_keys.missing_keys(ACCEPTED_SECRET_KEYS[role], present)

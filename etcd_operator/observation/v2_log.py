@@ -1,13 +1,12 @@
-"""Requests of the v2 API in the raft log, which the next minors cannot read.
+"""Tracks v2 API requests in the Raft log, which later minors cannot read.
 
-Nobody has to have used that API. Until 3.4.28 each probe of `/health` is such a request, and 3.6 panics on one
-("detected disallowed v2 WAL"); until 3.5 each member of a new cluster makes itself known by one, and 3.7 panics on any
-("unmarshal should never fail"). A member reads its log from its last raft snapshot on, and takes one every 100,000
-entries (3.5) or 10,000 (3.6): a quiet cluster carries the old requests along for years, into the minor that ends on
-them. Seen with 3.4.23 -> 3.5.35 -> 3.6.16, and with 3.5.35 -> 3.6.16 -> 3.7.3 (etcdserver/apply_v2.go).
+They exist even if no client uses that API. Until 3.4.28 each `/health` probe writes one, on which 3.6 panics ("detected
+disallowed v2 WAL"). Until 3.5 each new member publishes itself with one, on which 3.7 panics ("unmarshal should never
+fail"). A member replays its log from the last Raft snapshot, taken every 100,000 entries (3.5) or 10,000 (3.6), so an
+idle cluster keeps these requests for years. Source: etcdserver/apply_v2.go.
 
-So the log is turned on until each member has taken a snapshot behind them, before the first one goes; and what comes
-from 3.4 runs 3.5 with raft snapshots close together.
+Before an upgrade, the log is therefore advanced until every member has a later snapshot. A cluster upgraded from 3.4
+runs 3.5 with frequent snapshots.
 """
 
 from __future__ import annotations
@@ -26,15 +25,15 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.state import V2_LOG_STILL_WRITTEN, ClusterRecord
 
 FREQUENT_SNAPSHOT_COUNT = 1000
-"""Entries between raft snapshots of 3.5 where the cluster comes from 3.4."""
+"""The snapshot count of 3.5 in a cluster that was upgraded from 3.4."""
 DEFAULT_SNAPSHOT_COUNT = 10_000
-"""Entries between raft snapshots of 3.6, as etcd has it."""
+"""The default snapshot count of 3.6."""
 MARGIN_ENTRIES = 500
-"""Entries more, for the batch in which a snapshot falls due, and for the moment until it is written."""
+"""Extra entries that cover the batch in which a snapshot becomes due, and the time to write it."""
 
 
 def last_v2_entry(observed: Observation) -> int | None:
-    """The raft index below which the log may hold such requests, for the record; None where it holds none."""
+    """Return the Raft index below which the log may hold v2 requests, or None if it holds none."""
     before = observed.record.v2_log if observed.record is not None else None
     versions = observed.versions()
     if any(v.line < NO_V2_WRITES_SINCE for v in versions):
@@ -51,10 +50,9 @@ def last_v2_entry(observed: Observation) -> int | None:
 
 
 def _just_upgraded_from_3_5(observed: Observation, oldest: MinorVersion | None) -> bool:
-    """The members speak 3.6 since the record was written.
+    """Whether the cluster version reached 3.6 since the record was written, which is observed only once.
 
-    That is seen once: the record will say 3.6 from now on, even where a member is away and its log cannot be asked.
-    `slowest` is known only where nobody is away: who is may come back at 3.5, and write such requests again.
+    `oldest` is known only if all members respond, because an absent one may return at 3.5 and write v2 requests again.
     """
     cluster_minor = observed.record.line if observed.record is not None else None
     agreed = observed.reported_minor is not None and observed.reported_minor >= V2_STORE_REMOVED_IN
@@ -64,7 +62,7 @@ def _just_upgraded_from_3_5(observed: Observation, oldest: MinorVersion | None) 
 
 
 def with_frequent_snapshots(version: Version, options: EtcdOptions, record: ClusterRecord) -> EtcdOptions:
-    """The user's options, with raft snapshots close together where the log of 3.4 has to be got rid of."""
+    """Return the user's options, with frequent Raft snapshots while the log holds entries from 3.4."""
     if record.v2_log is None or version.line != NO_V2_WRITES_SINCE:
         return options
     return msgspec.structs.replace(
@@ -73,7 +71,7 @@ def with_frequent_snapshots(version: Version, options: EtcdOptions, record: Clus
 
 
 def v2_free_index(observed: Observation, oldest: Version) -> int:
-    """The raft index from which on each member has taken a snapshot after the last such request; 0 for none."""
+    """Return the Raft index at which every member has a snapshot after the last v2 request; 0 if there is none."""
     last = last_v2_entry(observed)
     if last is None:
         return 0

@@ -1,4 +1,4 @@
-"""Seeing users and roles: what was written down, the Secrets of their passwords, and what etcd has."""
+"""Observes users and roles: the operator's record, the password Secrets and the state in etcd."""
 
 from __future__ import annotations
 
@@ -23,7 +23,7 @@ from etcd_operator.observation.tls import Credentials
 async def observe_auth(
     key: Key, spec: EtcdClusterSpec, leader: str, credentials: Credentials | None, world: World
 ) -> auth_state.AuthObservation:
-    """See them, where they are asked for or were. `leader` is the leader's address, empty where there is none."""
+    """Observe users and roles if they are or were managed. `leader` is the leader's address, or empty."""
     config_map = world.store(CONFIG_MAP).get(key.namespace, auth_state.auth_config_map_name(key.name))
     if spec.auth is None and config_map is None:
         return auth_state.NO_AUTH
@@ -48,7 +48,7 @@ async def observe_auth(
 
 
 def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.ManagedAuth, str]:
-    """What was written down, and what was settled then."""
+    """Return the record of managed users and roles, and the value of SYNCED_KEY."""
     if config_map is None or isinstance(config_map.data, UnsetType):
         return auth_state.ManagedAuth(), ""
     data = msgspec.json.decode(config_map.data, type=dict[str, str])
@@ -56,14 +56,14 @@ def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.Manag
 
 
 def auth_digest(desired: auth_state.DesiredAuth, secrets: Mapping[str, str], enabled: bool) -> str:
-    """Stands for all that is wanted, without saying any of it."""
+    """Return a digest of the desired auth state."""
     return json_digest((desired, dict(secrets), enabled))
 
 
 async def _read_live_auth(
     leader: str, credentials: Credentials | None, settled: str | None
 ) -> auth_state.LiveAuth | None:
-    """Everything; where all was `settled` at a revision that still is, only that."""
+    """Read all users and roles, or only the auth status if its revision still equals `settled`."""
     if not leader:
         return None
     try:
@@ -80,7 +80,7 @@ async def _read_live_auth(
 async def _password_versions(
     key: Key, desired: auth_state.DesiredAuth, managed: auth_state.ManagedAuth, world: World
 ) -> tuple[dict[str, str], tuple[str, ...], tuple[str, ...]]:
-    """The state of each password's Secret. Only of one that changed is the value looked at: is there one?"""
+    """Return the Secret version of each password, and the missing and unusable Secrets. Reads only changed Secrets."""
     states: dict[str, str] = {}
     missing, unusable = [], []
     for name, user in desired.users.items():
@@ -95,7 +95,7 @@ async def _password_versions(
             continue
         secret = await world.secrets.read(found.metadata)
         if secret is None or not secret.data.get(user.password.key):
-            unusable.append(f"the Secret {user.password.name} has no {user.password.key}")
+            unusable.append(f"Secret {user.password.name} has no key {user.password.key}")
         else:
             states[name] = secret_version(secret.metadata)
     return states, tuple(missing), tuple(unusable)

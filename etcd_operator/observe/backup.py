@@ -1,4 +1,4 @@
-"""What the Jobs of snapshots say of etcd, in the words of the status."""
+"""Converts the results of snapshot Jobs to status entries."""
 
 from __future__ import annotations
 

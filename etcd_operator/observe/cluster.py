@@ -1,4 +1,4 @@
-"""From caches and members to an Observation. Reads only."""
+"""Builds the Observation of a cluster from the caches and its members. Nothing here writes."""
 
 from __future__ import annotations
 
@@ -47,7 +47,7 @@ POD_MONITOR_CRD = f"{POD_MONITOR.plural}.{POD_MONITOR.group}"
 
 
 class OwnedObjects(Struct):
-    """The objects of one cluster as the API server has them."""
+    """The Kubernetes objects of one cluster."""
 
     stateful_set: StatefulSet | None = None
     members: RawObject | None = None
@@ -57,7 +57,7 @@ class OwnedObjects(Struct):
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> Observation:
-    """See the cluster through the caches, and ask its members how they are."""
+    """Observe the cluster from the caches, and query its members."""
     namespace, name = key.namespace, key.name
     pvcs = (world.store(PVC).get(namespace, f"{DATA_VOLUME}-{name}-{i}") for i in range(MAX_MEMBERS))
     objects = OwnedObjects(
@@ -71,7 +71,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> Observati
 
 
 async def observe_live(key: Key, resource: CustomResource, world: World, client: Client) -> Observation:
-    """The same, past the caches: what a disruptive step rests on is read anew right before it."""
+    """Observe the cluster without the caches, immediately before a disruptive step."""
     namespace, name = key.namespace, key.name
     owned = ",".join(f"{k}={v}" for k, v in selector(APPLICATION, key.kind, name).items())
     pods, _ = await client.list_(POD, namespace, Pod, label_selector=owned)
@@ -84,7 +84,7 @@ async def observe_live(key: Key, resource: CustomResource, world: World, client:
         pods,
         [c for c in pvcs if c.metadata.name in names],
     )
-    # What was looked up some seconds ago is a cache too.
+    # The shared Lookup also caches, so use a new one.
     return await _build_observation(key, resource, world, objects, None if world.lookup is None else Lookup(client))
 
 
@@ -161,9 +161,9 @@ async def _build_observation(
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:
-    """Whether coreos/etcd-operator made the Service for clients. Its members are bare pods with names of their own.
+    """Whether coreos/etcd-operator created the client Service. Its members are bare pods with generated names.
 
-    Asked only of a cluster of which nothing of ours is there, and whose status says that there was something.
+    Checked only for a cluster that has a status but none of this operator's objects.
     """
     if key.kind == v1.KIND.key or not resource.status.get("phase"):
         return False
@@ -172,7 +172,7 @@ async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: 
 
 
 def _previous_owner_objects(cluster: str, meta: ObjectMeta, objects: OwnedObjects) -> tuple[str, ...]:
-    """Names of what a deleted resource of this name has left and will take along. Volumes that stay have no owner."""
+    """Return the objects of a deleted resource with this name that await collection. Retained PVCs have no owner."""
     own = [o.metadata for o in (objects.stateful_set, objects.members, objects.notes) if o is not None]
     if own:
         return tuple(o.name for o in own if has_previous_owner(o, meta))
@@ -182,7 +182,7 @@ def _previous_owner_objects(cluster: str, meta: ObjectMeta, objects: OwnedObject
 
 
 def _conflicting_cluster(key: Key, meta: ObjectMeta, world: World) -> str:
-    """The Service of `db` for clients has the name of the one by which members of `db-client` find each other."""
+    """Return an older cluster with a conflicting Service: `db`'s client Service is `db-client`'s headless Service."""
     for name in sorted({f"{key.name}-client", key.name.removesuffix("-client")} - {key.name}):
         other = find_cluster(world, key.namespace, name)
         if other is not None and (other[1].metadata.creation_timestamp, name) < (meta.creation_timestamp, key.name):
@@ -191,7 +191,7 @@ def _conflicting_cluster(key: Key, meta: ObjectMeta, world: World) -> str:
 
 
 def _unsettled_since(status: dict[str, Any]) -> float:
-    """By what was said of it before; 0 where all was as wanted."""
+    """Return when Progressing or Degraded became True in the previous status, or 0 if neither is."""
     busy = [c for c in status.get("conditions") or () if c.get("type") in ("Progressing", "Degraded")]
     return min((epoch(c.get("lastTransitionTime")) for c in busy if c.get("status") == "True"), default=0.0)
 
@@ -202,7 +202,6 @@ def _was_short_of_members(status: dict[str, Any]) -> bool:
 
 
 def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:
-    """Who answers is the cluster from before the restore."""
     return restoring is not None and restoring.stage == "Restoring" and cluster_id == restoring.old_cluster
 
 
@@ -213,10 +212,7 @@ def _effective_tls(
     record: state.ClusterRecord | None,
     pvcs: Sequence[ObservedPvc],
 ) -> TlsConfig:
-    """What the cluster was made with; before it is made, what is asked for.
-
-    While its StatefulSet is made anew, or only its volumes are left, those say how its members call each other.
-    """
+    """Return the TLS configuration in effect. Without a StatefulSet, the record or the PVCs give the peer scheme."""
     by_tls: bool | None = None
     if record is not None and record.initial_cluster:
         by_tls = any(url.startswith("https:") for _, url in record.initial_cluster)
@@ -266,16 +262,16 @@ def _observe_members(
 
 
 def _pod_by_member_id(observed: Observation, report: ClusterReport, member_id: int) -> str:
-    """The pod of a member whose URL somebody changed (`etcdctl member update`): it answers there, or was seen there."""
+    """Return the pod of a member whose peer URL was changed manually, from its response or from the record."""
     recorded = observed.record.volumes if observed.record is not None else {}
     answering = (pod for pod, member_status in report.answers.items() if member_status.member_id == member_id)
     return next(answering, "") or next((pod for pod, entry in recorded.items() if entry.id == member_id), "")
 
 
 def pod_for_peer_url(key: Key, url: str) -> str:
-    """The pod of this cluster that a peer URL leads to; empty for a member that is not ours.
+    """Return the pod that a peer URL refers to, or an empty string for an unmanaged member.
 
-    The cluster domain may have changed since it was added; a cluster elsewhere may have the same name.
+    The cluster domain is ignored, because it may have changed. The namespace has to match.
     """
     pod, _, domain = re.sub(r"^https?://", "", url).partition(".")
     ours = domain.startswith(f"{key.name}.{key.namespace}.svc") and pod_ordinal(key.name, pod) >= 0

@@ -1,10 +1,7 @@
 """Diagnoses member pods from their container statuses and termination messages.
 
-What the status does not say somebody looks for at night with `kubectl describe`, in the wrong place first.
-
-What a member that keeps ending said last: whether it is its data, its volume or its version that cannot be used. Seen
-with 3.5.35, 3.6.16 and 3.7.3 whose files were broken on purpose. The kubelet keeps the end of the log only (2 KiB of
-it), which after a crash is mostly the stack: so the frames of the database's own package count as well.
+The patterns match the output of 3.5.35, 3.6.16 and 3.7.3 on damaged files. The kubelet keeps only the last 2 KiB of the
+log, which after a panic is mostly the stack trace, so bbolt frames also count as corruption.
 """
 
 from __future__ import annotations
@@ -21,16 +18,15 @@ from etcd_operator.observation.members import CONTAINER_CREATION_TIMEOUT_SECONDS
 
 _STARTING_REASONS = frozenset({"ContainerCreating", "PodInitializing"})
 TERMINATION_OVERDUE_SECONDS = 60.0
-"""Seconds after which a pod that should have ended never will by itself: nobody is there who could end it."""
+"""A pod that is still terminating this long after its deadline has no kubelet to stop it."""
 _MAX_MESSAGE_LENGTH = 300
 MIN_RESTARTS = 2
-"""Restarts after which a member that ends in this way is believed not to come back by itself."""
+"""The number of restarts after which a crashing member is not expected to recover by itself."""
 PANIC_EXIT_CODE = 2
-"""What a Go program exits with after a panic."""
 _VOLUME_FULL = re.compile(r"no space left on device|disk quota exceeded")
 _VOLUME_UNUSABLE = re.compile(r"read-only file system|input/output error|structure needs cleaning")
 _DATA_CORRUPT = re.compile(
-    r"found data inconsistency with peers"  # the check before it serves, from 3.6 on
+    r"found data inconsistency with peers"  # the initial corruption check, since 3.6
     r"|crc mismatch|wal: file not found|max entry size limit exceeded"
     r"|failed to find database snapshot file|snapshot file doesn't exist|failed to recover v3 backend"
     r"|Was the raft log corrupted, truncated, or lost"
@@ -39,14 +35,14 @@ _DATA_CORRUPT = re.compile(
 )
 _VOLUME_EMPTY = re.compile(r"couldn't find local name .*in the initial cluster configuration")
 _VERSION_TOO_OLD = re.compile(
-    r"determined[- ]cluster[- ]version\"?: ?\"?(\d+)\.(\d+)"  # by the log; seen with 3.5.21 and 3.5.35 on data of 3.6
-    r"|version \\?\"(\d+)\.(\d+)\.0\\?\" is not supported"  # by the form of the data; seen with 3.6.16 on data of 3.7
+    r"determined[- ]cluster[- ]version\"?: ?\"?(\d+)\.(\d+)"  # from the Raft log: 3.5 on data of 3.6
+    r"|version \\?\"(\d+)\.(\d+)\.0\\?\" is not supported"  # from the storage version: 3.6 on data of 3.7
 )
 _BBOLT_FRAME = re.compile(r"go\.etcd\.io/bbolt\.")
 
 
 def pod_problem(pod: Pod, now: float) -> str:
-    """Empty where there is nothing to say."""
+    """Return why a pod is not running, or an empty string."""
     if is_stuck_terminating(pod, now):
         return _stuck_terminating_message(pod.spec.node_name)
     for container in (*pod.status.init_container_statuses, *pod.status.container_statuses):
@@ -59,7 +55,7 @@ def pod_problem(pod: Pod, now: float) -> str:
             and waiting.reason == "ContainerCreating"
             and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS
         ):
-            return f"its container waits to be created; kubectl describe pod {pod.metadata.name} says for what"
+            return f"its container is stuck in ContainerCreating; see kubectl describe pod {pod.metadata.name}"
     for condition in pod.status.conditions:
         if condition.type == "PodScheduled" and condition.status == "False":
             return f"{condition.reason}: {condition.message}"[:_MAX_MESSAGE_LENGTH]
@@ -67,7 +63,7 @@ def pod_problem(pod: Pod, now: float) -> str:
 
 
 def is_stuck_terminating(pod: Pod, now: float) -> bool:
-    """It should have ended, and nobody on its node says that it has."""
+    """Whether the pod is past its termination deadline and its node has not confirmed that it stopped."""
     ends = pod.metadata.deletion_timestamp
     return ends is not None and now - epoch(ends) >= TERMINATION_OVERDUE_SECONDS
 
@@ -75,10 +71,10 @@ def is_stuck_terminating(pod: Pod, now: float) -> bool:
 def _stuck_terminating_message(node: str) -> str:
     """Source: Kubernetes, "Non-graceful node shutdown handling"."""
     if not node:
-        return "it should have ended by now"
+        return "it is stuck in Terminating"
     return (
-        f"it should have ended by now; if its node {node} is off for good: kubectl taint nodes {node} "
-        "node.kubernetes.io/out-of-service=nodeshutdown:NoExecute, or delete the Node, and the pod goes"
+        f"it is stuck in Terminating; if node {node} is permanently down, delete the Node or run kubectl taint "
+        f"nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
     )
 
 
@@ -88,7 +84,7 @@ def _seconds_since_scheduled(pod: Pod, now: float) -> float:
 
 
 def _termination_reason(ended: ContainerState | None) -> str:
-    """Why it ended the last time. What it logged has nothing to do with that where it was killed for its memory."""
+    """Return why the container last exited. After an OOM kill, its log is irrelevant."""
     if ended is None:
         return ""
     if ended.reason == "OOMKilled":
@@ -97,11 +93,11 @@ def _termination_reason(ended: ContainerState | None) -> str:
 
 
 def _last_log_message(log: str) -> str:
-    """The last line that it logged; of a structured one the sentence and the error."""
+    """Return the panic line or the last line of a log. A JSON line is reduced to its message and error."""
     lines = log.rstrip().splitlines() or [""]
     line = next((entry for entry in reversed(lines) if entry.startswith("panic: ")), lines[-1])
-    if line.startswith("\t"):  # the end of a stack whose beginning did not fit
-        return "it panicked; its log says why"
+    if line.startswith("\t"):  # the tail of a truncated stack trace
+        return "it panicked; see its log"
     try:
         report = msgspec.json.decode(line, type=_LogLine)
     except msgspec.DecodeError:
@@ -115,7 +111,7 @@ class _LogLine(Struct):
 
 
 def data_fault(pod: Pod) -> DataFault:
-    """What the pod's member says is wrong with its data, where it ended again and again."""
+    """Return the data or volume fault that a crash-looping member reports."""
     text, exit_code = _crash_output(pod)
     if _VOLUME_FULL.search(text):
         return DataFault.FULL
@@ -137,9 +133,9 @@ def last_start_found_no_data(pod: Pod) -> bool:
 
 
 def required_minor(pod: Pod) -> MinorVersion | None:
-    """The least minor that knows what the pod's member has on its volume, where it ended because it is older.
+    """Return the minor that the member's data requires, if the member exited because it is older.
 
-    It may be more: a member ends at the first entry of its log that it is too old for.
+    This is a lower bound, because the member exits at the first log entry that it cannot apply.
     """
     found = _VERSION_TOO_OLD.search(_crash_output(pod)[0])
     if found is None:
@@ -149,7 +145,7 @@ def required_minor(pod: Pod) -> MinorVersion | None:
 
 
 def _crash_output(pod: Pod) -> tuple[str, int | None]:
-    """And with what the member exited. Nothing where it runs, or did not end often enough."""
+    """Return the termination message and exit code of a crash-looping member, or empty values for any other."""
     container = _etcd_container(pod)
     ended = container.state.terminated or container.last_state.terminated
     if container.state.running is not None or ended is None or container.restart_count < MIN_RESTARTS:

@@ -17,17 +17,17 @@ CLUSTER_KINDS = (v1.KIND, coreos_v1beta2.KIND, coreos_v1beta1.KIND)
 
 
 def cluster_keys(world: World) -> Iterator[Key]:
-    """All clusters."""
+    """Return the keys of all clusters."""
     return resource_keys(world, CLUSTER_KINDS)
 
 
 def find_cluster(world: World, namespace: str, name: str) -> tuple[Key, CustomResource] | None:
-    """The cluster of a name."""
+    """Return the oldest cluster with this name, in any API version."""
     return oldest_resource(world, CLUSTER_KINDS, namespace, name)
 
 
 def stateful_objects(key: Key, world: World) -> list[tuple[Resource, Object]]:
-    """What an imported cluster waits for, and what is protected from pruning."""
+    """Return the objects that an imported cluster waits for and that are protected from pruning."""
     names = {SECRET: credential_secrets(key.name), CONFIG_MAP: (f"{key.name}-members", auth_config_map_name(key.name))}
     return [
         (resource, found)

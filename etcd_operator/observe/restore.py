@@ -59,7 +59,7 @@ def observe_restores(
     report: ClusterReport,
     stuck_pods: int = 0,
 ) -> RestoreObservation:
-    """All that is known of the restores of one cluster."""
+    """Observe the restore requests, Jobs and drills of one cluster."""
     taken, runs = restorable_snapshots(world, key.namespace, schedules), observe_restore_jobs(key, world)
     return RestoreObservation(
         requests=tuple(pending_requests(key, resource, world, schedules, taken)),
@@ -94,7 +94,7 @@ def pending_requests(
     schedules: Sequence[SnapshotSchedule],
     taken: Mapping[str, tuple[Destination, str]],
 ) -> list[RestoreRequest]:
-    """EtcdRestores of a cluster that may still run, oldest first; not the one that made it by its template."""
+    """Return the cluster's EtcdRestores that may still run, oldest first, except the one that created the cluster."""
     asked = [
         resource
         for kind in RESTORE_KINDS
@@ -111,7 +111,7 @@ def pending_requests(
 
 
 def find_repeated_restore(resource: CustomResource, request: RestoreRequest, world: World) -> FinishedRecovery | None:
-    """The restore of release 0.1.0 that a resource would repeat, if any."""
+    """Return the restore by release 0.1.0 that this resource would repeat, if any."""
     namespace = resource.metadata.namespace
     progress = read_record(world.store(CONFIG_MAP).get(namespace, f"{target_cluster_name(resource)}-members")).recovery
     if not progress.finished:
@@ -123,14 +123,14 @@ def find_repeated_restore(resource: CustomResource, request: RestoreRequest, wor
 
 
 def read_record(members: RawObject | None) -> ClusterRecord:
-    """What a cluster's ConfigMap records; an empty record if there is none."""
+    """Decode the members ConfigMap, or return an empty record if it does not exist."""
     if members is None or isinstance(members.data, msgspec.UnsetType):
         return ClusterRecord(())
     return decode_record(msgspec.json.decode(members.data, type=dict[str, str]))
 
 
 def target_cluster_name(resource: CustomResource) -> str:
-    """Name of the cluster that an EtcdRestore is for."""
+    """Return the name of the cluster that an EtcdRestore targets."""
     if resource.kind is v1_restore.KIND:
         return str(resource.spec.cluster_name)
     reference = resource.spec.etcd_cluster
@@ -138,14 +138,14 @@ def target_cluster_name(resource: CustomResource) -> str:
 
 
 def is_finished(resource: CustomResource) -> bool:
-    """It came to its end, well or not; maybe years ago."""
+    """Whether an EtcdRestore has succeeded or failed."""
     return resource.status.get("phase") in FINAL_PHASES or legacy_final_status(resource.status) is not None
 
 
 def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
-    """What coreos/etcd-operator said of one that it carried out, in our words; None where it is not over, or is ours.
+    """Convert the final status that coreos/etcd-operator wrote, or return None for any other status.
 
-    Done once more it would put an old snapshot in the place of today's data.
+    Running such a restore again would overwrite current data with an old snapshot.
     """
     succeeded, reason = bool(status.get("succeeded")), str(status.get("reason") or status.get("Reason") or "")
     if "phase" in status or not (succeeded or reason):
@@ -156,7 +156,7 @@ def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
 def request_for(
     resource: CustomResource, schedules: Sequence[SnapshotSchedule], taken: Mapping[str, tuple[Destination, str]]
 ) -> RestoreRequest:
-    """What an EtcdRestore asks for."""
+    """Return the restore request of an EtcdRestore."""
     meta = resource.metadata
     source: RestoreSource | str
     if resource.kind is v1_restore.KIND:
@@ -170,10 +170,9 @@ def request_for(
 def restorable_snapshots(
     world: World, namespace: str, schedules: Sequence[SnapshotSchedule] = ()
 ) -> dict[str, tuple[Destination, str]]:
-    """EtcdSnapshots of a namespace that are there to be restored.
+    """Return the destination and key of each successful EtcdSnapshot in a namespace.
 
-    One without a destination went to where its cluster's first schedule puts its own. `schedules` are those of the
-    cluster that is restored, for when the other is gone.
+    The destination defaults to the first schedule of the snapshot's cluster, or to `schedules` if that cluster is gone.
     """
     found = {}
     for resource in world.custom[v1_snapshot.KIND.key].of(namespace):
@@ -194,7 +193,7 @@ def _cluster_schedules(world: World, namespace: str, cluster: str) -> Sequence[S
 
 
 def observe_restore_jobs(key: Key, world: World) -> tuple[ObservedRestoreJob, ...]:
-    """The Jobs."""
+    """Observe the cluster's restore, rebuild, cleanup and drill Jobs."""
     return tuple(_observe_job(job, pods, world.now) for job, pods in jobs_with_pods(key, world, RESTORE_APPLICATION))
 
 
@@ -220,12 +219,12 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         stranded=bool(stuck),
         succeeded=succeeded,
         outcome=outcome,
-        complaint="" if end is not None else stuck or ("its pod has yet to end" if ending else pod_start_error(pods)),
+        complaint="" if end is not None else stuck or ("its pod is terminating" if ending else pod_start_error(pods)),
     )
 
 
 def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
-    """What a drill that has ended found."""
+    """Return the result of a finished drill."""
     selected = run.outcome.chosen
     return ObservedDrill(
         name=run.name,
@@ -238,7 +237,7 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
 
 
 def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:
-    """Its controller says so, of what is asked for now: not a cache that has yet to hear of pods."""
+    """Whether the StatefulSet's controller reports zero replicas. The pod cache may lag, so it is not used."""
     if found is None:
         return True
     status = found.status
@@ -249,9 +248,9 @@ def _is_scaled_to_zero(found: StatefulSet | None, stuck_pods: int) -> bool:
 def find_earlier_run(
     resource: CustomResource, source: RestoreSource | None, progress: RecoveryState, existing: Collection[str]
 ) -> FinishedRecovery | None:
-    """The finished restore that this resource would repeat. `existing` are the IDs of the namespace's restores.
+    """Return the finished restore that this resource would repeat. `existing` holds the namespace's restore IDs.
 
-    Release 0.1.0 recorded the snapshot but not the resource's name, so the source is all that can be compared.
+    Release 0.1.0 recorded the snapshot but not the resource's name, so only the source can be compared.
     """
     if source is None or not is_tool_managed(resource) or resource.metadata.annotations.get(RUN):
         return None

@@ -1,7 +1,6 @@
 """Checks whether PVCs can be expanded and whether the node of a local volume still exists.
 
-A pod whose node has gone comes back elsewhere by itself, unless its volume cannot: a local volume is tied to its node
-for ever. A node that is only down still has its Node object, and its volumes; then nobody but a person can tell.
+A node counts as gone only when its Node object is deleted. A node that is merely down may return with its volumes.
 """
 
 from __future__ import annotations
@@ -22,14 +21,15 @@ from etcd_operator.objects.cluster import pvc_size, pvc_spec
 from etcd_operator.observation.members import ObservedPvc
 
 UNSCHEDULABLE_TIMEOUT_SECONDS = 600.0
-"""Seconds for which a pod must have found no node: one that restarts, or is made anew by hand, is back before."""
+"""Long enough for a node to reboot or to be recreated manually."""
 _SINGLE_NODE_LABEL = re.compile(r"(?:^|[./])(?:hostname|node)$")
-"""Labels that one node has alone: kubernetes.io/hostname, topology.topolvm.io/node, … A zone without nodes may get some
-again, and its volumes are still there."""
+"""Labels that identify one node, such as kubernetes.io/hostname. Zone labels do not count: an empty zone keeps its
+volumes.
+"""
 
 
 class NodeSelectorRequirement(Struct, frozen=True):
-    """What a node's label must be."""
+    """A requirement on a node label."""
 
     key: str
     operator: str = "In"
@@ -37,25 +37,25 @@ class NodeSelectorRequirement(Struct, frozen=True):
 
 
 class NodeSelectorTerm(Struct, rename="camel", frozen=True):
-    """All of these."""
+    """Requirements that must all match."""
 
     match_expressions: tuple[NodeSelectorRequirement, ...] = ()
 
 
 class NodeSelector(Struct, rename="camel", frozen=True):
-    """One of these."""
+    """Terms of which one must match."""
 
     node_selector_terms: tuple[NodeSelectorTerm, ...] = ()
 
 
 class VolumeNodeAffinity(Struct, frozen=True):
-    """Where a volume can be used."""
+    """The nodes that can access a volume."""
 
     required: NodeSelector = NodeSelector()
 
 
 class PersistentVolumeSpec(Struct, rename="camel", frozen=True):
-    """The part of a volume that is asked for."""
+    """The fields of a PersistentVolume's spec that the operator reads."""
 
     node_affinity: VolumeNodeAffinity = VolumeNodeAffinity()
 
@@ -69,7 +69,7 @@ class PersistentVolume(Object, kw_only=True):
 async def find_stranded_pods(
     pods: Iterable[Pod], pvcs: Sequence[PersistentVolumeClaim], now: float, lookup: Lookup | None
 ) -> tuple[str, ...]:
-    """Names of pods that found no node for long, and whose volume's node has gone for good."""
+    """Return the long-unschedulable pods whose local volume is on a node that no longer exists."""
     if lookup is None:
         return ()
     found = []

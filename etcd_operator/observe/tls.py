@@ -1,4 +1,4 @@
-"""Seeing a cluster's certificates: their Secrets' metadata in mode Own, the certificates themselves in the others."""
+"""Observes a cluster's certificates: from Secret metadata in mode Own, and from the Secret contents otherwise."""
 
 from __future__ import annotations
 
@@ -41,26 +41,26 @@ from etcd_operator.observation.tls_keys import (
 
 CERTIFICATE_CRD = "certificates.cert-manager.io"
 PORTS: Mapping[str, int] = {"server": CLIENT_PORT, "peer": PEER_PORT}
-"""Where members show which certificate."""
+"""The port on which the members serve each certificate."""
 
 
 class TlsAccess(Struct, frozen=True):
-    """What was seen, and with what the members can be asked."""
+    """The observed certificates, and the credentials for connecting to the members."""
 
     certificates: TlsObservation
     credentials: Credentials | None = None
-    """None where members speak plain text, or where the operator's certificate is not there (yet)."""
+    """None without TLS, or while the operator's certificate does not exist."""
 
     @property
     def can_connect(self) -> bool:
-        """The operator has what it needs to connect."""
+        """Whether the operator has the credentials that the members require."""
         return not self.certificates.config.server or self.credentials is not None
 
 
 async def observe_tls(
     key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
 ) -> TlsAccess:
-    """See the certificates of a cluster that is on these terms."""
+    """Observe the certificates of a cluster with this TLS configuration."""
     if tls_config.mode == "Off":
         return TlsAccess(TlsObservation(config=tls_config))
     if world.secrets is None:
@@ -73,7 +73,7 @@ async def observe_tls(
 
 
 async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, str]) -> TlsObservation:
-    """While one authority takes over: which members have yet to show their new certificates."""
+    """During a CA rotation, add the members that do not serve their new certificates yet."""
     if not observed.rotating:
         return observed
     return msgspec.structs.replace(
@@ -82,7 +82,7 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
 
 
 def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_trust: str) -> TlsObservation:
-    """From files alone: as if all Secrets were there, under the keys that the type's users know."""
+    """Assume, for an offline plan, that all Secrets exist with the usual keys of the resource's API version."""
     keys: dict[CertRole, SecretKeys] = {}
     if resource.kind is not KIND and tls_config.mode == "Secrets":
         keys = {role: ACCEPTED_SECRET_KEYS[role][1] for role in CERT_ROLES}
@@ -115,17 +115,17 @@ async def _observe_provided(
         if secret is None and tls_config.mode == "CertManager":
             pending.append(name)
         elif secret is None:
-            problems.append(f"the Secret {name}, which holds the {role} certificate, is not there; create it")
+            problems.append(f"Secret {name} for the {role} certificate does not exist; create it")
         elif (under := find_secret_keys(role, secret.data)) is None:
             problems.append(
-                f"the Secret {name} lacks {describe_missing_keys(role, secret.data)} for the {role} certificate; add it"
+                f"Secret {name} lacks {describe_missing_keys(role, secret.data)} for the {role} certificate; add it"
             )
         else:
             keys[role] = under
             try:
                 leaves[role] = observe_provided(secret, under)
             except InvalidCertificate as error:
-                problems.append(f"the Secret {name}: {error}")
+                problems.append(f"Secret {name}: {error}")
                 continue
             problems += _name_problems(key, spec, role, name, leaves[role])
     return TlsObservation(
@@ -140,23 +140,23 @@ async def _observe_provided(
 
 
 def _name_problems(key: Key, spec: EtcdClusterSpec, role: CertRole, name: str, leaf: ObservedCertificate) -> list[str]:
-    """A certificate that nobody would accept under the names that are used: said before members wait for each other."""
+    """Report a certificate that lacks a required name, which would leave the members unable to connect."""
     if role == "peer":
         called = [first_member_host(key, spec)]
         version = parse_version(spec.version)
         if version is not None and version < ALLOWED_HOSTNAME_SINCE:
-            # It looks up by address who is calling, and is told names with the domain.
+            # These versions verify a peer by reverse DNS, which returns names with the cluster domain.
             called.append(f"{key.name}-0.{headless_service_host(key)}.{dns_domain(spec)}")
         lacking = [f"*.{entry.partition('.')[2]}" for entry in called if not matches_hostname(entry, leaf.names)]
         if lacking:
-            return [f"the Secret {name}: its certificate is not good for {lacking[0]}; add that name"]
+            return [f"Secret {name}: the certificate is not valid for {lacking[0]}; add that name"]
     if role == "server" and not _server_name(key, spec, leaf):
-        return [f"the Secret {name}: its certificate is not good for {client_service_host(key)}; add that name"]
+        return [f"Secret {name}: the certificate is not valid for {client_service_host(key)}; add that name"]
     return []
 
 
 def _server_name(key: Key, spec: EtcdClusterSpec, leaf: ObservedCertificate) -> str:
-    """A name that the members' certificate carries, of those that are this cluster's alone."""
+    """Return a name in the server certificate that is specific to this cluster, or an empty string."""
     member = f"{key.name}-0.{headless_service_host(key)}"
     candidates = (
         client_service_host(key),

@@ -92,7 +92,7 @@ def _is_outdated(pod: Pod, stateful_set: StatefulSet) -> bool:
 
 
 def _has_observed_template(stateful_set: StatefulSet) -> bool:
-    """Its controller has seen the present template: only then it is known whose pods are of an older one."""
+    """Whether the controller has observed the current template, without which outdated pods cannot be identified."""
     status = stateful_set.status
     return status.observed_generation >= stateful_set.metadata.generation and bool(status.update_revision)
 
@@ -109,7 +109,7 @@ def observe_pvc(cluster: str, pvc: PersistentVolumeClaim) -> ObservedPvc:
 
 
 def pod_ordinal(cluster: str, pod: str) -> int:
-    """Number of a pod of the cluster; -1 for any other name."""
+    """Return the ordinal of a member pod, or -1 for any other name."""
     name, _, number = pod.rpartition("-")
     ours = name == cluster and _ORDINAL.fullmatch(number) is not None
     return int(number) if ours else -1

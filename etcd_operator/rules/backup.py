@@ -22,18 +22,18 @@ from etcd_operator.observation.recovery import SafetySnapshot
 SAFETY_TIMEOUT_SECONDS = 1800.0
 SAFETY_START_TIMEOUT_SECONDS = 120.0
 SAFETY_MAX_AGE_SECONDS = 300.0
-"""A restore that was held up for longer than this takes a new one."""
+"""A restore that is delayed for longer than this takes a new safety snapshot."""
 SAFETY_POLL_SECONDS = 5.0
 
 
 def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
-    """A CronJob for each schedule, and none for those that are gone from the resource.
+    """Apply a CronJob for each schedule, and delete those of removed schedules.
 
-    One with a mistake in it does not hold the cluster up, and the CronJob from before the mistake goes on.
+    An invalid schedule does not block the cluster, and its existing CronJob keeps running.
     """
     schedules = observed.spec.snapshots
     applied = tuple(
-        Step(Apply(snapshot_cron_job(observed, s)), f"snapshots on the schedule {s.name}")
+        Step(Apply(snapshot_cron_job(observed, s)), f"Applying snapshot schedule {s.name}")
         for s in schedules
         if not schedule_error(s.schedule)
     )
@@ -43,17 +43,17 @@ def snapshot_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def describe_snapshot(taken: SnapshotTaken) -> str:
-    """For an event."""
+    """Describe a snapshot for an event."""
     return f"revision {taken.revision}, {taken.size} bytes, etcd {taken.version}"
 
 
 def drill_steps(observed: Observation) -> tuple[Step, ...]:
-    """A CronJob for each schedule that asks for drills, and none for others."""
+    """Apply a CronJob for each schedule that has drills, and delete the others."""
     if observed.stateful_set is None:
         return ()
     return (
         *(
-            Step(Apply(drill_cron_job(observed, s)), f"drills of the schedule {s.name}")
+            Step(Apply(drill_cron_job(observed, s)), f"Applying the drill of schedule {s.name}")
             for s in schedules_with_drills(observed.spec.snapshots)
         ),
         *delete_obsolete_drills(
@@ -63,7 +63,7 @@ def drill_steps(observed: Observation) -> tuple[Step, ...]:
 
 
 def safety_snapshot(observed: Observation, restore_id: str, restored_from: Destination) -> SafetySnapshot | Plan:
-    """The outcome, or the plan that waits for it. A restore may be the only way out, so no failure blocks it."""
+    """Return the outcome, or the plan that waits for it. A failure never blocks the restore, which may be urgent."""
     name, run = _safety_attempt(observed, restore_id)
     if run is not None:
         return _safety_outcome(run, observed.now) or _await_safety_snapshot(name, run.complaint)
@@ -72,7 +72,7 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     destination = default_destination(observed.spec.snapshots) or restored_from
     if destination.secret_name in observed.snapshots.missing_secrets:
         return SafetySnapshot(skipped=f"Secret {destination.secret_name} does not exist")
-    # Below the prefix, so that "the newest snapshot" never means the data that the user wanted to get rid of.
+    # Use a deeper prefix, so that "the newest snapshot" never means the data that the user wanted to discard.
     prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{restore_id}"
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
     step = Step(
@@ -83,7 +83,7 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
 
 
 def undo_advice(safety: SafetySnapshot | None) -> str:
-    """How to undo a restore, to follow a sentence; empty if it overwrote nothing."""
+    """Return how to undo a restore, as a suffix for a message; empty if the restore overwrote nothing."""
     if safety is None:
         return ""
     if safety.skipped:
@@ -95,7 +95,7 @@ def undo_advice(safety: SafetySnapshot | None) -> str:
 
 
 def _safety_attempt(observed: Observation, restore_id: str) -> tuple[str, ObservedSnapshotJob | None]:
-    """The name of the first Job that is not outdated, and that Job if it exists."""
+    """Return the name of the first Job that is not outdated, and that Job if it exists."""
     names = (job_name(observed.key.name, f"safety-{attempt}-{restore_id}") for attempt in count(1))
     runs = ((name, observed.snapshots.run(name)) for name in names)
     return next(
@@ -126,5 +126,5 @@ def _safety_outcome(run: ObservedSnapshotJob, now: float) -> SafetySnapshot | No
 
 
 def _await_safety_snapshot(name: str, complaint: str) -> Plan:
-    message = f"Job {name} takes a safety snapshot before the restore" + f": {complaint}" * bool(complaint)
+    message = f"Job {name} is taking a safety snapshot before the restore" + f": {complaint}" * bool(complaint)
     return Plan(reasons=(Reason("SafetySnapshot", message),), requeue_after=SAFETY_POLL_SECONDS)

@@ -1,9 +1,8 @@
-"""A quorum that is truly lost: rebuilt from the best survivor, or from the last snapshot, where the resource allows it.
+"""Recovers from a permanent loss of quorum, from the best survivor or from the newest snapshot.
 
-Any way on from there forgets writes that were acknowledged, so nothing is done unasked (`spec.recovery`), never for
-members that are merely down, and what was lost is told.
-Source: etcd, "Disaster recovery", and --force-new-cluster: it keeps the cluster's and the member's ID, takes all others
-out, and drops what was not yet known to be committed.
+Both can lose acknowledged writes, so recovery requires `spec.recovery`, never runs for members that are merely down,
+and reports the loss. `--force-new-cluster` keeps the cluster and member IDs, removes all other members and drops the
+entries that are not known to be committed (etcd, "Disaster recovery").
 """
 
 from __future__ import annotations
@@ -27,20 +26,20 @@ from etcd_operator.rules.restore_progress import members_stopped, quorum_is_back
 from etcd_operator.rules.state import next_record
 
 CONFIRM_LOSS_SECONDS = 10.0
-"""Between the first sight of a loss and the live look that it is acted on."""
+"""The delay between first observing a loss and confirming it by a live read."""
 ELECTION_SECONDS = 30.0
-"""The same where members that answer may yet find that they are a quorum."""
+"""The same delay if the responding members might still form a quorum."""
 SURVIVOR_TIMEOUT_SECONDS = 120.0
-"""For survivors that do not answer yet: one of them may know more than those that do."""
+"""How long to wait for unresponsive survivors, which may have newer data."""
 
 
 def recover_quorum(observed: Observation) -> Plan | None:
-    """What is under way goes on; a loss that is proven, and seen twice, is mended where that is allowed."""
+    """Continue a rebuild, or start a recovery if the spec allows it and the loss is proven twice."""
     rebuild = observed.recovery_state.rebuild
     if rebuild is not None:
         if quorum_is_back(observed):
             state = msgspec.structs.replace(observed.recovery_state, rebuild=None, doubted_since=0.0)
-            return _save_state(observed, state, Reason("QuorumBack", "a quorum answers again: nothing is rebuilt"))
+            return _save_state(observed, state, Reason("QuorumBack", "Quorum is back; cancelling the rebuild"))
         match rebuild.stage:
             case "Stopping":
                 return _await_stop(observed, rebuild)
@@ -59,33 +58,33 @@ def recover_quorum(observed: Observation) -> Plan | None:
 def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
     gone = lost_voters(observed)
     since = observed.recovery_state.doubted_since
-    message = f"the data of {join_names(gone)} is gone"
+    message = f"The data of {join_names(gone)} is gone"
     if not since:
         doubted = msgspec.structs.replace(observed.recovery_state, doubted_since=observed.now)
         return _save_state(
-            observed, doubted, Reason("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt")
+            observed, doubted, Reason("QuorumLost", f"{message}; confirming the loss before rebuilding the cluster")
         )
     if observed.now - since < (CONFIRM_LOSS_SECONDS if quorum.loss_is_certain(observed) else ELECTION_SECONDS):
-        return wait("QuorumLost", f"{message}; looked at once more before the cluster is rebuilt", REQUEUE_SOON_SECONDS)
+        return wait("QuorumLost", f"{message}; confirming the loss before rebuilding the cluster", REQUEUE_SOON_SECONDS)
     if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
         return wait(
             "QuorumLost",
-            f"{message}. Not rebuilding: the PVC of {join_names(pinned)} is being deleted and would go with the pod. "
-            "The AtRisk condition says how to keep the data",
+            f"{message}. Not rebuilding: the PVC of {join_names(pinned)} is being deleted and would go with the "
+            "pod. See the AtRisk condition for how to keep the data.",
         )
     if all_lost and (unexamined := unverified_pvcs(observed)):
         return wait(
             "QuorumLost",
-            f"{message}. Not restoring a snapshot: PVC {join_names(unexamined)} may hold newer data. Delete ConfigMap "
-            f"{observed.key.name}-members if it is outdated, or create an EtcdRestore",
+            f"{message}. Not restoring a snapshot: PVC {join_names(unexamined)} may hold newer data. Delete "
+            f"ConfigMap {observed.key.name}-members if it is outdated, or create an EtcdRestore.",
         )
     if all_lost:
         return _restore_from_snapshot(observed, gone)
     if observed.ephemeral:
         return wait(
             "QuorumLost",
-            f"{message}, and what is left lives in emptyDirs, which go with their pods: none can be rebuilt from it; "
-            "take a snapshot of a member that answers, and restore that",
+            f"{message}. Not rebuilding: the remaining data is in emptyDirs, which are deleted with their pods. "
+            "Take a snapshot of a responding member and restore it.",
         )
     return _rebuild_from_survivor(observed, gone, message)
 
@@ -97,12 +96,12 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
     if not answering:
         return wait(
             "QuorumLost",
-            f"{message}, and {join_names(unresponsive) or 'another'} has to answer first{observed.pod_problems}",
+            f"{message}; waiting for {join_names(unresponsive) or 'another member'} to respond{observed.pod_problems}",
         )
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
         return wait(
             "QuorumLost",
-            f"{message}; {join_names(unresponsive)} may know more than those that answer{observed.pod_problems}",
+            f"{message}; waiting for {join_names(unresponsive)}, which may have newer data{observed.pod_problems}",
         )
     best = max(answering, key=_log_position)
     known = [s.revision for s in answering] + [s.revision for s in observed.snapshots.catalogue]
@@ -115,35 +114,39 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         before=max(known),
         lost=gone,
     )
-    why = f"{message}: the cluster is rebuilt from {best.pod}, which is at revision {best.revision}; all members stop"
+    why = f"{message}; stopping all members to rebuild the cluster from {best.pod} at revision {best.revision}"
     state = msgspec.structs.replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
     return _save_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
 
 
 def _restore_from_snapshot(observed: Observation, gone: tuple[str, ...]) -> Plan | None:
-    """None where no schedule says where snapshots are: then a person is told."""
+    """Restore the newest snapshot. Returns None if there is no schedule, in which case manual action is required."""
     prefix = f"{observed.key.namespace}/{observed.key.name}"
     source = resolve_source(RestoreFrom(), prefix, observed.spec.snapshots, {})
     if isinstance(source, str):
         return None
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
     return restore_after_loss(
-        observed, build_request(id_, f"the data of {join_names(gone)} is gone", source), ConfirmLoss(gone)
+        observed, build_request(id_, f"The data of {join_names(gone)} is gone", source), ConfirmLoss(gone)
     )
 
 
 def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
-    """Its volume can be mounted once, and no other survivor may meet the new cluster with the old one's members."""
+    """Wait until all members have stopped: the Job needs the volume, and no old member may contact the new cluster."""
     if not members_stopped(observed) or not observed.restores.stopped:
-        who = join_names([p.name for p in observed.pods]) or "every member"
-        return wait("Rebuilding", f"{who} stops{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+        who = join_names([p.name for p in observed.pods]) or "all members"
+        return wait("Rebuilding", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     return _advance(
-        observed, rebuild, "Forcing", f"a cluster of one is made of {rebuild.survivor}", ConfirmStopped(rebuild.id)
+        observed,
+        rebuild,
+        "Forcing",
+        f"Rebuilding {rebuild.survivor} as a single-member cluster",
+        ConfirmStopped(rebuild.id),
     )
 
 
 def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
-    """A Job starts etcd on the survivor's volume with --force-new-cluster; again is harmless before anybody joins."""
+    """Run --force-new-cluster on the survivor's volume in a Job. Repeating it is safe until another member joins."""
     if observed.volume_uid(rebuild.survivor) != rebuild.volume:
         return _cancel(observed, rebuild)
     run = observed.restores.run(rebuild.id, "rebuild")
@@ -153,13 +156,13 @@ def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
             observed,
             after,
             "Starting",
-            f"{rebuild.survivor} is a cluster of one",
+            f"{rebuild.survivor} is now a single-member cluster",
             ConfirmVolume(rebuild.survivor, rebuild.volume),
         )
     if run is not None and run.ended:
-        kept = f"what its data was before is in before-{rebuild.id} on its volume, where there was room for it"
-        return wait("RebuildFailed", f"{rebuild.survivor}: {run.why}; {kept}")
-    message = f"a cluster of one is made of {rebuild.survivor}"
+        kept = f"if there was enough space, its original data is in before-{rebuild.id} on its volume"
+        return wait("RebuildFailed", f"Rebuilding {rebuild.survivor} failed: {run.why}; {kept}")
+    message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
     note = f"; {run.complaint}" if run is not None and run.complaint else ""
     return Plan(
         steps=ensure_job(rebuild_job(observed, rebuild), run, message),
@@ -183,10 +186,10 @@ def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
 
 
 def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
-    """From here on it is a small healthy cluster, and the usual rules add members, on cleared volumes."""
+    """Finish the rebuild once the survivor responds. The scaling rules then add the other members on empty volumes."""
     alive = any(m.pod == rebuild.survivor and m.alive for m in observed.members)
     if not alive:
-        return wait("Rebuilding", f"{rebuild.survivor} starts{observed.pod_problems}", REQUEUE_SOON_SECONDS)
+        return wait("Rebuilding", f"Starting {rebuild.survivor}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     after = max(rebuild.after, max(m.revision for m in observed.members))
     done = FinishedRecovery(
         id=rebuild.id,
@@ -226,5 +229,5 @@ def _save_state(observed: Observation, state: RecoveryState, reason: Reason, *co
 
 
 def _log_position(survivor: Survivor) -> tuple[int, int]:
-    """What is known to be committed is one history, so the longer is the whole of it."""
+    """Rank a survivor. Committed entries form one history, so the longest log contains all the others."""
     return survivor.raft_index, survivor.revision

@@ -1,8 +1,7 @@
-"""Putting a snapshot back: first it is read through, then all members stop, then all start from it.
+"""Restores a cluster: verifies the snapshot, stops all members, then starts them all from it.
 
-A snapshot that cannot be read changes nothing. What is under way stands in the record, with the object that was chosen:
-so every member restores the same one, and whoever comes after a crash goes on from there.
-Source: etcd, "Disaster recovery": all members restore from the same snapshot, as a new cluster.
+An unreadable snapshot changes nothing. The record stores the progress and the selected object, so every member restores
+the same snapshot (etcd, "Disaster recovery") and a restarted operator resumes the restore.
 """
 
 from __future__ import annotations
@@ -45,11 +44,11 @@ from etcd_operator.rules.restore_progress import (
 from etcd_operator.rules.state import next_record
 
 LATE_MEMBER_TIMEOUT_SECONDS = 300.0
-"""Seconds that members which do not come up are waited for once a quorum of the restored cluster serves."""
+"""How long to wait for the remaining members once the restored cluster has a quorum."""
 
 
 def restore(observed: Observation) -> Plan | None:
-    """What is under way goes on; else what is asked for begins."""
+    """Continue the restore in progress, or start a requested one."""
     state = observed.recovery_state
     if state.restoring is not None:
         active = state.restoring
@@ -62,9 +61,9 @@ def restore(observed: Observation) -> Plan | None:
 
 
 def _restore_new_cluster(observed: Observation) -> Plan:
-    """A new cluster: no member starts before the snapshot is chosen."""
+    """Select the snapshot of a new cluster. No member starts before that."""
     requested = observed.spec.restore_from
-    assert requested is not None  # noqa: S101 - awaits_restore
+    assert requested is not None  # noqa: S101 - checked by awaits_restore
     prefix = f"{observed.key.namespace}/{observed.key.name}"
     source = resolve_source(requested, prefix, observed.spec.snapshots, observed.restores.taken)
     request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
@@ -72,9 +71,9 @@ def _restore_new_cluster(observed: Observation) -> Plan:
 
 
 def _restore_in_place(observed: Observation) -> Plan | None:
-    """An EtcdRestore whose snapshot was chosen and read through. Its own looks say how it went until then.
+    """Start an EtcdRestore once its controller has selected and verified the snapshot.
 
-    All members stop before any starts from it. If too many are stuck on dead nodes for that, the others keep serving.
+    All members must stop first. If too many are stuck on dead nodes for that, the others keep serving.
     """
     request = next(
         (active for active in observed.restores.requests if not observed.recovery_state.is_finished(active.id)), None
@@ -105,7 +104,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
 
 
 def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:
-    """Choose a snapshot for what the operator itself decided to restore, and rest that on a live look."""
+    """Select a snapshot for an automatic restore, which starts only after the live `confirmation`."""
     return _select_snapshot(observed, request, confirmation)
 
 
@@ -116,11 +115,9 @@ def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmati
     if run is not None and run.ended and not run.succeeded:
         return wait("RestoreFailed", f"{request.asked_by}: {run.why}")
     if run is None or run.outcome.chosen is None:
-        steps = ensure_job(
-            cluster_selection_job(observed, request, request.source), run, f"{request.asked_by} asks for a snapshot"
-        )
+        steps = ensure_job(cluster_selection_job(observed, request, request.source), run, "Selecting a snapshot")
         note = f"; {run.complaint}" if run is not None and run.complaint else ""
-        message = Reason("Verifying", f"the snapshot is chosen and read through{note}")
+        message = Reason("Verifying", f"Selecting and verifying the snapshot{note}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
     return _save_state(
         observed,
@@ -151,37 +148,37 @@ def _initial_state(
         before=max((m.revision for m in observed.members), default=0),
         old_cluster=observed.cluster_id or (observed.record.cluster_id if observed.record else 0),
     )
-    message = f"{request.asked_by}: {selected.key} of revision {selected.revision} is put back"
-    message += "; all members stop" if running else ""
+    message = f"{request.asked_by}: restoring {selected.key} at revision {selected.revision}"
+    message += "; stopping all members" if running else ""
     return msgspec.structs.replace(
         state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
     ), message
 
 
 def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
-    """No member may take writes that the restore would then forget, and none may start on old data beside new."""
+    """Wait until all members have stopped, so that none accepts writes or runs on old data during the restore."""
     if not members_stopped(observed) or not observed.restores.stopped:
         return wait(
             "Stopping",
-            f"{join_names([p.name for p in observed.pods]) or 'every member'} stops{observed.pod_problems}",
+            f"Stopping {join_names([p.name for p in observed.pods]) or 'all members'}{observed.pod_problems}",
             REQUEUE_SOON_SECONDS,
         )
     going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
     state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
-    message = f"all members have stopped; they start from {active.chosen.key}"
+    message = f"All members have stopped; starting them from {active.chosen.key}"
     return _save_state(observed, (state, message), ConfirmStopped(active.id), restarted=active)
 
 
 def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
-    """The members come up on the restored data. The old is kept until all of them have."""
+    """Wait for the members to start on the restored data, then record the restore as finished."""
     if not observed.has_quorum:
-        who = join_names(active.pending) or "every member"
-        return wait("Restoring", f"{who} starts from {active.chosen.key}{observed.pod_problems}")
+        who = join_names(active.pending) or "all members"
+        return wait("Restoring", f"Starting {who} from {active.chosen.key}{observed.pod_problems}")
     unresponsive = [m.pod for m in observed.members if not m.alive]
     if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
         return wait(
             "Restoring",
-            f"{join_names(unresponsive)} starts from {active.chosen.key}{observed.pod_problems}",
+            f"Starting {join_names(unresponsive)} from {active.chosen.key}{observed.pod_problems}",
             REQUEUE_SOON_SECONDS,
         )
     after = max((m.revision for m in observed.members), default=0)
@@ -209,18 +206,18 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
 
 
 def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
-    """The plan that records the end of a restore or rebuild, with one Warning about the writes that it dropped."""
+    """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""
     events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
     return msgspec.structs.replace(plan, events=events)
 
 
 def describe_recovery(done: FinishedRecovery) -> str:
-    """What came of it, and what was lost."""
-    message = f"rebuilt from {done.source}"
+    """Describe the result of a restore or rebuild, including the lost revisions."""
+    message = f"Rebuilt from {done.source}"
     if done.snapshot:
-        message = f"restored from {done.source} of revision {done.snapshot}"
+        message = f"Restored from {done.source} at revision {done.snapshot}"
     if done.after != done.snapshot:
-        message += f"; the cluster goes on from revision {done.after}"
+        message += f"; the cluster continues from revision {done.after}"
     if done.before:
         lost = max(0, done.before - (done.snapshot or done.after))
         message += f"; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
@@ -233,13 +230,13 @@ def _save_state(
     *confirmations: Action,
     restarted: ActiveRestore | None = None,
 ) -> Plan:
-    """Write a new state down, after the live looks that it rests on."""
+    """Return the plan that stores the new state after the live confirmations succeed."""
     progress, message = change
     record = msgspec.structs.replace(next_record(observed), recovery=progress)
     steps = tuple(Step(confirmation, message, quiet=True) for confirmation in confirmations)
     if restarted is not None:
         steps += _invalidate_passwords(observed, message)
-        # Nobody stands under a pod's name: one that finds no restored data must not start without any.
+        # List no member under its pod name, so that a pod without restored data cannot start empty.
         initial = tuple((f"restored-{i}", peer_url(observed, i)) for i in range(len(restarted.members)))
         record = ClusterRecord(initial, True, recovery=progress)
     return Plan(
@@ -250,7 +247,7 @@ def _save_state(
 
 
 def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ...]:
-    """The snapshot may be from before one was changed; its users could not come in by what their Secrets say now."""
+    """Mark all passwords as outdated, because the snapshot may predate the current values in the Secrets."""
     if not observed.auth.managed.passwords:
         return ()
     data = encode_managed_auth(managed_auth_after_restore(observed.auth.managed), "")
@@ -260,9 +257,9 @@ def _invalidate_passwords(observed: Observation, message: str) -> tuple[Step, ..
 
 
 def clean_up_old_data(observed: Observation) -> Plan | None:
-    """The data from before goes when every member of the restored cluster is well, and runs without the restore.
+    """Delete the old data once every member is ready and runs without the restore containers.
 
-    A Job beside each member, since only a pod that mounts the volume can do it.
+    Each member needs a Job on its own node, because only a pod that mounts the volume can delete from it.
     """
     left = observed.recovery_state.leftovers
     if (
@@ -273,7 +270,7 @@ def clean_up_old_data(observed: Observation) -> Plan | None:
         return None
     runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}
     failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]
-    message = f"the data from before the restore is taken away from the volumes of {join_names(left)}"
+    message = f"Deleting the pre-restore data from the volumes of {join_names(left)}"
     if failed:
         return wait("TidyingFailed", f"{message}; {'; '.join(failed)}", 60.0)
     steps = tuple(step for pod, run in runs.items() for step in ensure_job(cleanup_job(observed, pod), run, message))

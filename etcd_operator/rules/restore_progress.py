@@ -1,7 +1,7 @@
 """Tracks a restore or rebuild: replicas, completed steps, stopped members and required space.
 
-When the members count as stopped, although some pods are stuck on a dead node. Pure. Such a pod is never force-deleted:
-its member may still run. It only has to be unable to acknowledge writes.
+A pod that is stuck on a dead node is never force-deleted, because its member may still run. It counts as stopped if it
+cannot acknowledge writes.
 """
 
 from __future__ import annotations
@@ -16,11 +16,11 @@ from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
 from etcd_operator.observation.state import ClusterRecord
 
 WAL_RESERVE_BYTES = 192 << 20
-"""etcd sets 64 MB of log aside for what is restored, and has up to two such files beside the old data."""
+"""etcd preallocates a 64 MB WAL file for the restored data, and the old data has up to two more."""
 
 
 def awaits_restore(observed: Observation) -> bool:
-    """A new cluster that is to start from a snapshot, and may not start without it.
+    """Whether a new cluster must wait for its initial snapshot.
 
     It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
     """
@@ -32,13 +32,13 @@ def awaits_restore(observed: Observation) -> bool:
 
 
 def quorum_is_back(observed: Observation) -> bool:
-    """A quorum answers after all, while members stop so that one can be rebuilt: their data was not touched yet."""
+    """Whether the quorum returned while the members were stopping for a rebuild, before any data was changed."""
     active = observed.recovery_state.rebuild
     return active is not None and active.stage == "Stopping" and observed.has_quorum
 
 
 def rebuild_is_running(observed: Observation) -> bool:
-    """A Job has the survivor's volume, or is about to; one that failed may do so for ever."""
+    """Whether the rebuild Job uses the survivor's volume or is about to. A failed Job does not count."""
     active = observed.recovery_state.rebuild
     if active is None or active.stage != "Forcing" or observed.volume_uid(active.survivor) != active.volume:
         return False
@@ -47,7 +47,7 @@ def rebuild_is_running(observed: Observation) -> bool:
 
 
 def recovery_replicas(observed: Observation) -> int | None:
-    """How many pods a restore or rebuild asks for; None where none is under way."""
+    """Return the replica count that a restore or rebuild requires, or None if none is in progress."""
     state = observed.recovery_state
     if state.restoring is not None:
         return 0 if state.restoring.stage == "Stopping" else len(state.restoring.members)
@@ -61,7 +61,7 @@ def recovery_replicas(observed: Observation) -> int | None:
 
 
 def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> RecoveryState:
-    """The record of it, as it should stand after this look; only a rule begins or ends something."""
+    """Return the recovery state updated from this observation. Only rules start or finish a restore or rebuild."""
     state = observed.recovery_state
     if observed.is_new:
         return RecoveryState(awaits=observed.spec.restore_from is not None)
@@ -78,7 +78,7 @@ def next_recovery_state(observed: Observation, *, quorum_lost: bool) -> Recovery
 
 
 def without_retained_restore(observed: Observation, state: RecoveryState, version: Version) -> RecoveryState:
-    """Another version restarts all members anyway, and what lasted leaves for good."""
+    """Drop a finished restore from the pod template when a version change restarts all members anyway."""
     stateful_set = observed.stateful_set
     changes = stateful_set is not None and stateful_set.version != version
     return msgspec.structs.replace(state, lasting=None) if changes else state
@@ -96,7 +96,7 @@ def _with_restored_members(observed: Observation, active: ActiveRestore | None) 
 
 
 def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:
-    """Its volume was cleared, or is not there any more."""
+    """Whether the pod's old data was deleted or its PVC no longer exists."""
     run = observed.restores.run(state.last_id, "tidy", pod)
     running = observed.pod(pod)
     return (
@@ -107,7 +107,7 @@ def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> boo
 
 
 def can_restore_without(stuck: Collection[str], record: ClusterRecord | None, size: int) -> bool:
-    """Whether these pods are no quorum of the old cluster, and the others are a quorum of the restored one."""
+    """Whether the stuck pods are not a quorum of the old cluster, and the others are a quorum of the restored one."""
     if not stuck:
         return True
     voters = (
@@ -119,12 +119,12 @@ def can_restore_without(stuck: Collection[str], record: ClusterRecord | None, si
 
 
 def stuck_pods(observed: Observation) -> list[str]:
-    """Pods that should have ended, on nodes that do not respond."""
+    """Return the pods that are stuck in Terminating on unresponsive nodes."""
     return [pod.name for pod in observed.pods if pod.overdue]
 
 
 def members_stopped(observed: Observation) -> bool:
-    """Whether no pod is left but stuck ones that the current restore or rebuild can do without."""
+    """Whether the only pods left are stuck ones that the current restore or rebuild can do without."""
     stuck, progress = stuck_pods(observed), observed.recovery_state
     if len(stuck) < len(observed.pods):
         return False
@@ -134,15 +134,15 @@ def members_stopped(observed: Observation) -> bool:
 
 
 def insufficient_space(snapshot_bytes: int, volumes: Sequence[int]) -> str:
-    """What a person is to do; empty where it fits. The snapshot and what is restored from it lie beside the old data.
+    """Return a message if a volume cannot hold the snapshot, the restored data and the old data, or an empty string.
 
-    What the old data takes is not known to whoever asks without the members; mostly it is as large as the snapshot.
+    The size of the old data is unknown here, so it is assumed to equal the snapshot's.
     """
     needed = 3 * snapshot_bytes + WAL_RESERVE_BYTES
     smallest = min(volumes, default=needed)
     if smallest >= needed:
         return ""
     return (
-        f"the volumes have {smallest} bytes, and {needed} are needed, since the old data is kept until the restored "
-        "cluster is well; raise spec.storage.size first"
+        f"The volumes have {smallest} bytes, but the restore needs {needed} because the old data is kept until "
+        "the restored cluster is healthy; increase spec.storage.size first"
     )

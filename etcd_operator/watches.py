@@ -79,9 +79,8 @@ def secret_references(key: Key, resource: CustomResource) -> SecretReferences:
         *desired_tls_config(key.name, spec.tls).secrets,
         *(u.password.name for u in passwords if u.password is not None),
     }
-    return SecretReferences(
-        frozenset(read), frozenset({*read, *pod_template_secrets(spec.pod_template), *snapshot_secrets(spec)})
-    )
+    all_names = {*read, *pod_template_secrets(spec.pod_template), *snapshot_secrets(spec)}
+    return SecretReferences(frozenset(read), frozenset(all_names))
 
 
 _REFERENCES = PerResourceCache(secret_references)

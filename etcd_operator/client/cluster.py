@@ -144,9 +144,8 @@ class Session:
 
     async def hash_kv(self, revision: int) -> tuple[int, int]:
         """Return the KV hash up to a revision, and the compact revision."""
-        response = await self._call(
-            self._maintenance.HashKV(self._rpc.HashKVRequest(revision=revision), timeout=MAINTENANCE_TIMEOUT_SECONDS)
-        )
+        request = self._rpc.HashKVRequest(revision=revision)
+        response = await self._call(self._maintenance.HashKV(request, timeout=MAINTENANCE_TIMEOUT_SECONDS))
         return int(response.hash), int(response.compact_revision)
 
     async def compact(self, revision: int) -> None:
@@ -160,9 +159,8 @@ class Session:
 
     async def defragment(self) -> None:
         """Defragment the member's database. The member serves no requests meanwhile."""
-        await self._call(
-            self._maintenance.Defragment(self._rpc.DefragmentRequest(), timeout=MAINTENANCE_TIMEOUT_SECONDS)
-        )
+        request = self._rpc.DefragmentRequest()
+        await self._call(self._maintenance.Defragment(request, timeout=MAINTENANCE_TIMEOUT_SECONDS))
 
     async def add_learner(self, url: str) -> int:
         """Add a learner (before 3.4, a voter) and return its ID."""
@@ -240,9 +238,8 @@ class Session:
         except self._rpc.AioRpcError as error:
             response = error.details() or ""
             kind = UnhealthyClusterError if "unhealthy cluster" in response else EtcdError
-            kind = (
-                PermissionDeniedError if EMPTY_USER_ERROR in response or PERMISSION_DENIED_ERROR in response else kind
-            )
+            if EMPTY_USER_ERROR in response or PERMISSION_DENIED_ERROR in response:
+                kind = PermissionDeniedError
             raise kind(f"{self._address}: {error.code().name}: {response}") from None
 
 
@@ -272,10 +269,8 @@ def _channel(rpc: Any, target: str, credentials: Credentials | None) -> Any:
     return rpc.secure_channel(target, ssl_channel_credentials(credentials.authorities, *own), options=options)
 
 
-_CHANNEL_OPTIONS = (
-    *BASE_CHANNEL_OPTIONS,
-    ("grpc.use_local_subchannel_pool", 1),  # never reuse a connection: the address may belong to another pod now
-)
+# Never reuse a connection: the address may belong to another pod now.
+_CHANNEL_OPTIONS = (*BASE_CHANNEL_OPTIONS, ("grpc.use_local_subchannel_pool", 1))
 
 
 async def fetch_statuses(

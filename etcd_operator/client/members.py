@@ -82,7 +82,7 @@ async def _local_member_lists(
 ) -> dict[str, tuple[MemberListEntry, ...]]:
     """Return the local member list of each voter that responds."""
 
-    async def asked(member_status: MemberStatus) -> tuple[MemberListEntry, ...]:
+    async def query(member_status: MemberStatus) -> tuple[MemberListEntry, ...]:
         try:
             async with session(member_status.address, port, credentials) as member:
                 return await member.local_members()
@@ -90,7 +90,7 @@ async def _local_member_lists(
             return ()
 
     voters = {pod: member_status for pod, member_status in statuses.items() if not member_status.learner}
-    lists = await asyncio.gather(*map(asked, voters.values()))
+    lists = await asyncio.gather(*map(query, voters.values()))
     return {pod: listed for pod, listed in zip(voters, lists, strict=True) if listed}
 
 
@@ -105,14 +105,14 @@ async def _query_quorum(
                 # Status reports alarms only as free text.
                 alarms = await member.alarms() if member_status.errors else ()
                 listed = await member.members()
-                odd: tuple[int, ...] | None = None
+                diverged: tuple[int, ...] | None = None
                 majority: tuple[int, ...] = ()
                 if any(a.name == CORRUPT for a in alarms):
                     hashes = await fetch_kv_hashes(statuses.values(), port, credentials)
                     voters = sum(not m.learner for m in listed)
-                    odd, majority = diverged_members(hashes, voters), majority_members(hashes, voters)
+                    diverged, majority = diverged_members(hashes, voters), majority_members(hashes, voters)
                 protocol = await query_protocol(member, member_status, may_authenticate=may_authenticate)
-                return ClusterReport(listed=listed, alarms=alarms, outvoted=odd, alike=majority, protocol=protocol)
+                return ClusterReport(listed=listed, alarms=alarms, outvoted=diverged, alike=majority, protocol=protocol)
         except EtcdError:
             continue
     return ClusterReport()
@@ -168,8 +168,8 @@ async def query_protocol(member: Session, member_status: MemberStatus, *, may_au
         if version.line < AUTH_LOG_CHANGED_IN:
             return ClusterProtocol(authenticates=may_authenticate and await member.auth_enabled())
         for line in (version.line, (version.major, version.minor - 1)):
-            speaks, downgrading = await member.probe_cluster_version(line)
-            if not speaks:
+            is_current, downgrading = await member.probe_cluster_version(line)
+            if not is_current:
                 continue
             if version.line < REPORTS_DOWNGRADE_SINCE:
                 return ClusterProtocol(line, line if downgrading else None)

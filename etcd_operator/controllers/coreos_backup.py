@@ -90,9 +90,7 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
         scheme = "https" if observed.spec.client_tls_secret else "http"
         endpoints = (f"{scheme}://{observed.spec.cluster_name}-client.{observed.key.namespace}.svc:{CLIENT_PORT}",)
     if not endpoints:
-        raise Refused(
-            "NoEndpoints", "spec.etcdEndpoints: specify at least one client URL, such as http://db-client:2379"
-        )
+        raise Refused("NoEndpoints", "spec.etcdEndpoints: specify at least one URL, such as http://db-client:2379")
     if (problem := name_too_long(observed.key)) is not None:
         raise Refused(problem.code, problem.message)
     return SnapshotSource(
@@ -108,17 +106,13 @@ def _source(observed: EtcdBackupObservation) -> SnapshotSource:
 
 def _options(observed: EtcdBackupObservation, policy: BackupPolicy) -> SnapshotOptions:
     if observed.spec.storage_type != "S3":
-        raise Refused(
-            "StorageNotSupported",
-            f"spec.storageType: {observed.spec.storage_type!r} is not supported; use S3 with any S3-compatible server",
-        )
+        message = f"spec.storageType: {observed.spec.storage_type!r} is not supported; use S3 with any compatible store"
+        raise Refused("StorageNotSupported", message)
     if observed.spec.s3 is None:
         raise Refused("InvalidSpec", "spec.s3: required when storageType is S3")
     bucket, _, path = observed.spec.s3.path.partition("/")
     if not bucket or not path:
-        raise Refused(
-            "InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} must be <bucket>/<key>, such as backups/db"
-        )
+        raise Refused("InvalidSpec", f"spec.s3.path: {observed.spec.s3.path!r} must be <bucket>/<key>, like backups/db")
     return SnapshotOptions(
         destination=Destination(
             bucket=bucket,
@@ -168,6 +162,5 @@ def _events(observed: EtcdBackupObservation, run: ObservedSnapshotJob, status: d
     """Return an event for each new snapshot. The condition reports failures and recoveries."""
     if run.taken is None or observed.status.get("lastSuccessDate") == status.get("lastSnapshotTime"):
         return ()
-    return (
-        Event("Normal", "SnapshotTaken", f"{run.taken.key}: revision {run.taken.revision}, {run.taken.size} bytes"),
-    )
+    message = f"{run.taken.key}: revision {run.taken.revision}, {run.taken.size} bytes"
+    return (Event("Normal", "SnapshotTaken", message),)

@@ -118,7 +118,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         request = msgspec.structs.replace(request, id=restore_from_id(cluster.metadata.uid, spec.restore_from))
     first = next((w for w in pending_requests(cluster_key, cluster, world, spec.snapshots, taken)), None)
     secret = request.source.destination.secret_name if request.source is not None else None
-    there = secret is None or world.offline or world.store(SECRET).get(key.namespace, secret) is not None
+    secret_exists = secret is None or world.offline or world.store(SECRET).get(key.namespace, secret) is not None
     members: RawObject | None = world.store(CONFIG_MAP).get(key.namespace, f"{name}-members")
     if members is not None and has_previous_owner(members.metadata, cluster.metadata):
         members = None
@@ -145,7 +145,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdResto
         run=next(
             (r for r in observe_restore_jobs(cluster_key, world) if (r.id, r.part) == (request.id, "choose")), None
         ),
-        missing_secret="" if there else str(secret),
+        missing_secret="" if secret_exists else str(secret),
         volumes=_pvc_sizes(world, key.namespace, name),
     )
 
@@ -162,36 +162,26 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
         return _succeeded(observed, done)
     active = observed.recovery_state.restoring
     if active is not None and active.id == observed.request.id:
-        message = (
-            (f"Starting all members from {active.chosen.key}")
-            if active.stage == "Restoring"
-            else ("Stopping all members")
-        )
+        starting = f"Starting all members from {active.chosen.key}"
+        message = starting if active.stage == "Restoring" else "Stopping all members"
         return _in_progress(observed, active.stage, message + undo_advice(active.safety))
     if observed.name_mismatch:
-        return _failed(
-            observed, "NameDiffers", f"spec.etcdCluster.name must be {observed.key.name}, the name of this resource"
-        )
+        message = f"spec.etcdCluster.name must be {observed.key.name}, the name of this resource"
+        return _failed(observed, "NameDiffers", message)
     if observed.cluster_invalid:
         return _in_progress(observed, "Pending", f"Cluster {observed.cluster} is invalid; see its conditions")
     if observed.context is None:
         return _create_cluster(observed)
     if observed.created_by_restore:
         if observed.started and not (observed.recovery_state.in_progress or observed.recovery_state.finished):
-            return _failed(
-                observed,
-                "NotRestored",
-                f"Cluster {observed.cluster} was created, but it reused the PVCs of an earlier cluster with that "
-                "name. Create another EtcdRestore to overwrite them with the snapshot.",
-            )
+            message = f"Cluster {observed.cluster} was created, but it reused the PVCs of an earlier cluster"
+            return _failed(observed, "NotRestored", f"{message}; create another EtcdRestore to overwrite them")
         if observed.run is not None and observed.run.ended and not observed.run.succeeded:
             return _in_progress(observed, "Verifying", f"{observed.run.why}; cluster {observed.cluster} cannot start")
         return _in_progress(observed, "Verifying", f"Cluster {observed.cluster} is selecting its initial snapshot")
     if observed.repeats is not None:
-        return block(
-            "AlreadyRestored",
-            f"{observed.cluster} was restored from {observed.repeats.source} at {observed.repeats.time}",
-        )
+        message = f"{observed.cluster} was restored from {observed.repeats.source} at {observed.repeats.time}"
+        return block("AlreadyRestored", message)
     return _select_snapshot(observed, observed.context)
 
 
@@ -214,11 +204,8 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if run is not None and run.outcome.chosen is not None:
         if small := insufficient_space(run.outcome.chosen.size, observed.volumes):
             return _failed(observed, VOLUME_TOO_SMALL, small)
-        return _in_progress(
-            observed,
-            "Verifying",
-            f"Verified {run.outcome.chosen.key}; the cluster takes a safety snapshot, then stops",
-        )
+        message = f"Verified {run.outcome.chosen.key}; the cluster takes a safety snapshot, then stops"
+        return _in_progress(observed, "Verifying", message)
     message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
     manifest = selection_job(context, observed.request, observed.request.source, observed.version)
     return _in_progress(observed, "Verifying", message, ensure_job(manifest, run, "Selecting a snapshot"))
@@ -226,18 +213,13 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
 
 def _create_cluster(observed: EtcdRestoreObservation) -> Plan:
     if observed.template is None:
-        return _in_progress(
-            observed, "Pending", f"etcd cluster {observed.cluster} does not exist; create it or set spec.template"
-        )
+        message = f"Cluster {observed.cluster} does not exist; create it or set spec.template"
+        return _in_progress(observed, "Pending", message)
     call = create_cluster_call(
         v1.KIND.resource, observed.key.namespace, observed.cluster, observed.meta.uid, observed.template
     )
-    return _in_progress(
-        observed,
-        "Verifying",
-        f"Creating cluster {observed.cluster}",
-        (Step(call, "Creating the cluster from spec.template"),),
-    )
+    step = Step(call, f"Creating cluster {observed.cluster} from spec.template")
+    return _in_progress(observed, "Verifying", f"Creating cluster {observed.cluster}", (step,))
 
 
 async def act(call: Call, key: Key, world: World, client: Client) -> None:
@@ -255,12 +237,8 @@ def shape_status(status: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _in_progress(observed: EtcdRestoreObservation, phase: str, message: str, steps: tuple[Step, ...] = ()) -> Plan:
-    return in_progress_plan(
-        phase,
-        _status(observed, phase, message),
-        steps,
-        PENDING_REQUEUE_SECONDS if phase == "Pending" else REQUEUE_SECONDS,
-    )
+    requeue_after = PENDING_REQUEUE_SECONDS if phase == "Pending" else REQUEUE_SECONDS
+    return in_progress_plan(phase, _status(observed, phase, message), steps, requeue_after)
 
 
 def _failed(observed: EtcdRestoreObservation, reason: str, message: str) -> Plan:
@@ -300,9 +278,8 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
         return f"Cluster {key.name} is paused; unset its spec.paused to start the restore"
     conditions = {condition.get("type"): condition for condition in cluster.status.get("conditions") or ()}
     accepted = conditions.get("Accepted", {})
-    continues = cluster.submitted is not None and conditions.get("Progressing", {}).get("reason") != accepted.get(
-        "reason"
-    )
+    progressing = conditions.get("Progressing", {})
+    continues = cluster.submitted is not None and progressing.get("reason") != accepted.get("reason")
     if accepted.get("status") == "False" and not continues:
         return f"Cluster {key.name} must be fixed first: {accepted.get('message', '')}"
     if deleted := [pvc.metadata.name for pvc in world.owned(key, PVC) if pvc.metadata.deletion_timestamp]:
@@ -311,10 +288,8 @@ def _blocker(key: Key, cluster: CustomResource, spec: EtcdClusterSpec, record: C
     stuck = {p.metadata.name: p for p in pods if is_stuck_terminating(p, world.now)}
     if can_restore_without(stuck, record, spec.size):
         return ""
-    hanging = next(iter(stuck.values()))
-    return (
-        f"All members must stop for the restore, but {hanging.metadata.name} cannot: {pod_problem(hanging, world.now)}"
-    )
+    stuck_pod = next(iter(stuck.values()))
+    return f"All members must stop, but {stuck_pod.metadata.name} cannot: {pod_problem(stuck_pod, world.now)}"
 
 
 def _pvc_sizes(world: World, namespace: str, name: str) -> tuple[int, ...]:
@@ -323,5 +298,5 @@ def _pvc_sizes(world: World, namespace: str, name: str) -> tuple[int, ...]:
 
 
 def _etcd_version(manifest: StatefulSet | None, spec: EtcdClusterSpec) -> str:
-    noted = manifest.metadata.annotations.get(VERSION_ANNOTATION, "") if manifest is not None else ""
-    return noted or spec.version.removeprefix("v")
+    deployed = manifest.metadata.annotations.get(VERSION_ANNOTATION, "") if manifest is not None else ""
+    return deployed or spec.version.removeprefix("v")

@@ -45,23 +45,22 @@ def main(arguments: Sequence[str]) -> int:
 
     def work() -> bytes:
         request = request_from(SnapshotRequest, options, owner=owner_from(options))
-        return encode_snapshot_result(*take_snapshot(request, patience=options.patience))
+        return encode_snapshot_result(*take_snapshot(request, timeout=options.patience))
 
     return run_snapshot_job(work, SnapshotResult, PERMANENT_REASONS, options.termination_log)
 
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser for the options that objects/backup.py generates."""
-    known = snapshot_parser("etcd-operator", CONNECT_TIMEOUT_SECONDS)
-    known.add_argument("--endpoint", dest="endpoints", action="append", required=True, metavar="URL")
-    known.add_argument("--tls", dest="tls_folder", default="", metavar="FOLDER", help="client TLS Secret directory")
-    known.add_argument(
-        "--tls-server-name", dest="server_name", default="", metavar="NAME", help=("expected TLS server name")
-    )
-    known.add_argument("--prefix", required=True, help="key prefix, or the whole key with --style once")
-    known.add_argument("--style", default="plain", choices=("plain", "backup", "once", "2017"))
-    known.add_argument("--longest", type=float, default=3600.0, metavar="SECONDS")
-    return known
+    command = snapshot_parser("etcd-operator", CONNECT_TIMEOUT_SECONDS)
+    add = command.add_argument
+    add("--endpoint", dest="endpoints", action="append", required=True, metavar="URL", help="client URL (repeatable)")
+    add("--tls", dest="tls_folder", default="", metavar="FOLDER", help="directory with the client TLS Secret's files")
+    add("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify in certificates")
+    add("--prefix", required=True, help="key prefix, or the whole key with --style once")
+    add("--style", default="plain", choices=("plain", "backup", "once", "2017"), help="key format (default: plain)")
+    add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
+    return command
 
 
 class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
@@ -77,14 +76,14 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
 
 
 def take_snapshot(
-    request: SnapshotRequest, clock: Callable[[], float] = time.time, patience: float = CONNECT_TIMEOUT_SECONDS
+    request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
     etcd = SnapshotClient(request.endpoints, request.tls_folder, request.server_name)
     bucket = Bucket(request.place)
     # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
-    member = retry_failures(lambda: select_member(etcd.candidates()), patience, (UNREACHABLE, NO_QUORUM))
+    member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))
     owner = msgspec.structs.replace(request.owner, cluster_id=f"{member.cluster_id:x}")
     abort_stale_uploads(bucket, request, clock() - request.longest)
     if request.style in ("plain", "2017"):
@@ -115,17 +114,15 @@ def take_snapshot(
     write_manifest(bucket, manifest)
     log.info("Snapshot uploaded", extra={"key": key, "bytes": checked.size, "revision": revision})
     deleted, newest, warning = apply_retention(bucket, request, owner, clock())
-    return (
-        SnapshotResult(
-            bucket=bucket.name,
-            taken=summarize_manifest(manifest),
-            hash_kv=hash_kv,
-            compact_revision=compacted,
-            deleted=deleted,
-            warning=warning,
-        ),
-        newest,
+    result = SnapshotResult(
+        bucket=bucket.name,
+        taken=summarize_manifest(manifest),
+        hash_kv=hash_kv,
+        compact_revision=compacted,
+        deleted=deleted,
+        warning=warning,
     )
+    return result, newest
 
 
 def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float) -> None:
@@ -148,8 +145,8 @@ def delete_incomplete_snapshots(
     keys = {stored.key for stored in existing}
     with contextlib.suppress(Failure):
         for entry in existing:
-            half_made = entry.key + MANIFEST_SUFFIX not in keys and entry.modified < before
-            if half_made and is_scheduled_key(request.prefix, request.schedule, entry.key):
+            incomplete = entry.key + MANIFEST_SUFFIX not in keys and entry.modified < before
+            if incomplete and is_scheduled_key(request.prefix, request.schedule, entry.key):
                 bucket.delete(entry.key)
 
 
@@ -184,9 +181,7 @@ def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
             left = piece.remaining_bytes
             yield piece.blob
     except grpc.RpcError as error:
-        raise Failure(
-            STREAM_CUT, f"The stream from {member.url} failed: {error.code().name}: {error.details()}"
-        ) from None
+        raise Failure(STREAM_CUT, f"Stream from {member.url} failed: {error.code().name}: {error.details()}") from None
     if left:
         raise Failure(STREAM_CUT, f"The stream from {member.url} ended with {left} bytes remaining")
 
@@ -206,10 +201,8 @@ def apply_retention(
     bucket: Bucket, request: SnapshotRequest, owner: Owner, now: float
 ) -> tuple[int, list[Manifest], str]:
     """Prune and list the snapshots. The new snapshot is already stored, so a failure here is only a warning."""
-    series, ours = (
-        listing_prefix(request.style, request.prefix),
-        partial(belongs_to_series, request.style, request.prefix),
-    )
+    series = listing_prefix(request.style, request.prefix)
+    ours = partial(belongs_to_series, request.style, request.prefix)
     try:
         deleted = Catalog(bucket, series, ours).prune(owner, request.schedule, request.count, request.max_age, now)
         return deleted, Catalog(bucket, series, ours).newest(owner, request.schedule, MAX_LISTED_SNAPSHOTS), ""

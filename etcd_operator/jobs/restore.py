@@ -64,22 +64,22 @@ def parser() -> argparse.ArgumentParser:
 
 def _query_options(command: argparse.ArgumentParser) -> None:
     add_bucket_options(command)
-    command.add_argument("--prefix", default="")
+    command.add_argument("--prefix", default="", help="key prefix under which to search for snapshots")
     command.add_argument("--key", default="", help="exact key of the snapshot; overrides the other filters")
-    command.add_argument("--before", default="", metavar="TIME", help="RFC 3339")
-    command.add_argument("--before-revision", type=int)
+    command.add_argument("--before", default="", metavar="TIME", help="only snapshots taken before this RFC 3339 time")
+    command.add_argument("--before-revision", type=int, help="only snapshots at or below this revision")
     command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
 
 
 def _object_options(command: argparse.ArgumentParser) -> None:
     add_bucket_options(command)
-    command.add_argument("--key", required=True)
-    command.add_argument("--size", required=True, type=int)
-    command.add_argument("--sha256", required=True)
+    command.add_argument("--key", required=True, help="key of the selected snapshot")
+    command.add_argument("--size", required=True, type=int, help="expected size in bytes")
+    command.add_argument("--sha256", required=True, help="expected SHA-256 digest")
 
 
 def _folder_options(command: argparse.ArgumentParser) -> None:
-    command.add_argument("--folder", required=True, type=Path)
+    command.add_argument("--folder", required=True, type=Path, help="mount path of the data volume")
 
 
 def _volume_options(command: argparse.ArgumentParser) -> None:
@@ -88,12 +88,12 @@ def _volume_options(command: argparse.ArgumentParser) -> None:
 
 
 def _pod_options(command: argparse.ArgumentParser) -> None:
-    command.add_argument("--pod", required=True)
+    command.add_argument("--pod", required=True, help="name of this pod")
     command.add_argument("--pending", required=True, help="restore ID, followed by the pods that still need restoring")
 
 
 def _member_options(command: argparse.ArgumentParser) -> None:
-    command.add_argument("--member", required=True, type=lambda text: int(text, 16), metavar="ID")
+    command.add_argument("--member", required=True, type=lambda text: int(text, 16), metavar="ID", help="hex member ID")
 
 
 def _choose(options: argparse.Namespace) -> RestoreResult:
@@ -150,9 +150,8 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 def _drill(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_select import download_for_drill
 
-    return RestoreResult(
-        chosen=download_for_drill(Bucket(bucket_config_from(options)), _query(options), options.folder)
-    )
+    bucket = Bucket(bucket_config_from(options))
+    return RestoreResult(chosen=download_for_drill(bucket, _query(options), options.folder))
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:

@@ -88,10 +88,8 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     digest, size = stream.sha256, stream.size
     if (digest, size) != (snapshot.sha256, snapshot.size):
         remove(part)
-        raise Failure(
-            failure.CHECKSUM_MISMATCH,
-            f"{snapshot.place.bucket}/{snapshot.key} has changed since it was selected: {size} bytes, SHA-256 {digest}",
-        )
+        message = f"{snapshot.place.bucket}/{snapshot.key} has changed since it was selected"
+        raise Failure(failure.CHECKSUM_MISMATCH, f"{message}: {size} bytes, SHA-256 {digest}")
     part.rename(volume.snapshot)
 
 
@@ -102,11 +100,8 @@ def ensure_free_space(volume: MemberDataDir, size: int) -> None:
         volume.remove_earlier_copies()
     free = shutil.disk_usage(volume.folder).free
     if free < needed:
-        raise Failure(
-            VOLUME_TOO_SMALL,
-            f"The volume has {free} bytes free, but the restore needs {needed} in addition to the old data, which "
-            "is kept until the restored cluster is healthy. Expand the volume.",
-        )
+        message = f"The volume has {free} bytes free, but the restore needs {needed} in addition to the old data"
+        raise Failure(VOLUME_TOO_SMALL, f"{message}, which is kept until the cluster is healthy; expand the volume")
 
 
 def _sha256(file: Path) -> str:

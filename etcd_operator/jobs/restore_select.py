@@ -45,27 +45,22 @@ class SnapshotQuery(Struct, frozen=True, kw_only=True):
 
 def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
     """Select a snapshot and verify it by reading it completely. Raises Failure, and changes nothing."""
-    manifest = (
-        read_manifest(bucket, query.key)
-        if query.key
-        else newest_matching(catalogue_under(bucket, query.prefix).good(), query)
-    )
+    if query.key:
+        manifest = read_manifest(bucket, query.key)
+    else:
+        manifest = newest_matching(catalogue_under(bucket, query.prefix).good(), query)
     key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
     if not key:
-        raise Failure(
-            SNAPSHOT_MISSING, f"Found no usable snapshot under {bucket.name}/{query.prefix}{_describe_query(query)}"
-        )
+        raise Failure(SNAPSHOT_MISSING, f"No usable snapshot in {bucket.name}/{query.prefix}{_describe_query(query)}")
     if manifest is not None and (blocker := version_conflict(manifest.version, query.version)):
         raise Failure(*blocker)
     checked = VerifiedStream(bucket.stream(key))
     for _ in checked:
         pass
     if manifest is not None and (checked.sha256, checked.size) != (manifest.sha256, manifest.size):
-        raise Failure(
-            failure.CHECKSUM_MISMATCH,
-            f"{bucket.name}/{key} does not match its manifest {key}{MANIFEST_SUFFIX} ({checked.size} bytes read, "
-            f"{manifest.size} recorded); select another snapshot by its key",
-        )
+        sizes = f"{checked.size} bytes, {manifest.size} in {key}{MANIFEST_SUFFIX}"
+        message = f"{bucket.name}/{key} does not match its manifest ({sizes}); select another snapshot by its key"
+        raise Failure(failure.CHECKSUM_MISMATCH, message)
     return SelectedSnapshot(
         bucket=bucket.name,
         key=key,
@@ -116,16 +111,11 @@ def version_conflict(taken_from: str, query: str) -> tuple[str, str] | None:
     before, now = parse_version(taken_from), parse_version(query)
     if before is None or now is None or before.line == now.line:
         return None
+    taken, advice = f"The snapshot was taken with etcd {before}", f"restore it with {before.major}.{before.minor}"
     if before.line > now.line:
-        return SNAPSHOT_TOO_NEW, (
-            f"The snapshot was taken with etcd {before}, which is too new for {now}; restore it with "
-            f"{before.major}.{before.minor}"
-        )
+        return SNAPSHOT_TOO_NEW, f"{taken}, which is too new for {now}; {advice}"
     if before.major != now.major or now.minor - before.minor > 1:
-        return SNAPSHOT_TOO_OLD, (
-            f"The snapshot was taken with etcd {before}, more than one minor version before {now}; restore it "
-            f"with {before.major}.{before.minor}, then upgrade"
-        )
+        return SNAPSHOT_TOO_OLD, f"{taken}, more than one minor version before {now}; {advice}, then upgrade"
     return None
 
 
@@ -161,11 +151,8 @@ def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: Select
     """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
     for manifest in catalogue_under(bucket, query.prefix).spoiled():
         if manifest.time > selected.time:
-            raise Failure(
-                failure.CHECKSUM_MISMATCH,
-                f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes; the "
-                f"newest restorable snapshot is {selected.key}",
-            )
+            message = f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes"
+            raise Failure(failure.CHECKSUM_MISMATCH, f"{message}; the newest restorable snapshot is {selected.key}")
 
 
 def read_drill_selection(folder: Path) -> SelectedSnapshot:

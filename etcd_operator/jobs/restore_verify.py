@@ -35,9 +35,9 @@ class LocalStatus(Struct, frozen=True, kw_only=True):
 class LocalEtcd:
     """A client for the etcd on this pod's loopback address."""
 
-    def __init__(self, port: int = CLIENT_PORT, patience: float = STARTUP_TIMEOUT_SECONDS) -> None:
+    def __init__(self, port: int = CLIENT_PORT, timeout: float = STARTUP_TIMEOUT_SECONDS) -> None:
         self._address = f"127.0.0.1:{port}"
-        self._patience = patience
+        self._timeout = timeout
 
     def status(self) -> LocalStatus:
         """Wait until the member is the leader, and return its status. Raises Failure."""
@@ -47,9 +47,8 @@ class LocalEtcd:
         """Return the KV hash at a revision and the compact revision, or None if authentication prevents the request."""
         try:
             with self._channel() as channel:
-                response = rpc.MaintenanceStub(channel).HashKV(
-                    rpc.HashKVRequest(revision=revision), timeout=HASH_TIMEOUT_SECONDS
-                )
+                request = rpc.HashKVRequest(revision=revision)
+                response = rpc.MaintenanceStub(channel).HashKV(request, timeout=HASH_TIMEOUT_SECONDS)
         except grpc.RpcError as error:
             if EMPTY_USER_ERROR not in str(error.details()):
                 raise
@@ -91,9 +90,8 @@ class LocalEtcd:
     def _status_from_api(self) -> LocalStatus:
         with self._channel() as channel:
             # A linearizable read succeeds only with a leader that has applied all committed entries.
-            listed = rpc.ClusterStub(channel).MemberList(
-                rpc.MemberListRequest(linearizable=True), timeout=READ_TIMEOUT_SECONDS
-            )
+            request = rpc.MemberListRequest(linearizable=True)
+            listed = rpc.ClusterStub(channel).MemberList(request, timeout=READ_TIMEOUT_SECONDS)
             status = rpc.MaintenanceStub(channel).Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
         return LocalStatus(member=status.header.member_id, revision=status.header.revision, members=len(listed.members))
 
@@ -101,7 +99,7 @@ class LocalEtcd:
         return grpc.insecure_channel(self._address, options=BASE_CHANNEL_OPTIONS)
 
     def _retry(self, ask: Callable[[], LocalStatus]) -> LocalStatus:
-        until = time.monotonic() + self._patience
+        until = time.monotonic() + self._timeout
         while True:
             try:
                 return ask()
@@ -116,10 +114,8 @@ def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:
     """Return the revision of the local etcd. Raises Failure unless `member` is its only member."""
     status = local_etcd.status()
     if (status.member, status.members) != (member, 1):
-        raise Failure(
-            ETCD_UNREACHABLE,
-            f"Expected only member {member:x}, but found {status.member:x} in a cluster of {status.members}",
-        )
+        message = f"Expected only member {member:x}, but found {status.member:x} in a cluster of {status.members}"
+        raise Failure(ETCD_UNREACHABLE, message)
     return status.revision
 
 
@@ -130,16 +126,12 @@ def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> i
     """
     status = local_etcd.status()
     if status.revision != selected.revision:
-        raise Failure(
-            DRILL_DIFFERS,
-            f"{selected.key}: restored revision {status.revision}, expected {selected.revision}",
-        )
+        message = f"{selected.key}: restored revision {status.revision}, expected {selected.revision}"
+        raise Failure(DRILL_DIFFERS, message)
     if selected.hash_kv:
         found, since = local_etcd.hash_at(selected.revision) or (selected.hash_kv, selected.compact_revision)
         if (found, since) != (selected.hash_kv, selected.compact_revision):
-            raise Failure(
-                DRILL_DIFFERS,
-                f"{selected.key}: the restored data has KV hash {found} (compact revision {since}), expected "
-                f"{selected.hash_kv} (compact revision {selected.compact_revision})",
-            )
+            actual = f"{found} (compact revision {since})"
+            expected = f"{selected.hash_kv} (compact revision {selected.compact_revision})"
+            raise Failure(DRILL_DIFFERS, f"{selected.key}: the restored data has KV hash {actual}, expected {expected}")
     return status.revision

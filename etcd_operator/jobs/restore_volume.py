@@ -1,11 +1,11 @@
-"""What is where on a member's volume while a snapshot is put back. Every step may be cut off and taken again.
+"""The layout of a member's volume during a restore. Every step can be interrupted and repeated.
 
-    data               what etcd runs on
-    restore-<id>/      snapshot.db, and data as it was restored; `real` where that is no placeholder; gone in the end
-    before-<id>        what data was before; taken away when the restored or rebuilt cluster is well
-    restored-<id>      this volume was restored, or rebuilt from: it never is again, whatever its pod does
+    data               etcd's data directory
+    restore-<id>/      scratch space: snapshot.db, the restored data, and `real` unless it is the placeholder
+    before-<id>        the old data, deleted once the restored or rebuilt cluster is healthy
+    restored-<id>      marks the volume as restored or rebuilt, so that a pod restart never repeats it
 
-All renames stay on one file system, and each is one step for whoever comes after a crash.
+All renames stay within one file system, so each is atomic.
 """
 
 from __future__ import annotations

@@ -74,11 +74,9 @@ def cluster_selection_job(observed: Observation, request: RestoreRequest, source
 def member_version(observed: Observation) -> str:
     """Return the etcd version that performs a restore: the deployed one, or else the spec's."""
     stateful_set = observed.stateful_set
-    return (
-        str(stateful_set.version)
-        if stateful_set is not None and stateful_set.version is not None
-        else observed.spec.version.removeprefix("v")
-    )
+    if stateful_set is not None and stateful_set.version is not None:
+        return str(stateful_set.version)
+    return observed.spec.version.removeprefix("v")
 
 
 def selection_job(context: JobContext, request: RestoreRequest, source: RestoreSource, version: str) -> Manifest:
@@ -153,10 +151,8 @@ def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manife
     image, secret = member_image(observed), schedule.destination.secret_name
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
     source = RestoreSource(destination=schedule.destination, prefix=prefix)
-    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster) | {
-        RESTORE_PART_LABEL: "drill",
-        SCHEDULE_LABEL: schedule.name,
-    }
+    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "command": [], "arguments": drill_args(source, version)}
     put = {"name": "put", "image": image, "command": restore_command(parsed), "arguments": drill_restore_args()}
     template = _pod_template(
@@ -183,11 +179,9 @@ def member_image(observed: Observation) -> str:
     """Return the image that the members run."""
     stateful_set, version = observed.stateful_set, parse_version(observed.spec.version)
     assert version is not None  # noqa: S101 - validated by an earlier rule
-    return (
-        stateful_set.image
-        if stateful_set is not None and stateful_set.image
-        else image_for_version(observed.spec, version)
-    )
+    if stateful_set is not None and stateful_set.image:
+        return stateful_set.image
+    return image_for_version(observed.spec, version)
 
 
 def _pod_template(context: JobContext, labels: Mapping[str, str], **pod: Any) -> Manifest:
@@ -206,10 +200,8 @@ def _pod_template(context: JobContext, labels: Mapping[str, str], **pod: Any) ->
 def _job(
     context: JobContext, id_: str, part: RestoreJobType, *, resource_name: str = "", member: str = "", **pod: Any
 ) -> Manifest:
-    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster) | {
-        RESTORE_ID_LABEL: id_,
-        RESTORE_PART_LABEL: part,
-    }
+    labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
+    labels |= {RESTORE_ID_LABEL: id_, RESTORE_PART_LABEL: part}
     labels |= without_empty({RESTORE_MEMBER_LABEL: member, RESTORE_NAME_LABEL: resource_name})
     number = member.rpartition("-")[2]
     return TEMPLATES.render(
@@ -219,9 +211,8 @@ def _job(
         labels=labels,
         owner=context.owner,
         kept=_TTL_SECONDS if part == "choose" else _TTL_WITH_PVC_SECONDS,
-        template=context.registry.pod_template(
-            _pod_template(context, labels, **pod)
-        ),  # `ensure_job` compares the Job's hash
+        # The registry is applied here, because `ensure_job` compares the Job's hash.
+        template=context.registry.pod_template(_pod_template(context, labels, **pod)),
     )
 
 

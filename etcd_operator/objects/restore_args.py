@@ -83,14 +83,14 @@ def snapshot_restore_args(
     """
     folder = f"{DATA_DIR}/restore-{active.id}"
     initial = ",".join(f"{pod}={url}" for pod, url in zip(active.members, urls, strict=True))
-    known = [
+    arguments = [
         "snapshot", "restore", f"{folder}/snapshot.db", f"--data-dir={folder}/data", "--name=$(POD_NAME)",
         f"--initial-cluster={initial}", f"--initial-cluster-token={token}", f"--initial-advertise-peer-urls={own_url}",
     ]  # fmt: skip
     bump = DEFAULT_REVISION_BUMP if active.bump is None else active.bump
     if version >= BUMP_REVISION_SINCE and bump:
-        known += [f"--bump-revision={bump}", "--mark-compacted"]
-    return known
+        arguments += [f"--bump-revision={bump}", "--mark-compacted"]
+    return arguments
 
 
 def drill_restore_args() -> list[str]:

@@ -64,19 +64,15 @@ def with_cleanup_container(pod: dict[str, Any], operators_image: str) -> dict[st
 
 def cleanup_succeeded(pod: Pod) -> bool:
     """Whether the cleanup init container has succeeded."""
-    ends = (
-        status.state.terminated for status in pod.status.init_container_statuses if status.name == CLEANUP_CONTAINER
-    )
+    statuses = pod.status.init_container_statuses
+    ends = (status.state.terminated for status in statuses if status.name == CLEANUP_CONTAINER)
     return any(end is not None and end.exit_code == 0 for end in ends)
 
 
 def restore_image(pod: dict[str, Any]) -> str:
     """Return the operator image that a pod template's restore or cleanup container runs, or an empty string."""
     containers = pod.get("spec", {}).get("initContainers") or ()
-    return next(
-        (container["image"] for container in containers if container["name"] in ("restore-fetch", CLEANUP_CONTAINER)),
-        "",
-    )
+    return next((c["image"] for c in containers if c["name"] in ("restore-fetch", CLEANUP_CONTAINER)), "")
 
 
 def restore_in_template(state: RecoveryState) -> ActiveRestore | None:
@@ -97,6 +93,5 @@ def cleans_up_at_start(observed: Observation, state: RecoveryState) -> bool:
     """
     live = observed.stateful_set
     exclusive = live is not None and "ReadWriteOncePod" in (live.claim_spec or {}).get("accessModes", ())
-    return (
-        exclusive and bool(state.leftovers and state.finished and state.finished[-1].asked_by) and not state.in_progress
-    )
+    has_old_data = bool(state.leftovers and state.finished and state.finished[-1].asked_by)
+    return exclusive and has_old_data and not state.in_progress

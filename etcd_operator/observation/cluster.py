@@ -209,20 +209,15 @@ class Observation(Struct, frozen=True, kw_only=True):
         """The reasons why pods are not running, as a suffix for a message; empty if all are running."""
         message = [f"; {p.name}: {p.complaint}" for p in self.pods if p.complaint]
         if self.missing_pods:
-            message.append(
-                f"; pod {self.missing_pods[0]} was not created: see kubectl describe statefulset {self.key.name}"
-            )
+            message.append(f"; {self.missing_pods[0]} is missing: see kubectl describe statefulset {self.key.name}")
         return "".join(message)[:500]
 
     @property
     def missing_pods(self) -> tuple[str, ...]:
         """Pods that the StatefulSet has failed to create. A rejection by a quota or policy appears only in events."""
         stateful_set = self.stateful_set
-        if (
-            stateful_set is None
-            or not self.unsettled_since
-            or self.now - self.unsettled_since < POD_CREATION_TIMEOUT_SECONDS
-        ):
+        timed_out = self.unsettled_since and self.now - self.unsettled_since >= POD_CREATION_TIMEOUT_SECONDS
+        if stateful_set is None or not timed_out:
             return ()
         return tuple(name for i in range(stateful_set.replicas) if self.pod(name := self.pod_name(i)) is None)
 

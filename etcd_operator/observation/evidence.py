@@ -34,11 +34,8 @@ def unverified_voters(observed: Observation) -> tuple[str, ...]:
 def unverified_pvcs(observed: Observation) -> list[str]:
     """Return the PVCs that are neither in the record, which may be outdated, nor reported empty by their pods."""
     recorded = observed.record.volumes if observed.record is not None else {}
-    return [
-        c.name
-        for c in observed.claims
-        if c.pod not in recorded and not c.waits and not _new_volume_is_empty(observed, c.pod)
-    ]
+    unrecorded = (pvc for pvc in observed.claims if pvc.pod not in recorded)
+    return [pvc.name for pvc in unrecorded if not pvc.waits and not _new_volume_is_empty(observed, pvc.pod)]
 
 
 def _replaced_voters(observed: Observation) -> list[str]:

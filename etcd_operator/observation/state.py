@@ -114,13 +114,13 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     with contextlib.suppress(ValueError):
         cluster_id = int(data.get(CLUSTER_ID_KEY, ""), 16)
     cluster_minor = parse_version(data.get(CLUSTER_VERSION_KEY, "") + ".0")
-    spoken_line = None if cluster_minor is None else cluster_minor.line
+    minor = None if cluster_minor is None else cluster_minor.line
     # Only the exact value `new` allows bootstrapping, so that a damaged record cannot endanger the data.
     initial, existing = tuple((n, u) for n, _, u in pairs), data.get(INITIAL_STATE) != "new"
     version, _, image = data.get(TEMPLATE_KEY, "").partition(" ")
-    under_way = decode_recovery_state(data.get(RECOVERY_KEY, ""))
+    recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
     v2_log = _parse_v2_log(data.get(V2_LOG_KEY, ""))
-    return ClusterRecord(initial, existing, cluster_id, recorded, spoken_line, under_way, version, image, v2_log)
+    return ClusterRecord(initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log)
 
 
 def _role(recorded: MemberVolume) -> str:

@@ -56,18 +56,16 @@ def _just_upgraded_from_3_5(observed: Observation, oldest: MinorVersion | None) 
     """
     cluster_minor = observed.record.line if observed.record is not None else None
     agreed = observed.reported_minor is not None and observed.reported_minor >= V2_STORE_REMOVED_IN
-    return (
-        cluster_minor is not None and cluster_minor < V2_STORE_REMOVED_IN and (agreed or oldest == V2_STORE_REMOVED_IN)
-    )
+    was_older = cluster_minor is not None and cluster_minor < V2_STORE_REMOVED_IN
+    return was_older and (agreed or oldest == V2_STORE_REMOVED_IN)
 
 
 def with_frequent_snapshots(version: Version, options: EtcdOptions, record: ClusterRecord) -> EtcdOptions:
     """Return the user's options, with frequent Raft snapshots while the log holds entries from 3.4."""
     if record.v2_log is None or version.line != NO_V2_WRITES_SINCE:
         return options
-    return msgspec.structs.replace(
-        options, snapshot_count=min(options.snapshot_count or FREQUENT_SNAPSHOT_COUNT, FREQUENT_SNAPSHOT_COUNT)
-    )
+    snapshot_count = min(options.snapshot_count or FREQUENT_SNAPSHOT_COUNT, FREQUENT_SNAPSHOT_COUNT)
+    return msgspec.structs.replace(options, snapshot_count=snapshot_count)
 
 
 def v2_free_index(observed: Observation, oldest: Version) -> int:

@@ -34,9 +34,8 @@ async def observe_auth(
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
     current = auth_digest(desired, secrets, spec.auth.enabled)
-    live = await _read_live_auth(
-        leader, credentials, settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
-    )
+    synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
+    live = await _read_live_auth(leader, credentials, synced_revision)
     return auth_state.AuthObservation(
         live=live,
         managed=managed,

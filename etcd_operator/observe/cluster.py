@@ -137,9 +137,7 @@ async def _build_observation(
         outvoted=report.outvoted,
         alike=report.alike,
         protocol=report.protocol,
-        notes=state.decode_maintenance_state(_config_map_data(objects.notes))
-        if objects.notes is not None
-        else state.MaintenanceState(),
+        notes=state.decode_maintenance_state({} if objects.notes is None else _config_map_data(objects.notes)),
         missing_secrets=() if world.offline else _missing_secrets(key, hub.spec.pod_template, world),
         secrets=tuple(secret.metadata for secret in world.owned(key, SECRET)),
         snapshots=observe_snapshot_jobs(key, resource, world, snapshot_secrets(hub.spec), SNAPSHOT_FORMAT),
@@ -218,9 +216,8 @@ def _effective_tls(
         by_tls = any(url.startswith("https:") for _, url in record.initial_cluster)
     elif pvcs:
         by_tls = any(c.peers_by_tls for c in pvcs)
-    return effective_tls_config(
-        desired_tls_config(key.name, spec.tls), stateful_set.terms if stateful_set is not None else None, by_tls
-    )
+    deployed = stateful_set.terms if stateful_set is not None else None
+    return effective_tls_config(desired_tls_config(key.name, spec.tls), deployed, by_tls)
 
 
 def _observe_members(

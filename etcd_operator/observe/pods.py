@@ -50,11 +50,8 @@ def pod_problem(pod: Pod, now: float) -> str:
         if waiting is not None and waiting.reason not in _STARTING_REASONS:
             last = _termination_reason(container.last_state.terminated)
             return ": ".join(part for part in (waiting.reason, last or waiting.message) if part)[:_MAX_MESSAGE_LENGTH]
-        if (
-            waiting is not None
-            and waiting.reason == "ContainerCreating"
-            and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS
-        ):
+        creating = waiting is not None and waiting.reason == "ContainerCreating"
+        if creating and _seconds_since_scheduled(pod, now) >= CONTAINER_CREATION_TIMEOUT_SECONDS:
             return f"its container is stuck in ContainerCreating; see kubectl describe pod {pod.metadata.name}"
     for condition in pod.status.conditions:
         if condition.type == "PodScheduled" and condition.status == "False":
@@ -72,10 +69,8 @@ def _stuck_terminating_message(node: str) -> str:
     """Source: Kubernetes, "Non-graceful node shutdown handling"."""
     if not node:
         return "it is stuck in Terminating"
-    return (
-        f"it is stuck in Terminating; if node {node} is permanently down, delete the Node or run kubectl taint "
-        f"nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
-    )
+    taint = f"kubectl taint nodes {node} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute"
+    return f"it is stuck in Terminating; if node {node} is permanently down, delete the Node or run {taint}"
 
 
 def _seconds_since_scheduled(pod: Pod, now: float) -> float:

@@ -95,7 +95,7 @@ def pending_requests(
     taken: Mapping[str, tuple[Destination, str]],
 ) -> list[RestoreRequest]:
     """Return the cluster's EtcdRestores that may still run, oldest first, except the one that created the cluster."""
-    asked = [
+    pending = [
         resource
         for kind in RESTORE_KINDS
         for resource in world.custom[kind.key].of(cluster.namespace)
@@ -105,8 +105,8 @@ def pending_requests(
         and may_run(resource, world)
         and resource.metadata.uid != owner.metadata.annotations.get(CREATED_BY_RESTORE)
     ]
-    asked.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
-    requests = ((r, request_for(r, schedules, taken)) for r in asked)
+    pending.sort(key=lambda r: (r.metadata.creation_timestamp, r.metadata.uid))
+    requests = ((r, request_for(r, schedules, taken)) for r in pending)
     return [request for r, request in requests if find_repeated_restore(r, request, world) is None]
 
 

@@ -97,9 +97,8 @@ async def _volume_node_is_gone(name: str, lookup: Lookup) -> bool:
     volume = await lookup.get(PERSISTENT_VOLUME, None, name, PersistentVolume)
     terms = volume.spec.node_affinity.required.node_selector_terms if volume is not None else ()
     for term in terms:
-        here = next(
-            (e for e in term.match_expressions if e.operator == "In" and _SINGLE_NODE_LABEL.search(e.key)), None
-        )
+        node_labels = (e for e in term.match_expressions if e.operator == "In" and _SINGLE_NODE_LABEL.search(e.key))
+        here = next(node_labels, None)
         if here is None or await lookup.any(NODE, f"{here.key} in ({','.join(here.values)})"):
             return False
     return bool(terms)

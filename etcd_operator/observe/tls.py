@@ -76,9 +76,8 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
     """During a CA rotation, add the members that do not serve their new certificates yet."""
     if not observed.rotating:
         return observed
-    return msgspec.structs.replace(
-        observed, stale=await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
-    )
+    stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
+    return msgspec.structs.replace(observed, stale=stale)
 
 
 def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_trust: str) -> TlsObservation:
@@ -92,9 +91,8 @@ def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_t
 def _observe_issued(
     key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
 ) -> TlsObservation:
-    found = observe_managed(
-        key, resource, desired_certificates(key, spec), labels(OPERATOR, APPLICATION, key.kind, key.name), world
-    )
+    owned = labels(OPERATOR, APPLICATION, key.kind, key.name)
+    found = observe_managed(key, resource, desired_certificates(key, spec), owned, world)
     return TlsObservation(
         config=tls_config,
         authority=found.authority,
@@ -117,9 +115,8 @@ async def _observe_provided(
         elif secret is None:
             problems.append(f"Secret {name} for the {role} certificate does not exist; create it")
         elif (under := find_secret_keys(role, secret.data)) is None:
-            problems.append(
-                f"Secret {name} lacks {describe_missing_keys(role, secret.data)} for the {role} certificate; add it"
-            )
+            missing = describe_missing_keys(role, secret.data)
+            problems.append(f"Secret {name} lacks {missing} for the {role} certificate; add it")
         else:
             keys[role] = under
             try:
@@ -158,12 +155,8 @@ def _name_problems(key: Key, spec: EtcdClusterSpec, role: CertRole, name: str, l
 def _server_name(key: Key, spec: EtcdClusterSpec, leaf: ObservedCertificate) -> str:
     """Return a name in the server certificate that is specific to this cluster, or an empty string."""
     member = f"{key.name}-0.{headless_service_host(key)}"
-    candidates = (
-        client_service_host(key),
-        f"{client_service_host(key)}.{dns_domain(spec)}",
-        member,
-        f"{member}.{dns_domain(spec)}",
-    )
+    service, domain = client_service_host(key), dns_domain(spec)
+    candidates = (service, f"{service}.{domain}", member, f"{member}.{domain}")
     return next((name for name in candidates if matches_hostname(name, leaf.names)), "")
 
 

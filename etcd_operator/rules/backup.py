@@ -75,10 +75,8 @@ def safety_snapshot(observed: Observation, restore_id: str, restored_from: Desti
     # Use a deeper prefix, so that "the newest snapshot" never means the data that the user wanted to discard.
     prefix = f"{key_prefix(destination, observed.key.namespace, observed.key.name)}/before-restore-{restore_id}"
     options = SnapshotOptions(destination=destination, prefix=prefix, longest=SAFETY_TIMEOUT_SECONDS)
-    step = Step(
-        Apply(build_job(name, snapshot_task(observed_source(observed), options))),
-        "Taking a safety snapshot before the restore",
-    )
+    job = build_job(name, snapshot_task(observed_source(observed), options))
+    step = Step(Apply(job), "Taking a safety snapshot before the restore")
     return msgspec.structs.replace(_await_safety_snapshot(name, ""), steps=(step,))
 
 
@@ -88,10 +86,8 @@ def undo_advice(safety: SafetySnapshot | None) -> str:
         return ""
     if safety.skipped:
         return f". No safety snapshot was taken: {safety.skipped}"
-    return (
-        f". To undo it, create an EtcdRestore with source.key {safety.key} "
-        f"(the safety snapshot of revision {safety.revision}, in bucket {safety.bucket})"
-    )
+    details = f"the safety snapshot of revision {safety.revision}, in bucket {safety.bucket}"
+    return f". To undo it, create an EtcdRestore with source.key {safety.key} ({details})"
 
 
 def _safety_attempt(observed: Observation, restore_id: str) -> tuple[str, ObservedSnapshotJob | None]:
@@ -110,19 +106,16 @@ def _safety_outcome(run: ObservedSnapshotJob, now: float) -> SafetySnapshot | No
         timeout = SAFETY_START_TIMEOUT_SECONDS if run.complaint else SAFETY_TIMEOUT_SECONDS
         if now - run.started < timeout:
             return None
-        return SafetySnapshot(
-            skipped=f"Job {run.name} did not finish in {timeout:g} s" + f": {run.complaint}" * bool(run.complaint)
-        )
+        cause = f": {run.complaint}" if run.complaint else ""
+        return SafetySnapshot(skipped=f"Job {run.name} did not finish in {timeout:g} s{cause}")
     if not run.succeeded:
         return SafetySnapshot(skipped=f"Job {run.name} failed: {run.reason}: {run.message}")
     if run.taken is not None and run.said is not None:
         return SafetySnapshot(bucket=run.said.bucket, key=run.taken.key, revision=run.taken.revision)
     # The pod's result may reach the cache after the Job's.
-    return (
-        None
-        if now - run.ended < SAFETY_START_TIMEOUT_SECONDS
-        else SafetySnapshot(skipped=f"the result of Job {run.name} was lost")
-    )
+    if now - run.ended < SAFETY_START_TIMEOUT_SECONDS:
+        return None
+    return SafetySnapshot(skipped=f"the result of Job {run.name} was lost")
 
 
 def _await_safety_snapshot(name: str, complaint: str) -> Plan:

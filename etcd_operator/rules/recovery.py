@@ -61,31 +61,22 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
     message = f"The data of {join_names(gone)} is gone"
     if not since:
         doubted = msgspec.structs.replace(observed.recovery_state, doubted_since=observed.now)
-        return _save_state(
-            observed, doubted, Reason("QuorumLost", f"{message}; confirming the loss before rebuilding the cluster")
-        )
+        return _save_state(observed, doubted, Reason("QuorumLost", f"{message}; confirming the loss before rebuilding"))
     if observed.now - since < (CONFIRM_LOSS_SECONDS if quorum.loss_is_certain(observed) else ELECTION_SECONDS):
-        return wait("QuorumLost", f"{message}; confirming the loss before rebuilding the cluster", REQUEUE_SOON_SECONDS)
+        return wait("QuorumLost", f"{message}; confirming the loss before rebuilding", REQUEUE_SOON_SECONDS)
     if pinned := [pod.name for pod in observed.pods if deletion_releases_data(observed, pod.name)]:
-        return wait(
-            "QuorumLost",
-            f"{message}. Not rebuilding: the PVC of {join_names(pinned)} is being deleted and would go with the "
-            "pod. See the AtRisk condition for how to keep the data.",
-        )
+        cause = f"the PVC of {join_names(pinned)} is being deleted and would go with the pod"
+        return wait("QuorumLost", f"{message}. Not rebuilding: {cause}. See the AtRisk condition to keep the data.")
     if all_lost and (unexamined := unverified_pvcs(observed)):
-        return wait(
-            "QuorumLost",
-            f"{message}. Not restoring a snapshot: PVC {join_names(unexamined)} may hold newer data. Delete "
-            f"ConfigMap {observed.key.name}-members if it is outdated, or create an EtcdRestore.",
-        )
+        cause = f"PVC {join_names(unexamined)} may hold newer data"
+        advice = f"Delete ConfigMap {observed.key.name}-members if it is outdated, or create an EtcdRestore."
+        return wait("QuorumLost", f"{message}. Not restoring a snapshot: {cause}. {advice}")
     if all_lost:
         return _restore_from_snapshot(observed, gone)
     if observed.ephemeral:
-        return wait(
-            "QuorumLost",
-            f"{message}. Not rebuilding: the remaining data is in emptyDirs, which are deleted with their pods. "
-            "Take a snapshot of a responding member and restore it.",
-        )
+        cause = "the remaining data is in emptyDirs, which are deleted with their pods"
+        advice = "Take a snapshot of a responding member and restore it."
+        return wait("QuorumLost", f"{message}. Not rebuilding: {cause}. {advice}")
     return _rebuild_from_survivor(observed, gone, message)
 
 
@@ -94,15 +85,11 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
     answering = [s for s in observed.restores.survivors if left.get(s.pod) == s.id]
     unresponsive = quorum.unresponsive_voters(observed)
     if not answering:
-        return wait(
-            "QuorumLost",
-            f"{message}; waiting for {join_names(unresponsive) or 'another member'} to respond{observed.pod_problems}",
-        )
+        who = join_names(unresponsive) or "another member"
+        return wait("QuorumLost", f"{message}; waiting for {who} to respond{observed.pod_problems}")
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
-        return wait(
-            "QuorumLost",
-            f"{message}; waiting for {join_names(unresponsive)}, which may have newer data{observed.pod_problems}",
-        )
+        who = join_names(unresponsive)
+        return wait("QuorumLost", f"{message}; waiting for {who}, which may have newer data{observed.pod_problems}")
     best = max(answering, key=_log_position)
     known = [s.revision for s in answering] + [s.revision for s in observed.snapshots.catalogue]
     rebuild = ActiveRebuild(
@@ -126,9 +113,8 @@ def _restore_from_snapshot(observed: Observation, gone: tuple[str, ...]) -> Plan
     if isinstance(source, str):
         return None
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
-    return restore_after_loss(
-        observed, build_request(id_, f"The data of {join_names(gone)} is gone", source), ConfirmLoss(gone)
-    )
+    request = build_request(id_, f"The data of {join_names(gone)} is gone", source)
+    return restore_after_loss(observed, request, ConfirmLoss(gone))
 
 
 def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
@@ -136,13 +122,8 @@ def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     if not members_stopped(observed) or not observed.restores.stopped:
         who = join_names([p.name for p in observed.pods]) or "all members"
         return wait("Rebuilding", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
-    return _advance(
-        observed,
-        rebuild,
-        "Forcing",
-        f"Rebuilding {rebuild.survivor} as a single-member cluster",
-        ConfirmStopped(rebuild.id),
-    )
+    message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
+    return _advance(observed, rebuild, "Forcing", message, ConfirmStopped(rebuild.id))
 
 
 def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
@@ -152,23 +133,15 @@ def _force_new_cluster(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     run = observed.restores.run(rebuild.id, "rebuild")
     if run is not None and run.succeeded:
         after = msgspec.structs.replace(rebuild, after=run.outcome.revision)
-        return _advance(
-            observed,
-            after,
-            "Starting",
-            f"{rebuild.survivor} is now a single-member cluster",
-            ConfirmVolume(rebuild.survivor, rebuild.volume),
-        )
+        message = f"{rebuild.survivor} is now a single-member cluster"
+        return _advance(observed, after, "Starting", message, ConfirmVolume(rebuild.survivor, rebuild.volume))
     if run is not None and run.ended:
         kept = f"if there was enough space, its original data is in before-{rebuild.id} on its volume"
         return wait("RebuildFailed", f"Rebuilding {rebuild.survivor} failed: {run.why}; {kept}")
     message = f"Rebuilding {rebuild.survivor} as a single-member cluster"
     note = f"; {run.complaint}" if run is not None and run.complaint else ""
-    return Plan(
-        steps=ensure_job(rebuild_job(observed, rebuild), run, message),
-        reasons=(Reason("Rebuilding", message + note),),
-        requeue_after=REQUEUE_WAIT_SECONDS,
-    )
+    steps = ensure_job(rebuild_job(observed, rebuild), run, message)
+    return Plan(steps=steps, reasons=(Reason("Rebuilding", message + note),), requeue_after=REQUEUE_WAIT_SECONDS)
 
 
 def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
@@ -176,9 +149,8 @@ def _cancel(observed: Observation, rebuild: ActiveRebuild) -> Plan:
     message = f"Cancelling the rebuild: the PVC of {rebuild.survivor} was deleted or recreated"
     run = observed.restores.run(rebuild.id, "rebuild")
     if run is None:
-        return _save_state(
-            observed, msgspec.structs.replace(observed.recovery_state, rebuild=None), Reason("Rebuilding", message)
-        )
+        state = msgspec.structs.replace(observed.recovery_state, rebuild=None)
+        return _save_state(observed, state, Reason("Rebuilding", message))
     if run.terminating:
         return wait("Rebuilding", message, REQUEUE_SOON_SECONDS)
     job = Delete("batch/v1", "Job", observed.key.namespace, run.name, run.uid, propagation="Foreground")
@@ -211,12 +183,8 @@ def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
 
 def _advance(observed: Observation, rebuild: ActiveRebuild, stage: str, message: str, *confirmations: Action) -> Plan:
     moved = msgspec.structs.replace(rebuild, stage=stage)
-    return _save_state(
-        observed,
-        msgspec.structs.replace(observed.recovery_state, rebuild=moved),
-        Reason("Rebuilding", message),
-        *confirmations,
-    )
+    state = msgspec.structs.replace(observed.recovery_state, rebuild=moved)
+    return _save_state(observed, state, Reason("Rebuilding", message), *confirmations)
 
 
 def _save_state(observed: Observation, state: RecoveryState, reason: Reason, *confirmations: Action) -> Plan:

@@ -75,14 +75,10 @@ def _restore_in_place(observed: Observation) -> Plan | None:
 
     All members must stop first. If too many are stuck on dead nodes for that, the others keep serving.
     """
-    request = next(
-        (active for active in observed.restores.requests if not observed.recovery_state.is_finished(active.id)), None
-    )
-    if (
-        request is None
-        or observed.record is None
-        or not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size)
-    ):
+    request = next((r for r in observed.restores.requests if not observed.recovery_state.is_finished(r.id)), None)
+    if request is None or observed.record is None:
+        return None
+    if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
         return None
     if any(deletion_releases_data(observed, pod.name) for pod in observed.pods):
         return None
@@ -96,11 +92,8 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     safety = safety_snapshot(observed, request.id, request.source.destination)
     if isinstance(safety, Plan):
         return safety
-    return _save_state(
-        observed,
-        _initial_state(observed, request, request.source, run.outcome.chosen, safety),
-        ConfirmRestore(request.id),
-    )
+    change = _initial_state(observed, request, request.source, run.outcome.chosen, safety)
+    return _save_state(observed, change, ConfirmRestore(request.id))
 
 
 def restore_after_loss(observed: Observation, request: RestoreRequest, confirmation: Action) -> Plan:
@@ -119,12 +112,8 @@ def _select_snapshot(observed: Observation, request: RestoreRequest, *confirmati
         note = f"; {run.complaint}" if run is not None and run.complaint else ""
         message = Reason("Verifying", f"Selecting and verifying the snapshot{note}")
         return Plan(steps=steps, reasons=(message,), requeue_after=REQUEUE_WAIT_SECONDS)
-    return _save_state(
-        observed,
-        _initial_state(observed, request, request.source, run.outcome.chosen),
-        ConfirmRestore(request.id),
-        *confirmations,
-    )
+    change = _initial_state(observed, request, request.source, run.outcome.chosen)
+    return _save_state(observed, change, ConfirmRestore(request.id), *confirmations)
 
 
 def _initial_state(
@@ -150,19 +139,17 @@ def _initial_state(
     )
     message = f"{request.asked_by}: restoring {selected.key} at revision {selected.revision}"
     message += "; stopping all members" if running else ""
-    return msgspec.structs.replace(
+    state = msgspec.structs.replace(
         state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
-    ), message
+    )
+    return state, message
 
 
 def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
     """Wait until all members have stopped, so that none accepts writes or runs on old data during the restore."""
     if not members_stopped(observed) or not observed.restores.stopped:
-        return wait(
-            "Stopping",
-            f"Stopping {join_names([p.name for p in observed.pods]) or 'all members'}{observed.pod_problems}",
-            REQUEUE_SOON_SECONDS,
-        )
+        who = join_names([p.name for p in observed.pods]) or "all members"
+        return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
     state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
     message = f"All members have stopped; starting them from {active.chosen.key}"
@@ -176,11 +163,8 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         return wait("Restoring", f"Starting {who} from {active.chosen.key}{observed.pod_problems}")
     unresponsive = [m.pod for m in observed.members if not m.alive]
     if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
-        return wait(
-            "Restoring",
-            f"Starting {join_names(unresponsive)} from {active.chosen.key}{observed.pod_problems}",
-            REQUEUE_SOON_SECONDS,
-        )
+        message = f"Starting {join_names(unresponsive)} from {active.chosen.key}{observed.pod_problems}"
+        return wait("Restoring", message, REQUEUE_SOON_SECONDS)
     after = max((m.revision for m in observed.members), default=0)
     done = FinishedRecovery(
         id=active.id,
@@ -200,9 +184,8 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         leftovers=() if observed.ephemeral else active.members,
         finished=state.with_finished(done),
     )
-    return with_loss_event(
-        _save_state(observed, (ended, describe_recovery(done))), done, overwritten=active.asked_by != RESTORE_FROM_FIELD
-    )
+    plan = _save_state(observed, (ended, describe_recovery(done)))
+    return with_loss_event(plan, done, overwritten=active.asked_by != RESTORE_FROM_FIELD)
 
 
 def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
@@ -262,11 +245,8 @@ def clean_up_old_data(observed: Observation) -> Plan | None:
     Each member needs a Job on its own node, because only a pod that mounts the volume can delete from it.
     """
     left = observed.recovery_state.leftovers
-    if (
-        not left
-        or cleans_up_at_start(observed, observed.recovery_state)
-        or any(p.outdated or not p.ready for p in observed.pods)
-    ):
+    unsettled = any(p.outdated or not p.ready for p in observed.pods)
+    if not left or cleans_up_at_start(observed, observed.recovery_state) or unsettled:
         return None
     runs = {pod: observed.restores.run(observed.recovery_state.last_id, "tidy", pod) for pod in left}
     failed = [f"{pod}: {run.why}" for pod, run in runs.items() if run is not None and run.ended and not run.succeeded]

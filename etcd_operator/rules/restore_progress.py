@@ -24,11 +24,8 @@ def awaits_restore(observed: Observation) -> bool:
 
     It has no pods yet, so a PVC that appears meanwhile was imported or created manually, and may hold newer data.
     """
-    return (
-        observed.spec.restore_from is not None
-        and not observed.claims
-        and (observed.is_new or observed.recovery_state.awaits)
-    )
+    not_started = observed.is_new or observed.recovery_state.awaits
+    return observed.spec.restore_from is not None and not observed.claims and not_started
 
 
 def quorum_is_back(observed: Observation) -> bool:
@@ -88,11 +85,8 @@ def _with_restored_members(observed: Observation, active: ActiveRestore | None) 
     if active is None or active.stage != "Restoring" or not observed.has_quorum:
         return active
     unresponsive = {m.pod for m in observed.members if not m.alive}
-    return msgspec.structs.replace(
-        active,
-        pending=tuple(p for p in active.pending if p in unresponsive),
-        served_since=active.served_since or observed.now,
-    )
+    pending = tuple(p for p in active.pending if p in unresponsive)
+    return msgspec.structs.replace(active, pending=pending, served_since=active.served_since or observed.now)
 
 
 def _is_cleaned_up(observed: Observation, state: RecoveryState, pod: str) -> bool:
@@ -110,11 +104,8 @@ def can_restore_without(stuck: Collection[str], record: ClusterRecord | None, si
     """Whether the stuck pods are not a quorum of the old cluster, and the others are a quorum of the restored one."""
     if not stuck:
         return True
-    voters = (
-        sum(recorded.voter and not recorded.vote_uncertain for recorded in record.volumes.values())
-        if record is not None
-        else 0
-    )
+    volumes = record.volumes.values() if record is not None else ()
+    voters = sum(recorded.voter and not recorded.vote_uncertain for recorded in volumes)
     return len(stuck) <= voters // 2 and size - len(stuck) > size // 2
 
 
@@ -142,7 +133,5 @@ def insufficient_space(snapshot_bytes: int, volumes: Sequence[int]) -> str:
     smallest = min(volumes, default=needed)
     if smallest >= needed:
         return ""
-    return (
-        f"The volumes have {smallest} bytes, but the restore needs {needed} because the old data is kept until "
-        "the restored cluster is healthy; increase spec.storage.size first"
-    )
+    cause = "because the old data is kept until the restored cluster is healthy"
+    return f"The volumes have {smallest} bytes, but the restore needs {needed} {cause}; increase spec.storage.size"

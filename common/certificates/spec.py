@@ -20,7 +20,7 @@ class KeyPair(Struct, frozen=True):
     key: bytes
 
     def __repr__(self) -> str:
-        return "Pair(…)"
+        return "KeyPair(…)"
 
 
 class Subject(Struct, frozen=True, kw_only=True):

@@ -116,4 +116,4 @@ def test_make_install_uses_the_image_which_runs_under_any_uid(cluster, instance,
     for operator in operators():
         (pod,) = operator.pods(cluster)
         assert pod["spec"]["containers"][0]["image"] == f"{cluster_admin['REGISTRY']}/triad:0.1.0"
-        assert "kopf ended" not in cluster.logs(operator.namespace, pod["metadata"]["name"])
+        assert "kopf exited" not in cluster.logs(operator.namespace, pod["metadata"]["name"])

@@ -73,7 +73,7 @@ def test_killed_pods_a_lost_volume_and_too_few_nodes_for_an_index(search: Search
         return State(degraded.get("reason") == "DrainImpossible", str(degraded))
 
     eventually(explained, 120)
-    assert "index wide" in search.condition("Degraded")["message"]
+    assert "Index wide" in search.condition("Degraded")["message"]
     assert len(search.ready()) == 3
     with search.client() as client:
         client.indices.put_settings(index="wide", settings={"number_of_replicas": 1})

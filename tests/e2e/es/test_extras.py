@@ -83,7 +83,7 @@ def test_full_volume_expands_up_to_max_size(search: Search) -> None:
     """No volume fills up here, so the test lowers the watermark."""
     storage = {"size": "256Mi", "maxSize": "500Mi", "whenDeleted": "Delete"}
     search.create({**ONE, "storage": storage}, config={"cluster.routing.allocation.disk.watermark.low": "0%"})
-    await_message(search, "DisksHaveRoom", "raise storage.maxSize")
+    await_message(search, "DisksHaveRoom", "Increase storage.maxSize")
     (claim,) = search.cluster.list_("v1", "PersistentVolumeClaim", search.namespace)
     assert to_bytes(claim["status"]["capacity"]["storage"]) == to_bytes("500Mi")
 

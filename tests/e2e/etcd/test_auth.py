@@ -153,7 +153,7 @@ def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:
 
     def refused() -> State:
         result = etcd.condition("Accepted")
-        return State("it needs TLS" in result.get("message", ""), str(result))
+        return State("requires TLS" in result.get("message", ""), str(result))
 
     eventually(refused, 60)
     assert not etcd.pods()

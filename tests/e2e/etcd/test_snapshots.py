@@ -119,7 +119,7 @@ def test_snapshot_failures_are_reported_and_clear_once_fixed(etcd: Etcd, bucket:
     bucket.give_access(etcd.cluster, etcd.namespace)
     await_reason(etcd, "Verified")
     etcd.edit(snapshots=[{**scheduled(bucket)[0], "schedule": "every minute"}])
-    assert "2 fields instead of 5" in await_reason(etcd, "InvalidSchedule")
+    assert "expected 5 fields, found 2" in await_reason(etcd, "InvalidSchedule")
     assert etcd.condition("Available")["status"] == "True"
     unreachable = {**bucket.destination(), "endpoint": "http://s3.nowhere.svc:7070"}
     etcd.edit(snapshots=[{**scheduled(bucket)[0], "destination": unreachable}])

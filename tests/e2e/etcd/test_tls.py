@@ -203,7 +203,7 @@ def test_tls_cannot_be_enabled_on_an_existing_cluster(etcd: Etcd) -> None:
     pods = restarted(etcd)
     etcd.edit(tls={"mode": "Own"})
     result = lambda: etcd.condition("FieldsNotActedOn").get("message", "")  # noqa: E731
-    eventually(lambda: State("was made without TLS" in result(), result()), 60)
+    eventually(lambda: State("was created without TLS" in result(), result()), 60)
     etcd.settle(1)
     assert restarted(etcd) == pods
     with etcd.clients():

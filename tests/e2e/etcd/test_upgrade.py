@@ -73,7 +73,7 @@ def order(etcd: Etcd, goes: str) -> list[str]:
     recorded = sorted(
         (e["eventTime"], e["note"]) for e in events if e["reason"] == "RestartMember" and goes in e["note"]
     )
-    return [note.split()[0] for _, note in recorded]
+    return [note.split()[1] for _, note in recorded]
 
 
 def notes(etcd: Etcd, reason: str) -> list[str]:
@@ -99,11 +99,11 @@ def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
             etcd.settle(3, is_at_version(etcd, version))
             assert reported_versions(etcd) == {(version, version.rpartition(".")[0])}
             assert etcd.read()["status"]["targetVersion"] == ""
-            assert set(order(etcd, f"goes from {at} to {version}")) == set(first)
+            assert set(order(etcd, f"from {at} to {version} (member")) == set(first)
             assert downgrade_is_closed(etcd)
             at = version
     assert etcd.member_ids() == first
-    assert any("3.4.23 to 3.5.35; no snapshot was taken before" in note for note in notes(etcd, "Applied"))
+    assert any("3.4.23 to 3.5.35; no snapshot was taken first" in note for note in notes(etcd, "Applied"))
     figures = load.figures.summary()
     print(figures)
     assert figures["failed_after_retry"] <= FAILED * figures["requests"]
@@ -114,9 +114,9 @@ def test_full_upgrade_path_up_and_down_under_load(etcd: Etcd) -> None:
 @pytest.mark.parametrize(
     ("start", "asked", "between", "why"),
     [
-        ("3.5.21", "3.6.16", "3.5.35", "3.5.26 or later first; the way goes by 3.5.21 -> 3.5.35 -> 3.6.16"),
-        ("3.6.8", "3.7.3", "3.6.16", "3.6.11 or later first; the way goes by 3.6.8 -> 3.6.16 -> 3.7.3"),
-        ("3.5.35", "3.7.3", "3.6.16", "the way goes by 3.5.35 -> 3.6.16 -> 3.7.3"),
+        ("3.5.21", "3.6.16", "3.5.35", "3.5.26 or later; upgrade one step at a time: 3.5.21 -> 3.5.35 -> 3.6.16"),
+        ("3.6.8", "3.7.3", "3.6.16", "3.6.11 or later; upgrade one step at a time: 3.6.8 -> 3.6.16 -> 3.7.3"),
+        ("3.5.35", "3.7.3", "3.6.16", "upgrade one step at a time: 3.5.35 -> 3.6.16 -> 3.7.3"),
     ],
 )
 def test_rejected_version_change_suggests_a_valid_path(
@@ -175,7 +175,7 @@ def test_downgrade_is_reverted_after_its_first_member(etcd: Etcd) -> None:
         etcd.settle(3, lambda: images(etcd) == {NEW} and etcd.ready() == 3)
     assert reported_versions(etcd) == {(NEW, "3.6")}
     assert downgrade_is_closed(etcd)
-    assert notes(etcd, "CancelDowngrade") == ["the downgrade is cancelled"]
+    assert notes(etcd, "CancelDowngrade") == ["Cancelling the downgrade"]
     assert etcd.member_ids() == first
 
 

@@ -132,7 +132,7 @@ def test_downgrade_from_3_requires_the_intermediate_version_and_loses_no_sample(
     def refused() -> State:
         conditions = {c["type"]: c for c in server.resource()["status"]["conditions"]}
         found = conditions["Accepted"]
-        desired = found["reason"] == "DowngradeNotPossible" and "go back to 2.55.0 first" in found["message"]
+        desired = found["reason"] == "DowngradeNotPossible" and "downgrade to 2.55.0 first" in found["message"]
         return State(desired, str(found))
 
     eventually(refused, 60)

@@ -108,13 +108,13 @@ def test_change_made_while_the_operator_was_down_is_reconciled(boxes, start):
 
 def test_only_one_of_two_replicas_acts_and_the_other_takes_over(boxes, start):
     first = start("--leader-elect")
-    eventually(lambda: "This replica leads" in first.log.read_text())
+    eventually(lambda: "Became the leader" in first.log.read_text())
     second = start("--leader-elect")
     boxes.create("a", size=2)
     eventually(lambda: filled(boxes, "a", 2))
-    assert "This replica leads" not in second.log.read_text()
+    assert "Became the leader" not in second.log.read_text()
     assert first.stop() == 0
-    eventually(lambda: "This replica leads" in second.log.read_text())
+    eventually(lambda: "Became the leader" in second.log.read_text())
     boxes.edit("a", size=3)
     eventually(lambda: filled(boxes, "a", 3))
 

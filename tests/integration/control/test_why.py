@@ -26,8 +26,8 @@ def test_why_prints_the_current_state_and_the_next_step(
     assert at_rest.returncode == 0, at_rest.stderr
     assert at_rest.stdout.splitlines() == [
         f"Box {namespace}/a",
-        "  is     Available True, Full",
-        "  next   nothing is to be done",
+        "  Status:  Available=True, Full",
+        "  Next:    Nothing to do",
     ]
     assert process.stop() == 0
     boxes.create("b", size=1)
@@ -42,4 +42,4 @@ def test_missing_resource_is_reported_in_one_line(kubeconfig: str, boxes: Boxes,
     start()
     missing = why(kubeconfig, "-n", namespace, "nobody")
     assert (missing.returncode, missing.stdout.strip()) == (1, "")
-    assert missing.stderr == f"box-operator: NotFound: there is no nobody in {namespace}\n"
+    assert missing.stderr == f"box-operator: NotFound: Cannot find nobody in namespace {namespace}\n"

@@ -121,7 +121,7 @@ def test_restore_creates_the_cluster_from_its_template(clusters: Clusters) -> No
         lambda: "c-es-all" in clusters.stateful_sets(), lambda: status(clusters, "ElasticsearchRestore", "again")
     )
     waits = eventually(lambda: status(clusters, "ElasticsearchRestore", "again").get("message"))
-    assert "elected" in waits or "is made" in waits
+    assert "to elect a master" in waits or "Creating cluster c" in waits
     assert clusters.read("c")["metadata"].get("ownerReferences") is None, "the cluster must outlive the restore"
 
 

@@ -182,7 +182,7 @@ def test_actions_are_reported_as_events(etcds: Etcds) -> None:
         found = etcds.cluster.list_("events.k8s.io/v1", "Event", etcds.namespace)
         return [e["note"] for e in found if e.get("regarding", {}).get("name") == "told"]
 
-    eventually(lambda: any("the cluster is created" in note for note in reported()), reported)
+    eventually(lambda: any("Creating the cluster" in note for note in reported()), reported)
 
 
 @pytest.mark.parametrize("path", sorted(HOSTILE.glob("*.yaml")), ids=lambda p: p.stem)

@@ -44,7 +44,7 @@ def test_skipped_monitor_reports_the_reason(space: Space, start: Callable[..., P
     assert "serviceMonitor" in eventually(lambda: space.configuration())
     assert monitor_condition(space, "right") == {}
     (event,) = eventually(lambda: space.events("wrong"))
-    assert event.startswith("Warning InvalidRelabeling: left out of Prometheus")
+    assert event.startswith("Warning InvalidRelabeling: Skipped by Prometheus")
 
     space.edit("ServiceMonitor", "wrong", {"spec": RIGHT})
     eventually(lambda: monitor_condition(space, "wrong").get("status") == "True", process.log.read_text)

@@ -61,7 +61,7 @@ def test_snapshot_waits_with_a_reason_and_continues_once_it_is_fixed(resources: 
     assert resources.jobs() == []
     space.core.create_namespaced_secret(space.name, {"metadata": {"name": "s3"}, "stringData": {"access-key": "a"}})
     space.edit("Prometheus", "p", {"spec": {"enableAdminAPI": True}})
-    waits = "prometheus-p-0 cannot be asked yet"  # there is no node
+    waits = "Waiting for prometheus-p-0 to be ready with the admin API enabled"  # there is no node
     eventually(lambda: resources.status("PrometheusSnapshot", "one")["message"] == waits, seconds=60)
 
 

@@ -210,7 +210,7 @@ def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> 
     etcd.ctl("user", "grant-role", "root", "root")
     member = json.loads(etcd.ctl("member", "list", "--write-out=json"))["members"][0]["ID"]
     etcd.ctl("auth", "enable")
-    beside = LocalEtcd(etcd.port, patience=3.0)
+    beside = LocalEtcd(etcd.port, timeout=3.0)
     assert verify_single_member(beside, member) == 4
     chosen = SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=4, hash_kv=1)
     assert verify_restored_data(beside, chosen) == 4

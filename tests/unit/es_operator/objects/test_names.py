@@ -89,7 +89,7 @@ async def test_cluster_of_the_legacy_operator_is_not_changed() -> None:
     world.lookup = Lookup(server)
     found = resource(OLD, "2017")
     plan = await compute_plan(OPERATOR, Key(found.kind.key, "ns", "c"), found, world)
-    assert "es-master-c-us-east-1c is of the operator of 2017" in plan.reasons[0].message
+    assert "es-master-c-us-east-1c belongs to the legacy operator" in plan.reasons[0].message
     assert plan.requeue_after, "no watch reports its deletion"
 
 

@@ -186,14 +186,16 @@ def test_data_nodes_become_masters_before_masters_are_removed() -> None:
 
 
 def test_allocation_explanation_is_reported() -> None:
-    observed = with_cluster(shrinking(placed=FULL), explanation="i[0] may go nowhere; c-es-d-0: too many shards")
+    observed = with_cluster(
+        shrinking(placed=FULL), explanation="i[0] cannot move to any node; c-es-d-0: too many shards"
+    )
     assert waits_for(observed) == "DrainStuck"
     assert "too many shards" in analyze(observed).reasons[0].message
 
 
 def test_stuck_drain_waits_for_masters_to_restart_with_new_settings() -> None:
     """For example, a master that still has zone awareness allocates nothing to nodes without a zone."""
-    stuck = with_cluster(shrinking(placed=FULL), explanation="i[0] may go nowhere; …")
+    stuck = with_cluster(shrinking(placed=FULL), explanation="i[0] cannot move to any node; …")
     restarts = outdated(stuck, "c-es-m-0", "c-es-m-1", "c-es-m-2")
     assert next_calls(restarts)[-1] == RestartNode("c-es-m-2", "uid-c-es-m-2")
     newer = spec_of(MASTERS, {**DATA, "count": 3}, version="8.19.4")
@@ -206,7 +208,7 @@ def test_leaving_elected_master_steps_down_when_its_drain_is_stuck() -> None:
     observed = asks_for(running(spec_of(before, wanted)), spec_of(wanted))
     going = tuple(n.name for n in observed.cluster.nodes if n.name.startswith("c-es-zoned")) if observed.cluster else ()
     stuck = with_cluster(
-        observed, copies=copies("i", *going), settings=emptying(*going), explanation="i[0] may go nowhere; …"
+        observed, copies=copies("i", *going), settings=emptying(*going), explanation="i[0] cannot move to any node; …"
     )
     (elected,) = [n.name for n in stuck.cluster.nodes if n.elected] if stuck.cluster else [""]
     assert elected in going

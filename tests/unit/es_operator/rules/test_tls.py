@@ -165,8 +165,8 @@ async def test_user_certificate_is_copied_whenever_it_changes() -> None:
         ({"tls.key": b""}, "the key cannot be read"),
         ({"tls.crt": b"nonsense"}, "a PEM certificate is missing or malformed"),
         ({"ca.crt": None}, "lacks ca.crt"),
-        (None, "is not there"),
-        ("expired", "has expired"),
+        (None, "does not exist"),
+        ("expired", "an expired certificate"),
     ],
 )
 async def test_unusable_certificate_is_refused_for_a_new_cluster_and_ignored_later(

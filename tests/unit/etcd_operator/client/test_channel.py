@@ -1,4 +1,4 @@
-"""Dialling a member that is about to end."""
+"""Connecting to a member that is shutting down."""
 
 from __future__ import annotations
 
@@ -17,14 +17,14 @@ from etcd_operator.jobs.backup_source import SnapshotClient
 
 SETTINGS = bytes.fromhex("000000 04 00 00000000")
 GOAWAY = bytes.fromhex("000008 07 00 00000000 7fffffff 00000000")
-MOST_GROWTH = 100 << 10  # KiB; a call that was tried without an end took six times that and more
+MOST_GROWTH = 100 << 10  # KiB; a call with unlimited retries uses more than six times as much
 
 
 @pytest.fixture
 def ending() -> Iterator[int]:
-    """The port of a peer that says in one breath that it is there and that it goes, and keeps the connection.
+    """Yield the port of a server that sends SETTINGS and GOAWAY together and keeps the connection open.
 
-    So does etcd with TLS (Go's HTTP/2 server) when it is told to end while somebody connects.
+    etcd with TLS (Go's HTTP/2 server) does this if it shuts down while a client connects.
     """
     held: list[socket.socket] = []
 
@@ -49,20 +49,20 @@ def ending() -> Iterator[int]:
 
 
 def most_memory() -> int:
-    """The most that this process has had, in KiB."""
+    """Return the peak memory of this process in KiB."""
     return resource.getrusage(resource.RUSAGE_SELF).ru_maxrss
 
 
-async def test_a_member_that_goes_is_asked_once_and_costs_no_memory(ending: int) -> None:
+async def test_call_to_a_stopping_member_is_not_retried(ending: int) -> None:
     before = most_memory()
     async with session("127.0.0.1", ending) as member:
-        # Tried again and again, it would end with DEADLINE_EXCEEDED, after five seconds: a busy machine needs some.
+        # With retries it would end with DEADLINE_EXCEEDED after five seconds, which leaves time for a busy machine.
         with pytest.raises(EtcdError, match="UNAVAILABLE"):
             await member.promote(1)
     assert most_memory() - before < MOST_GROWTH
 
 
-async def test_nor_does_the_job_that_takes_snapshots_ask_it_again(ending: int) -> None:
+async def test_snapshot_job_does_not_retry_a_stopping_member(ending: int) -> None:
     url = f"http://127.0.0.1:{ending}"
 
     def ask() -> grpc.StatusCode:

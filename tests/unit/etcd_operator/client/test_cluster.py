@@ -20,7 +20,7 @@ from etcd_operator.observation.tls import Credentials
 
 
 class Maintenance(rpc_pb2_grpc.MaintenanceServicer):
-    """A member that leads."""
+    """The Maintenance API of a leader."""
 
     def __init__(self) -> None:
         self.moved_to = 0
@@ -62,7 +62,7 @@ def _text(text: str) -> bytes:
 
 
 class Authentication(rpc_pb2_grpc.AuthServicer):
-    """As a member of 3.4 answers somebody without a name."""
+    """Responds to an anonymous request as a 3.4 member does."""
 
     def __init__(self) -> None:
         self.enabled = False
@@ -76,7 +76,7 @@ class Authentication(rpc_pb2_grpc.AuthServicer):
 
 
 class Membership(rpc_pb2_grpc.ClusterServicer):
-    """Its member list."""
+    """The Cluster API."""
 
     def __init__(self) -> None:
         self.added: list[Any] = []
@@ -100,7 +100,7 @@ class Membership(rpc_pb2_grpc.ClusterServicer):
 
 
 class Server:
-    """Both, on a port of their own."""
+    """Serves the fake APIs on a free port."""
 
     def __init__(self, credentials: Any = None) -> None:
         self.maintenance, self.membership, self.auth = Maintenance(), Membership(), Authentication()
@@ -128,14 +128,14 @@ async def etcd() -> AsyncIterator[Server]:
     await server.stop()
 
 
-async def test_members_are_asked_all_at_once_and_the_silent_are_left_out(etcd: Server) -> None:
+async def test_members_are_queried_concurrently_and_unresponsive_ones_omitted(etcd: Server) -> None:
     answers = await fetch_statuses(["127.0.0.1", "127.0.0.9"], etcd.port)
     assert answers.keys() == {"127.0.0.1"}
     said = answers["127.0.0.1"]
     assert (said.member_id, said.cluster_id, said.leader_id, said.raft_index) == (1, 7, 1, 42)
 
 
-async def test_the_list_is_the_quorums_and_alarms_come_with_it(etcd: Server) -> None:
+async def test_member_list_is_linearizable_and_includes_alarms(etcd: Server) -> None:
     said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
     assert [(m.id, m.started, m.learner) for m in said.listed] == [
         (1, True, False),
@@ -146,13 +146,13 @@ async def test_the_list_is_the_quorums_and_alarms_come_with_it(etcd: Server) -> 
     assert etcd.membership.linearizable
 
 
-async def test_a_member_of_another_cluster_is_told_apart(etcd: Server) -> None:
+async def test_member_of_another_cluster_is_identified(etcd: Server) -> None:
     said = await query_cluster({"db-0": "127.0.0.1"}, known_cluster=8, port=etcd.port)
     assert (said.answers, said.foreign, said.listed) == ({}, ("db-0",), ())
 
 
 @pytest.mark.parametrize("refusal", ["etcdserver: user name is empty", "etcdserver: permission denied"])
-async def test_a_member_that_tells_only_root_how_it_is_answers_all_the_same(etcd: Server, refusal: str) -> None:
+async def test_member_that_denies_status_counts_as_present(etcd: Server, refusal: str) -> None:
     etcd.maintenance.refusal = refusal
     said = await query_cluster({"db-0": "127.0.0.1", "db-1": "127.0.0.9"}, port=etcd.port)
     assert (said.answers, said.denying) == ({}, ("db-0",))
@@ -167,7 +167,7 @@ async def test_members_are_added_as_learners(etcd: Server) -> None:
     assert etcd.maintenance.moved_to == 2
 
 
-async def test_a_refusal_is_told_in_etcds_words(etcd: Server) -> None:
+async def test_error_includes_the_message_from_etcd(etcd: Server) -> None:
     async with session("127.0.0.1", etcd.port) as leader:
         with pytest.raises(UnhealthyClusterError, match="unhealthy cluster"):
             await leader.remove(1)
@@ -223,7 +223,7 @@ async def test_what_3_6_added_to_status_is_read_although_the_stubs_do_not_know_i
         ("3.4.23", (3, 4), "", ClusterProtocol()),
     ],
 )
-async def test_on_which_minor_the_members_have_agreed(
+async def test_cluster_version_is_probed(
     etcd: Server, version: str, line: tuple[int, int], downgrade_to: str, protocol: ClusterProtocol
 ) -> None:
     etcd.maintenance.version, etcd.maintenance.line, etcd.maintenance.downgrade_to = version, line, downgrade_to
@@ -240,7 +240,7 @@ async def test_a_member_of_3_4_says_whether_it_authenticates(etcd: Server, enabl
     assert not (await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)).protocol.authenticates
 
 
-async def test_a_downgrade_is_opened_and_cancelled(etcd: Server) -> None:
+async def test_downgrade_is_enabled_and_cancelled(etcd: Server) -> None:
     async with session("127.0.0.1", etcd.port) as leader:
         await leader.enable_downgrade("3.5.0")
         await leader.cancel_downgrade()

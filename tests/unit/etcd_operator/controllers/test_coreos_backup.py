@@ -1,4 +1,4 @@
-"""EtcdBackup, on top of what is seen of its Jobs."""
+"""The EtcdBackup controller."""
 
 from __future__ import annotations
 
@@ -30,7 +30,7 @@ class TestBackup:
         there.secret("aws")
         return there, there.add(coreos_v1beta2_backup.KIND, "bk", spec, status)
 
-    async def test_one_is_taken_under_the_path_that_was_asked_for(self) -> None:
+    async def test_one_time_backup_uses_the_requested_path(self) -> None:
         there, key = self.add(self.ONCE)
         arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
         assert {"--bucket=snaps", "--prefix=a/etcd.backup", "--style=once"} <= set(arguments)
@@ -43,26 +43,26 @@ class TestBackup:
         there.world.store(JOB).discard("default", job.metadata.name)
         assert (await there.plan(key)).steps == ()
 
-    async def test_the_job_of_an_earlier_one_of_its_name_is_not_its_own(self) -> None:
+    async def test_job_of_an_earlier_backup_with_the_same_name_is_ignored(self) -> None:
         there, key = self.add(self.ONCE)
         there.ran(made(await there.plan(key), "Job"), success(7))
         there.add(coreos_v1beta2_backup.KIND, "bk", self.ONCE, uid="another")
         made(await there.plan(key), "Job")
 
-    async def test_what_an_earlier_operator_took_is_not_taken_again(self) -> None:
+    async def test_backup_taken_by_the_legacy_operator_is_not_repeated(self) -> None:
         there, key = self.add(self.ONCE, {"succeeded": True, "etcdRevision": 3, "etcdVersion": "3.2.13"})
         plan = await there.plan(key)
         assert plan.steps == ()
         assert (await there.report(key))["etcdRevision"] == 3
 
-    async def test_a_failure_is_the_reason(self) -> None:
+    async def test_failure_is_reported_as_the_reason(self) -> None:
         there, key = self.add(self.ONCE)
         there.ran(made(await there.plan(key), "Job"), failure(), over="Failed")
         status = await there.report(key)
         assert status["succeeded"] is False
         assert status["Reason"] == "BucketMissing: there is none"
 
-    async def test_a_series_is_a_cron_job(self) -> None:
+    async def test_periodic_backup_is_a_cron_job(self) -> None:
         there, key = self.add(self.PERIODIC)
         plan = await there.plan(key)
         assert kinds(plan) == ["CronJob"]
@@ -72,7 +72,7 @@ class TestBackup:
         arguments = spec["jobTemplate"]["spec"]["template"]["spec"]["containers"][0]["args"]
         assert {"--style=backup", "--keep=4"} <= set(arguments)
 
-    async def test_each_of_a_series_is_told(self) -> None:
+    async def test_each_periodic_backup_is_reported(self) -> None:
         there, key = self.add(self.PERIODIC)
         there.ran(made(await there.plan(key), "CronJob"), success(7), name="j1")
         assert [n.reason for n in (await there.plan(key)).events] == ["SnapshotTaken"]
@@ -80,7 +80,7 @@ class TestBackup:
         assert status["succeeded"] is True
         assert (await there.plan(key)).events == ()
 
-    async def test_a_series_that_became_a_single_one_ends(self) -> None:
+    async def test_cron_job_is_deleted_when_the_backup_is_no_longer_periodic(self) -> None:
         there, key = self.add(self.PERIODIC)
         cron_job = made(await there.plan(key), "CronJob")
         live = {"metadata": {**cron_job["metadata"], "uid": "u"}}
@@ -99,22 +99,20 @@ class TestBackup:
             ({"clientTLSSecret": "absent"}, "SecretMissing"),
         ],
     )
-    async def test_what_cannot_be_served_is_refused_with_the_reason_in_its_words(
-        self, change: dict[str, Any], reason: str
-    ) -> None:
+    async def test_unsupported_spec_is_rejected_with_a_legacy_status(self, change: dict[str, Any], reason: str) -> None:
         there, key = self.add({**self.ONCE, **change})
         plan = await there.plan(key)
         assert (plan.refused, plan.reasons[0].code) == (True, reason)
         assert (await there.report(key))["Reason"].startswith(reason)
 
     @pytest.mark.parametrize("spec", [ONCE, PERIODIC])
-    async def test_one_that_waited_for_its_secret_is_taken_when_that_comes(self, spec: dict[str, Any]) -> None:
+    async def test_rejected_backup_starts_when_its_secret_appears(self, spec: dict[str, Any]) -> None:
         there = Cluster()
         key = there.add(coreos_v1beta2_backup.KIND, "bk", spec)
         resource = there.world.resource(key)
         assert resource is not None
         resource.status.update(build_status(OPERATOR, resource, await there.plan(key), there.world.now))
-        assert resource.status["Reason"] == "SecretMissing: the Secret aws is not there; create it"
+        assert resource.status["Reason"] == "SecretMissing: Secret aws does not exist; create it"
         there.secret("aws")
         assert list(affected(SECRET, None, there.world.store(SECRET).get("default", "aws"), there.world)) == [key]
         plan = await there.plan(key)
@@ -126,7 +124,7 @@ class TestBackup:
         arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
         assert "--endpoint=http://db-client.default.svc:2379" in arguments
 
-    async def test_a_cluster_that_is_named_with_a_certificate_is_asked_over_tls(self) -> None:
+    async def test_named_cluster_with_a_client_secret_is_reached_over_tls(self) -> None:
         there, key = self.add({**self.ONCE, "etcdEndpoints": [], "clusterName": "db", "clientTLSSecret": "aws"})
         arguments = made(await there.plan(key), "Job")["spec"]["template"]["spec"]["containers"][0]["args"]
         assert "--endpoint=https://db-client.default.svc:2379" in arguments

@@ -1,4 +1,4 @@
-"""What an EtcdRestore says, from the moment it is made."""
+"""The EtcdRestore controller and the status that it reports."""
 
 from __future__ import annotations
 
@@ -55,21 +55,21 @@ def phase(observed: EtcdRestoreObservation) -> str:
     return str(analyze(observed).status["phase"])
 
 
-def test_its_job_chooses_for_the_cluster_and_is_its_own() -> None:
+def test_restore_owns_its_selection_job() -> None:
     (step,) = analyze(observation()).steps
     assert isinstance(step.action, Apply)
     job = step.action.object
     labels = job["metadata"]["labels"]
     assert (labels["app.kubernetes.io/instance"], labels["triad.dev/restore"]) == ("db", "back")
     assert job["metadata"]["ownerReferences"] == [{"kind": "EtcdRestore"}]
-    assert "app" not in labels  # no Service may lead to it
+    assert "app" not in labels  # no Service may select it
     assert (
         analyze(observation(run=ObservedRestoreJob(name="j", id="r1", part="choose"))).steps == ()
-    )  # a Job cannot be changed
+    )  # Jobs are immutable
 
 
-def test_a_job_that_does_not_start_is_made_anew_when_its_cause_was_corrected() -> None:
-    """It has the image, the tolerations and the pull secrets of the moment at which it was made."""
+def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
+    """A Job keeps the image, tolerations and pull secrets that it was created with."""
     (step,) = analyze(observation()).steps
     assert isinstance(step.action, Apply)
     applied = with_applied_hash(step.action.object)["metadata"]["annotations"][APPLIED_HASH]
@@ -100,18 +100,18 @@ def test_a_job_that_does_not_start_is_made_anew_when_its_cause_was_corrected() -
         ({"recovery_state": RecoveryState(finished=(DONE,))}, "Succeeded"),
     ],
 )
-def test_its_phase_follows_from_what_is_there(fields: dict[str, Any], expected: str) -> None:
+def test_phase_follows_from_the_observation(fields: dict[str, Any], expected: str) -> None:
     assert phase(observation(**fields)) == expected
 
 
 @pytest.mark.parametrize("stage", ["Stopping", "Restoring"])
-def test_it_shows_how_far_the_cluster_is(stage: Any) -> None:
+def test_status_shows_the_progress_of_the_cluster(stage: Any) -> None:
     one = ActiveRestore(id="r1", stage=stage, chosen=CHOSEN, destination=HERE, members=("db-0",))
     status = analyze(observation(recovery_state=RecoveryState(restoring=one))).status
     assert (status["phase"], status["key"], status["revision"]) == (stage, "k", 41)
 
 
-def test_what_is_over_stays_so() -> None:
+def test_final_status_never_changes() -> None:
     status = {"phase": "Failed", "message": "ChecksumMismatch: it is cut"}
     plan = analyze(observation(status=status, run=chosen()))
     assert (plan.status, plan.steps) == (status, ())
@@ -123,8 +123,8 @@ def test_what_is_over_stays_so() -> None:
     ("status", "phase"),
     [({"succeeded": True}, "Succeeded"), ({"succeeded": False, "reason": "no such key"}, "Failed")],
 )
-async def test_what_coreos_carried_out_years_ago_is_not_done_again(status: dict[str, Any], phase: str) -> None:
-    """Members stopped, and the old backup took the place of today's data."""
+async def test_restore_finished_by_the_legacy_operator_is_not_repeated(status: dict[str, Any], phase: str) -> None:
+    """Repeating it would overwrite current data with the old backup."""
     there = Cluster()
     there.secret("aws")
     db = there.add(coreos_v1beta2.KIND, "db", {"size": 3, "version": "3.5.35"})
@@ -136,7 +136,7 @@ async def test_what_coreos_carried_out_years_ago_is_not_done_again(status: dict[
     assert pending_requests(db, cluster, there.world, (), {}) == []
 
 
-def test_a_cluster_that_is_not_there_is_made_and_is_nobodys() -> None:
+def test_missing_cluster_is_created_without_an_owner() -> None:
     template = {"version": "3.6.16", "restoreFrom": {}}
     (step,) = analyze(observation(context=None, template=template)).steps
     assert isinstance(step.action, CreateCluster)
@@ -146,17 +146,17 @@ def test_a_cluster_that_is_not_there_is_made_and_is_nobodys() -> None:
     assert made["spec"] == template
 
 
-def test_a_cluster_that_it_made_chooses_by_itself() -> None:
+def test_created_cluster_selects_its_own_snapshot() -> None:
     plan = analyze(observation(created_by_restore=True))
     assert plan.steps == ()
     assert plan.status["phase"] == "Verifying"
 
 
-def test_a_cluster_that_it_made_and_that_found_old_volumes_was_not_restored() -> None:
-    """Those go on with what they hold: spec.restoreFrom counts for a new cluster only."""
+def test_restore_fails_if_the_created_cluster_reuses_old_pvcs() -> None:
+    """The PVCs keep their data, because spec.restoreFrom applies only to a new cluster."""
     status = analyze(observation(created_by_restore=True, started=True)).status
     assert status["phase"] == "Failed"
-    assert "make another EtcdRestore" in status["message"]
+    assert "create another EtcdRestore" in status["message"]
     for progress in (
         RecoveryState(awaits=True),
         RecoveryState(finished=(msgspec.structs.replace(DONE, id="another"),)),
@@ -164,7 +164,7 @@ def test_a_cluster_that_it_made_and_that_found_old_volumes_was_not_restored() ->
         assert phase(observation(created_by_restore=True, started=True, recovery_state=progress)) == "Verifying"
 
 
-def test_the_end_says_what_was_lost() -> None:
+def test_final_status_reports_lost_revisions() -> None:
     status = analyze(observation(recovery_state=RecoveryState(finished=(DONE,)))).status
     assert (status["revisionBefore"], status["revision"], status["revisionAfter"]) == (57, 41, 1041)
     assert "16 revisions are lost" in status["message"]
@@ -172,7 +172,7 @@ def test_the_end_says_what_was_lost() -> None:
     assert shape_status({"phase": "Failed", "message": "why"})["reason"] == "why"
 
 
-def test_what_is_missing_is_waited_for_and_what_is_not_served_never_comes() -> None:
+def test_missing_source_is_pending_and_unsupported_source_fails() -> None:
     nowhere = RestoreRequest(id="r1", asked_by="EtcdRestore back", complaint="GCS is not served")
     assert phase(observation(request=nowhere)) == "Pending"
     assert phase(observation(request=nowhere, key=KEY._replace(kind=coreos_v1beta2_restore.KIND.key))) == "Failed"
@@ -182,11 +182,11 @@ def test_what_is_missing_is_waited_for_and_what_is_not_served_never_comes() -> N
     ("kind", "spec"),
     [(v1.KIND, {"size": "many"}), (coreos_v1beta2.KIND, {"size": 3, "pod": {"labels": {"app": "mine"}}})],
 )
-async def test_it_waits_until_its_cluster_can_be_read_again(kind: Kind, spec: dict[str, Any]) -> None:
+async def test_restore_waits_while_its_cluster_is_invalid(kind: Kind, spec: dict[str, Any]) -> None:
     there = Cluster()
     there.world.custom[kind.key].put(decode(kind, {"metadata": {"name": "db", "namespace": "default"}, "spec": spec}))
     plan = await there.plan(there.add(v1_restore.KIND, "back", {"clusterName": "db", "source": {}}))
-    assert "db cannot be read" in plan.status["message"]
+    assert "Cluster db is invalid" in plan.status["message"]
     assert plan.requeue_after, "nobody tells it of the cluster's next edit"
 
 
@@ -198,8 +198,8 @@ async def hindered(spec: dict[str, Any], status: dict[str, Any] | None = None, *
     return await there.plan(there.add(v1_restore.KIND, "back", {"clusterName": "db", "source": {}}))
 
 
-async def test_why_its_cluster_would_not_take_it_up_is_told_before_the_snapshot_is_read() -> None:
-    """It was read through every quarter of an hour, for as long as somebody believed that the cluster was at it."""
+async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
+    """Otherwise the snapshot would be read again each time its Job expires."""
     refused = {"conditions": [{"type": "Accepted", "status": "False", "message": "spec.storage.size: less"}]}
     hanging = {
         "metadata": {
@@ -210,15 +210,18 @@ async def test_why_its_cluster_would_not_take_it_up_is_told_before_the_snapshot_
     }  # fmt: skip
     assert (await hindered({})).steps
     for plan, said in (
-        (await hindered({"paused": True}), "take spec.paused out"),
+        (await hindered({"paused": True}), "unset its spec.paused"),
         (await hindered({}, refused), "db must be fixed first: spec.storage.size: less"),
-        (await hindered({}, None, hanging), "db-1 cannot: it should have ended by now; if its node rack-7 is off"),
+        (
+            await hindered({}, None, hanging),
+            "db-1 cannot: it is stuck in Terminating; if node rack-7 is permanently down",
+        ),
     ):
         assert (plan.steps, plan.status["phase"]) == ((), "Pending")
         assert said in plan.status["message"]
         assert plan.requeue_after
 
 
-def test_its_name_is_a_label() -> None:
+def test_name_must_fit_a_label() -> None:
     long = msgspec.structs.replace(observation(), key=KEY._replace(name="a" * 64))
     assert analyze(long).status["message"].startswith("NameTooLong")

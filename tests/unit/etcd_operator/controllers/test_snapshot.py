@@ -1,4 +1,4 @@
-"""From Jobs and pods as the API server has them to what is seen; and EtcdSnapshot on top of that."""
+"""Observing snapshot Jobs and their pods, and the EtcdSnapshot controller."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ from etcd_operator.watches import affected
 from tests.support.etcd.resources import CLUSTER, START, Cluster, failure, kinds, made, success
 
 
-async def test_what_a_schedules_job_said_is_in_the_catalogue() -> None:
+async def test_result_of_a_scheduled_job_is_in_the_catalogue() -> None:
     there = Cluster()
     key = there.add(v1.KIND, "db", CLUSTER)
     cron_job = made(await there.plan(key), "CronJob")
@@ -25,8 +25,8 @@ async def test_what_a_schedules_job_said_is_in_the_catalogue() -> None:
     assert all(s["verified"] and s["schedule"] == "hourly" for s in status["snapshots"])
 
 
-async def test_a_run_is_told_when_its_job_is_over_and_not_before() -> None:
-    """The pod's end is seen before the Job's: were it in the status by then, no event would ever tell of it."""
+async def test_run_is_reported_only_after_its_job_finishes() -> None:
+    """The pod ends before the Job. If the status listed the snapshot that early, its event would be lost."""
     there = Cluster()
     key = there.add(v1.KIND, "db", CLUSTER)
     cron_job = made(await there.plan(key), "CronJob")
@@ -39,7 +39,7 @@ async def test_a_run_is_told_when_its_job_is_over_and_not_before() -> None:
     assert (await there.plan(key)).events == ()
 
 
-async def test_the_catalogue_is_remembered_when_the_jobs_are_gone() -> None:
+async def test_catalogue_outlives_the_jobs() -> None:
     there = Cluster()
     key = there.add(v1.KIND, "db", CLUSTER)
     there.ran(made(await there.plan(key), "CronJob"), success(7, 5), name="j")
@@ -48,7 +48,7 @@ async def test_the_catalogue_is_remembered_when_the_jobs_are_gone() -> None:
     assert [s["revision"] for s in (await there.report(key))["snapshots"]] == [7, 5]
 
 
-async def test_what_the_newest_run_does_not_list_is_gone() -> None:
+async def test_snapshot_that_the_newest_run_omits_is_dropped() -> None:
     there = Cluster()
     status = {"snapshots": [{"key": "default/db/1.db", "schedule": "hourly", "time": START, "revision": 1}]}
     key = there.add(v1.KIND, "db", CLUSTER, status)
@@ -56,7 +56,7 @@ async def test_what_the_newest_run_does_not_list_is_gone() -> None:
     assert [s["revision"] for s in (await there.report(key))["snapshots"]] == [7]
 
 
-async def test_a_failed_run_leaves_the_catalogue_and_tells_why() -> None:
+async def test_failed_run_keeps_the_catalogue_and_reports_why() -> None:
     there = Cluster()
     key = there.add(v1.KIND, "db", CLUSTER)
     cron_job = made(await there.plan(key), "CronJob")
@@ -82,7 +82,7 @@ async def test_a_job_that_was_killed_has_the_reason_that_kubernetes_gives() -> N
     assert (run.reason, run.succeeded) == ("Ended", False)
 
 
-async def test_a_status_of_somebody_elses_is_no_catalogue() -> None:
+async def test_status_from_another_operator_is_not_a_catalogue() -> None:
     there = Cluster()
     key = there.add(v1.KIND, "db", CLUSTER, {"snapshots": "none"})
     resource = there.world.resource(key)
@@ -98,7 +98,7 @@ def test_the_catalogue_is_bounded() -> None:
 class TestByHand:
     SPEC = {"clusterName": "db"}  # noqa: RUF012
 
-    async def test_the_job_of_an_earlier_one_of_its_name_is_not_its_own(self) -> None:
+    async def test_job_of_an_earlier_snapshot_with_the_same_name_is_ignored(self) -> None:
         there = Cluster()
         there.add(v1.KIND, "db", CLUSTER)
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
@@ -107,13 +107,13 @@ class TestByHand:
         made(await there.plan(key), "Job")
         assert (await there.plan(key)).status["phase"] == "Pending"
 
-    async def test_it_waits_for_its_cluster(self) -> None:
+    async def test_snapshot_waits_for_its_cluster(self) -> None:
         there = Cluster()
         plan = await there.plan(there.add(v1_snapshot.KIND, "one", self.SPEC))
         assert (plan.status["phase"], plan.reasons[0].code, plan.steps) == ("Pending", "ClusterMissing", ())
         assert plan.requeue_after
 
-    async def test_it_waits_until_its_cluster_can_be_read_again(self) -> None:
+    async def test_snapshot_waits_while_its_cluster_is_invalid(self) -> None:
         there = Cluster()
         manifest = {"metadata": {"name": "db", "namespace": "default", "uid": "u"}, "spec": {"size": "many"}}
         there.world.custom[v1.KIND.key].put(decode(v1.KIND, manifest))
@@ -122,13 +122,13 @@ class TestByHand:
         assert (plan.reasons[0].code, plan.refused) == ("ClusterInvalid", False)
         assert plan.requeue_after, "nobody tells it of the cluster's next edit"
 
-    async def test_it_wants_to_know_where_to(self) -> None:
+    async def test_snapshot_requires_a_destination(self) -> None:
         there = Cluster()
         there.add(v1.KIND, "db", {"version": "3.6.16"})
         plan = await there.plan(there.add(v1_snapshot.KIND, "one", self.SPEC))
         assert plan.reasons[0].code == "NoDestination"
 
-    async def test_its_secret_must_be_there(self) -> None:
+    async def test_snapshot_requires_its_secret(self) -> None:
         there = Cluster()
         there.add(v1.KIND, "db", {"version": "3.6.16"})
         spec = {**self.SPEC, "destination": {"bucket": "snaps", "secretName": "s3"}}
@@ -137,7 +137,7 @@ class TestByHand:
         there.secret("s3")
         assert kinds(await there.plan(key)) == ["Job"]
 
-    async def test_its_job_is_made_once_and_its_result_stands_for_ever(self) -> None:
+    async def test_job_is_created_once_and_its_result_is_final(self) -> None:
         there = Cluster()
         there.add(v1.KIND, "db", CLUSTER)
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
@@ -153,7 +153,7 @@ class TestByHand:
         assert later.steps == ()
         assert later.status["revision"] == 7
 
-    async def test_a_failure_stands_too(self) -> None:
+    async def test_failure_is_final(self) -> None:
         there = Cluster()
         there.add(v1.KIND, "db", CLUSTER)
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
@@ -165,7 +165,7 @@ class TestByHand:
         (condition,) = plan.conditions
         assert (condition.status, condition.reason, condition.message) == ("False", "PrefixTaken", "there is none")
 
-    async def test_it_shows_in_its_clusters_catalogue_and_is_told_by_itself(self) -> None:
+    async def test_on_demand_snapshot_is_in_the_catalogue_and_reports_its_own_event(self) -> None:
         there = Cluster()
         cluster = there.add(v1.KIND, "db", CLUSTER)
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
@@ -184,7 +184,7 @@ class TestByHand:
         there.world.custom[v1.KIND.key].discard("default", "db")
         assert (await there.plan(key)).status["phase"] == "Succeeded"
 
-    async def test_a_cluster_with_tls_is_asked_with_the_operators_certificate(self) -> None:
+    async def test_tls_cluster_is_reached_with_the_operator_certificate(self) -> None:
         there = Cluster()
         cluster = there.add(v1.KIND, "db", {**CLUSTER, "tls": {"mode": "Own"}})
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
@@ -200,8 +200,8 @@ class TestByHand:
             assert {v["secret"]["secretName"] for v in pod["volumes"]} == {"db-client-tls"}
 
 
-async def test_a_snapshot_by_hand_is_no_backup_of_a_cluster_of_2017() -> None:
-    """Those are named for version and revision alone: of an idle cluster the next one would take its place, and go."""
+async def test_on_demand_snapshot_does_not_use_legacy_keys() -> None:
+    """Legacy keys contain only version and revision, so on an idle cluster the next backup would overwrite it."""
     there = Cluster()
     backup = {"storageType": "S3", "s3": {"s3Bucket": "snaps"}, "maxBackups": 1}
     there.add(coreos_v1beta1.KIND, "old", {"size": 3, "version": "3.1.8", "backup": backup})
@@ -210,8 +210,8 @@ async def test_a_snapshot_by_hand_is_no_backup_of_a_cluster_of_2017() -> None:
     assert {"--style=plain", "--prefix=v1/default/old"} <= set(arguments)
 
 
-async def test_a_snapshot_that_went_to_its_own_clusters_place_is_found_there_for_another_cluster() -> None:
-    """Where an EtcdSnapshot names no destination it went to the first schedule of the cluster that it is of."""
+async def test_snapshot_in_its_default_destination_is_found_for_another_cluster() -> None:
+    """An EtcdSnapshot without a destination uses the first schedule of its own cluster."""
     there = Cluster()
     there.add(v1.KIND, "db", CLUSTER)
     there.add(v1_snapshot.KIND, "one", {"clusterName": "db"}, {"phase": "Succeeded", "key": "default/db/7.db"})

@@ -47,11 +47,11 @@ def member(
     )  # fmt: skip
 
 
-def test_a_follower_is_asked_rather_than_the_leader() -> None:
+def test_follower_is_preferred_to_the_leader() -> None:
     assert select_member([member(1), member(2, index=9_990), member(3, index=9_980)]).id == 2
 
 
-def test_the_leader_is_asked_where_the_others_lag() -> None:
+def test_leader_is_selected_if_all_followers_lag() -> None:
     assert select_member([member(1), member(2, index=5_000)]).id == 1
 
 
@@ -59,7 +59,7 @@ def test_a_single_member_is_its_own_leader() -> None:
     assert select_member([member(1)]).id == 1
 
 
-def test_learners_and_corrupt_members_are_never_asked() -> None:
+def test_learners_and_corrupt_members_are_never_selected() -> None:
     assert select_member([member(1), member(2, learner=True), member(3, corrupt=True)]).id == 1
 
 
@@ -69,20 +69,20 @@ def test_a_member_without_a_leader_may_lack_writes() -> None:
     assert failed.value.reason == NO_QUORUM
 
 
-def test_nobody_answers() -> None:
+def test_selection_fails_if_no_member_responds() -> None:
     with pytest.raises(Failure) as failed:
         select_member([])
     assert failed.value.reason == UNREACHABLE
 
 
 class Closed(rpc_pb2_grpc.MaintenanceServicer):
-    """A member that asks who is there, as 3.5.35, 3.6.16 and 3.7.3 do before they say how they are."""
+    """A member that requires authentication for Status, as 3.5.35, 3.6.16 and 3.7.3 do."""
 
     def Status(self, request: Any, context: Any) -> Any:
         context.abort(grpc.StatusCode.INVALID_ARGUMENT, "etcdserver: user name is empty")
 
 
-def test_a_member_that_asks_who_is_there_is_not_said_to_be_silent() -> None:
+def test_denied_request_is_not_reported_as_unreachable() -> None:
     server = grpc.server(ThreadPoolExecutor(1))
     rpc_pb2_grpc.add_MaintenanceServicer_to_server(Closed(), server)
     port = server.add_insecure_port("127.0.0.1:0")
@@ -105,13 +105,13 @@ def test_a_member_that_asks_who_is_there_is_not_said_to_be_silent() -> None:
         ("2017", "v1/default/db", "v1/default/db/3.1.8_000000000000002a_etcd.backup"),
     ],
 )
-def test_keys_are_what_users_of_each_type_know(style: KeyStyle, prefix: str, key: str) -> None:
+def test_keys_follow_the_style_of_each_resource_type(style: KeyStyle, prefix: str, key: str) -> None:
     assert snapshot_key(style, prefix, AT, 42, "3.1.8") == key
     assert key.startswith(listing_prefix(style, prefix))
 
 
 def test_two_schedules_that_are_due_at_once_write_two_objects() -> None:
-    """Midnight is due for @hourly and @daily alike: of one object, the retention of the first would rob the second."""
+    """@hourly and @daily both run at midnight. With one shared object, the retention of one would delete both."""
     hourly, daily = (
         snapshot_key("plain", "default/db", AT, 42, "3.6.16", schedule) for schedule in ("hourly", "daily")
     )
@@ -130,12 +130,12 @@ def test_two_schedules_that_are_due_at_once_write_two_objects() -> None:
         ("2017", "a/etcd", "a/etcd/3.1.8_000000000000002a_etcd.backup", True),
     ],
 )
-def test_a_key_that_only_begins_alike_is_anothers(style: KeyStyle, prefix: str, key: str, own: bool) -> None:
+def test_key_with_a_similar_prefix_is_not_in_the_series(style: KeyStyle, prefix: str, key: str, own: bool) -> None:
     assert belongs_to_series(style, prefix, key) is own
 
 
 class Shelf:
-    """So much of a Bucket as shows what is taken away."""
+    """A fake Bucket that records deletions."""
 
     name = "b"
 
@@ -165,7 +165,7 @@ class Shelf:
         self.files[key] = body
 
 
-def test_neither_retention_nor_the_sweep_touches_a_series_whose_path_only_begins_alike() -> None:
+def test_cleanup_ignores_a_series_with_a_similar_prefix() -> None:
     owner = Owner(uid="u", cluster_id="7")
     series = {"a/etcd": "2026-11-25", "a/etcd_vault": "2026-11-24"}
     shelf: Any = Shelf(
@@ -185,8 +185,8 @@ def test_neither_retention_nor_the_sweep_touches_a_series_whose_path_only_begins
     assert sum("vault" in key for key in shelf.files) == 4
 
 
-def test_a_snapshot_without_its_manifest_goes_once_its_run_is_over_for_certain() -> None:
-    """The Job was killed between the two. No retention knew of it."""
+def test_snapshot_without_a_manifest_is_deleted_after_the_run_timeout() -> None:
+    """The Job was killed before it wrote the manifest, so retention ignores the object."""
     owner = Owner(uid="u", cluster_id="7")
     keys = [
         snapshot_key("plain", "ns/db", AT, revision, "3.6.16", name)
@@ -205,11 +205,11 @@ def test_a_snapshot_without_its_manifest_goes_once_its_run_is_over_for_certain()
 
 
 class Killed(BaseException):
-    """The pod is gone."""
+    """Simulates a killed pod."""
 
 
 class Idle:
-    """An etcd that holds nothing, and that is left while it makes the hash."""
+    """An empty etcd whose Job is killed during the hash request."""
 
     def candidates(self) -> list[Candidate]:
         return [member(1)]
@@ -226,7 +226,7 @@ class Idle:
 
 
 def test_nothing_is_deleted_under_the_prefix_of_another_cluster(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Not even what is no snapshot: it is refused first."""
+    """The Job fails before it deletes even incomplete snapshots."""
     shelf = Shelf()
     shelf.write("p/.owner.json", msgspec.json.encode(Owner(uid="another")))
     shelf.write(snapshot_key("plain", "p", AT, 1, "3.6.16", "a"), b"x")
@@ -241,10 +241,10 @@ def test_nothing_is_deleted_under_the_prefix_of_another_cluster(monkeypatch: pyt
     assert shelf.files == before
 
 
-def test_a_backup_that_is_written_anew_fits_its_manifest_also_when_the_run_is_killed(
+def test_overwritten_backup_matches_its_manifest_even_if_the_run_is_killed(
     monkeypatch: pytest.MonkeyPatch,
 ) -> None:
-    """Those of 2017 are named for the revision: of an idle cluster each takes the place of the last good one."""
+    """Legacy keys contain no timestamp, so each backup of an idle cluster overwrites the previous one."""
     key = "p/3.6.16_0000000000000005_etcd.backup"
     before = Manifest(key=key, time="2026-11-25T02:54:11Z", size=1, sha256="old", owner=Owner(uid="u"), revision=1)
     shelf = Shelf(before)
@@ -265,7 +265,7 @@ def test_our_keys_sort_by_time() -> None:
 
 
 @given(st.binary(min_size=1, max_size=300), st.lists(st.integers(1, 80), min_size=1))
-def test_a_stream_that_is_whole_passes_however_it_is_cut(database: bytes, cuts: list[int]) -> None:
+def test_complete_stream_passes_at_any_chunk_size(database: bytes, cuts: list[int]) -> None:
     sent = database + hashlib.sha256(database).digest()
     checked = VerifiedStream(_pieces(sent, cuts))
     assert b"".join(checked) == sent
@@ -297,7 +297,7 @@ def _pieces(sent: bytes, cuts: list[int]) -> Iterator[bytes]:
 
 
 @given(st.binary(max_size=20_000))
-def test_what_is_no_database_is_said_to_be_none(content: bytes) -> None:
+def test_file_that_is_not_a_database_is_rejected(content: bytes) -> None:
     with pytest.raises(Failure) as failed:
         read_revision(lambda first, length: content[first : first + length])
     assert failed.value.reason == NOT_AN_ETCD_SNAPSHOT
@@ -328,6 +328,6 @@ def test_long_keys_leave_room_for_fewer() -> None:
     assert 0 < len(found.newest) < 10
 
 
-def test_a_message_that_is_none_of_ours_says_nothing() -> None:
+def test_unknown_termination_message_is_ignored() -> None:
     assert decode_result("OOMKilled", SnapshotResult) is None
     assert decode_result("", SnapshotResult) is None

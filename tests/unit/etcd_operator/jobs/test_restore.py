@@ -1,4 +1,4 @@
-"""What runs beside etcd: choosing, and changing the data on a volume, cut off at every point."""
+"""The restore Job: selecting a snapshot, and changing a volume with an interruption at every step."""
 
 from __future__ import annotations
 
@@ -51,13 +51,13 @@ DAY = (taken(3, 30), taken(1, 10), taken(2, 20))
         (SnapshotQuery(before_revision=9), None),
     ],
 )
-def test_the_last_one_that_fits_is_chosen(wanted: SnapshotQuery, key: str | None) -> None:
+def test_newest_matching_snapshot_is_selected(wanted: SnapshotQuery, key: str | None) -> None:
     found = newest_matching(DAY, wanted)
     assert (found.key if found is not None else None) == key
 
 
 class Shared:
-    """So much of a Bucket as a listing needs: of two clusters, one below the other's prefix."""
+    """A fake Bucket that lists two clusters, one under the other's prefix."""
 
     def __init__(self, *manifests: Manifest) -> None:
         self.files = {f"{m.key}{end}": m for m in manifests for end in ("", ".json")}
@@ -69,7 +69,7 @@ class Shared:
         return msgspec.json.encode(self.files[key])
 
 
-def test_what_lies_deeper_is_another_clusters() -> None:
+def test_deeper_keys_belong_to_another_cluster() -> None:
     """`production` and `production/staging` are two prefixes: one cluster's data must not go into the other."""
     ours, theirs = (msgspec.structs.replace(taken(h, 1), key=key) for h, key in ((1, "p/1.db"), (2, "p/other/2.db")))
     bucket: Any = Shared(ours, theirs)
@@ -91,7 +91,7 @@ def test_a_snapshot_goes_into_its_own_minor_or_the_next(taken_from: str, wanted:
 
 
 def member(folder: Path, old: str | None = "old") -> MemberDataDir:
-    """A member's volume on which a snapshot was restored into the corner."""
+    """Return a member's volume with a snapshot restored into the scratch directory."""
     if old is not None and not (folder / "data").exists() and not (folder / "before-r").exists():
         (folder / "data").mkdir(parents=True)
         (folder / "data" / "content").write_text(old)
@@ -99,7 +99,7 @@ def member(folder: Path, old: str | None = "old") -> MemberDataDir:
 
 
 def attempt(folder: Path) -> MemberDataDir:
-    """What fetch and etcdutl do at each start of the pod."""
+    """Do what fetch and etcdutl do at each pod start."""
     volume = MemberDataDir(folder, "r")
     volume.begin()
     if not volume.done:
@@ -115,11 +115,11 @@ def content(folder: Path) -> str:
 
 
 class Killed(BaseException):
-    """The pod is gone."""
+    """Simulates a killed pod."""
 
 
 def kill_at(monkeypatch: pytest.MonkeyPatch, number: int) -> None:
-    """End at the n-th change of the file system, before it is made."""
+    """Raise Killed before the n-th change to the file system."""
     counter = itertools.count()
 
     def cut(change: Any) -> Any:
@@ -138,7 +138,7 @@ def kill_at(monkeypatch: pytest.MonkeyPatch, number: int) -> None:
 
 @pytest.mark.parametrize("old", ["old", None])
 @pytest.mark.parametrize("number", range(12))
-def test_cut_off_anywhere_the_restored_data_is_in_place_in_the_end(
+def test_restore_completes_after_an_interruption_at_any_step(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int, old: str | None
 ) -> None:
     volume = member(tmp_path, old)
@@ -159,7 +159,7 @@ def test_cut_off_anywhere_the_restored_data_is_in_place_in_the_end(
     assert not (tmp_path / "restore-r").exists()
 
 
-def test_twelve_cuts_are_all_there_are(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_twelve_interruptions_cover_every_step(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     volume = member(tmp_path)
     with monkeypatch.context() as patched:
         kill_at(patched, 12)
@@ -176,7 +176,7 @@ def test_a_volume_is_never_restored_twice(tmp_path: Path) -> None:
     assert content(tmp_path / "data") == "written since"
 
 
-def test_not_even_where_a_later_attempt_was_fetched_in_full(tmp_path: Path) -> None:
+def test_volume_is_not_restored_twice_after_a_second_download(tmp_path: Path) -> None:
     member(tmp_path).swap()
     (tmp_path / "data" / "content").write_text("written since")
     again = attempt(tmp_path)
@@ -198,13 +198,13 @@ def test_only_pods_on_the_list_are_restored(tmp_path: Path, pending: str, wanted
 
 
 @pytest.mark.parametrize("pending", ["", "other db-0"])
-def test_a_record_that_does_not_know_the_restore_holds_the_pod_up(tmp_path: Path, pending: str) -> None:
+def test_record_without_the_restore_blocks_the_pod(tmp_path: Path, pending: str) -> None:
     with pytest.raises(Failure) as failed:
         needs_restore(MemberDataDir(tmp_path, "r"), "r", "db-0", pending)
     assert failed.value.reason == RESTORE_NOT_PENDING
 
 
-def test_tidying_leaves_the_data_and_the_marker(tmp_path: Path) -> None:
+def test_cleanup_keeps_the_data_and_the_marker(tmp_path: Path) -> None:
     volume = member(tmp_path)
     volume.swap()
     assert remove_old_data(tmp_path) == ["before-r", "restore-r"]
@@ -212,19 +212,19 @@ def test_tidying_leaves_the_data_and_the_marker(tmp_path: Path) -> None:
 
 
 def survivor(folder: Path) -> MemberDataDir:
-    """The only volume that is left of a cluster."""
+    """Return the only remaining volume of a cluster."""
     (folder / "data" / "member").mkdir(parents=True)
     (folder / "data" / "member" / "db").write_text("all that is left")
     return MemberDataDir(folder, "r")
 
 
 def forced(folder: Path) -> None:
-    """What etcd may make of it."""
+    """Simulate the damage that --force-new-cluster can do."""
     (folder / "data" / "member" / "db").write_text("it never starts again")
 
 
 @pytest.mark.parametrize("number", range(10))
-def test_cut_off_anywhere_each_attempt_at_a_cluster_of_one_begins_from_the_same_data(
+def test_each_rebuild_attempt_starts_from_the_same_data(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int
 ) -> None:
     assert back_up_data(survivor(tmp_path))
@@ -239,7 +239,7 @@ def test_cut_off_anywhere_each_attempt_at_a_cluster_of_one_begins_from_the_same_
 
 
 @pytest.mark.parametrize("number", range(10))
-def test_a_copy_that_was_cut_off_is_none(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int) -> None:
+def test_partial_copy_is_discarded(tmp_path: Path, monkeypatch: pytest.MonkeyPatch, number: int) -> None:
     volume = survivor(tmp_path)
     with monkeypatch.context() as patched:
         kill_at(patched, number)
@@ -250,7 +250,7 @@ def test_a_copy_that_was_cut_off_is_none(tmp_path: Path, monkeypatch: pytest.Mon
     assert back_up_data(MemberDataDir(tmp_path, "r"))
 
 
-def test_a_job_that_comes_late_leaves_alone_what_clients_wrote_since(tmp_path: Path) -> None:
+def test_late_job_does_not_overwrite_newer_writes(tmp_path: Path) -> None:
     volume = survivor(tmp_path)
     assert back_up_data(volume)
     mark_rebuilt(volume)
@@ -259,9 +259,7 @@ def test_a_job_that_comes_late_leaves_alone_what_clients_wrote_since(tmp_path: P
     assert (tmp_path / "data" / "member" / "db").read_text() == "written since"
 
 
-def test_data_that_cannot_be_copied_is_rebuilt_from_all_the_same(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_rebuild_continues_if_the_data_cannot_be_copied(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     def unreadable(source: str, target: str) -> None:
         raise OSError(5, "Input/output error", source)
 
@@ -270,9 +268,7 @@ def test_data_that_cannot_be_copied_is_rebuilt_from_all_the_same(
     assert [path.name for path in tmp_path.iterdir()] == ["data"]
 
 
-def test_without_room_for_a_copy_the_cluster_is_rebuilt_all_the_same(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
+def test_rebuild_continues_without_space_for_a_copy(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(shutil, "disk_usage", lambda folder: SimpleNamespace(free=SPARE_BYTES + 15))
     volume = survivor(tmp_path)
     volume.restored.mkdir(parents=True)  # an earlier attempt found out too late
@@ -280,10 +276,8 @@ def test_without_room_for_a_copy_the_cluster_is_rebuilt_all_the_same(
     assert [path.name for path in tmp_path.iterdir()] == ["data"]
 
 
-def test_a_second_restore_finds_the_room_that_the_first_has_yet_to_give_back(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """All members have stopped by then, and would never start on a volume that cannot grow."""
+def test_second_restore_frees_the_old_data_of_the_first(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """All members have stopped by then, and could never start on a volume that cannot be expanded."""
     member(tmp_path).swap()
     again = MemberDataDir(tmp_path, "again")
     again.before.mkdir()
@@ -299,12 +293,12 @@ def test_a_second_restore_finds_the_room_that_the_first_has_yet_to_give_back(
     assert failed.value.reason == VOLUME_TOO_SMALL
 
 
-def test_the_placeholder_is_whole() -> None:
+def test_placeholder_is_a_valid_snapshot() -> None:
     file = empty_snapshot()
     assert hashlib.sha256(file[:-32]).digest() == file[-32:]
 
 
-def test_an_outcome_comes_through_a_termination_message() -> None:
+def test_result_round_trips_through_a_termination_message() -> None:
     told = RestoreResult(chosen=SelectedSnapshot(bucket="b", key="k", size=1, sha256="s", revision=2), revision=3)
     assert decode_result(msgspec.json.encode(told).decode(), RestoreResult) == told
     assert decode_result("Killed", RestoreResult) is None
@@ -315,14 +309,14 @@ def test_every_command_has_a_parser() -> None:
     assert options.id == "r"
 
 
-def test_a_place_that_nobody_names_is_asked_for() -> None:
+def test_source_requires_a_destination() -> None:
     from etcd_operator.api.v1 import RestoreFrom
 
-    assert "say where" in str(resolve_source(RestoreFrom(), "ns/db", [], {}))
+    assert "snapshot location is unknown" in str(resolve_source(RestoreFrom(), "ns/db", [], {}))
     assert "no EtcdSnapshot gone" in str(resolve_source(RestoreFrom(snapshot_name="gone"), "ns/db", [], {}))
 
 
-def test_a_cluster_of_2017_starts_from_the_backups_of_another() -> None:
+def test_legacy_cluster_starts_from_the_backups_of_another() -> None:
     from common.resources.decode import decode
     from etcd_operator.api import coreos_v1beta1
     from etcd_operator.api.hub import hub_of

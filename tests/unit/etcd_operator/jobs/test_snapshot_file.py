@@ -1,4 +1,4 @@
-"""The revision of a database, from files made here page by page; real ones are read in tests/integration/snapshot."""
+"""Reading the revision from synthetic bbolt files. tests/integration/snapshot reads real ones."""
 
 from __future__ import annotations
 
@@ -65,39 +65,39 @@ def test_the_last_key_has_the_revision() -> None:
     assert read(small(6, {})) == 6
 
 
-def test_an_empty_one_is_at_its_first_revision() -> None:
+def test_empty_database_is_at_revision_1() -> None:
     assert read(small(1, {})) == 1
 
 
 @pytest.mark.parametrize("name", [b"finishedCompactRev", b"scheduledCompactRev"])
-def test_a_compaction_may_have_taken_the_last_keys_away(name: bytes) -> None:
+def test_compact_revision_counts_if_the_last_keys_were_compacted(name: bytes) -> None:
     """Before 3.5.16 a deletion that was compacted left nothing behind."""
     assert read(small(6, {name: 9})) == 9
     assert read(small(6, {name: 4})) == 6
 
 
-def test_the_newer_of_the_two_beginnings_counts() -> None:
+def test_newer_meta_page_is_used() -> None:
     old, new = (leaf([(b"key", bucket(inline=leaf([(revision(r), b"")]))), (b"meta", bucket(inline=leaf([])))], n)
                 for r, n in ((5, 2), (8, 3)))  # fmt: skip
     assert read(file(meta(0, 2, 10), meta(1, 3, 11), old, new)) == 8
     assert read(file(meta(0, 3, 12), meta(1, 2, 11), old, new)) == 8
 
 
-def test_a_tree_is_walked_down_on_the_right() -> None:
+def test_rightmost_branch_is_followed() -> None:
     root = leaf([(b"key", bucket(3)), (b"meta", bucket(inline=leaf([])))], 2)
     keys = branch([(revision(2), 4), (revision(50), 5)], 3)
     left, right = leaf([(revision(2), b"x" * 99)], 4), leaf([(revision(50), b""), (revision(77, 3), b"y" * 99)], 5)
     assert read(file(meta(0, 2, 7), meta(1, 2, 6), root, keys, left, right)) == 77
 
 
-def test_a_tree_that_leads_in_a_circle_is_none() -> None:
+def test_cyclic_tree_is_rejected() -> None:
     root = leaf([(b"key", bucket(3)), (b"meta", bucket(inline=leaf([])))], 2)
     with pytest.raises(Failure) as failed:
         read(file(meta(0, 2, 7), meta(1, 2, 6), root, branch([(revision(2), 3)], 3)))
     assert failed.value.reason == NOT_AN_ETCD_SNAPSHOT
 
 
-def test_a_bbolt_file_of_somebody_elses_is_none_of_etcds() -> None:
+def test_bbolt_file_of_another_application_is_rejected() -> None:
     with pytest.raises(Failure) as failed:
         read(file(meta(0, 2, 7), meta(1, 2, 6), leaf([(b"users", bucket(inline=leaf([])))], 2)))
     assert "no bucket key" in failed.value.message

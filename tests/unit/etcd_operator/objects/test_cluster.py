@@ -29,7 +29,7 @@ def etcd(**fields: Any) -> dict[str, Any]:
     return container
 
 
-def test_services_are_named_and_ported_as_clients_know_them() -> None:
+def test_services_have_the_expected_names_and_ports() -> None:
     headless = applied(new(), "Service", ["db"])["spec"]
     client = applied(new(), "Service", ["db-client"])["spec"]
     assert (headless["clusterIP"], headless["publishNotReadyAddresses"]) == ("None", True)
@@ -79,12 +79,12 @@ def test_the_users_pod_template_is_merged_over() -> None:
     ]  # fmt: skip
 
 
-def test_a_member_never_runs_on_what_others_leave() -> None:
+def test_member_always_has_resource_requests() -> None:
     assert etcd()["resources"] == {"requests": {"cpu": "100m", "memory": "128Mi"}}
     assert etcd(resources={"limits": {"cpu": "1"}})["resources"] == {"limits": {"cpu": "1"}}
 
 
-def test_no_label_of_a_user_takes_a_pod_out_of_its_services() -> None:
+def test_user_labels_cannot_remove_a_pod_from_its_services() -> None:
     labels = pod(podTemplate={"metadata": {"labels": {"etcd_cluster": "other", "team": "a"}}})["metadata"]["labels"]
     assert (labels["etcd_cluster"], labels["team"]) == ("db", "a")
 
@@ -107,7 +107,7 @@ def test_volumes_outlive_the_resource_unless_asked() -> None:
     assert deleted["persistentVolumeClaimRetentionPolicy"]["whenDeleted"] == "Delete"
 
 
-def test_what_the_api_server_filled_in_is_no_difference() -> None:
+def test_api_server_defaults_are_not_a_difference() -> None:
     observed = cluster("abc")
     assert observed.stateful_set is not None
     made = {

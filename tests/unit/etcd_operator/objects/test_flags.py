@@ -1,4 +1,4 @@
-"""etcd's command line by version, as `--help` of each says, and what each does with variables that it does not know."""
+"""etcd's flags and environment variables by version, as `--help` of each version lists them."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ def test_only_flags_that_the_version_has(text: str) -> None:
     assert given == set(NAMES[text].split())
 
 
-def test_3_6_ends_where_a_feature_is_given_by_its_old_variable_and_as_a_gate() -> None:
+def test_3_6_never_gets_a_feature_as_both_variable_and_gate() -> None:
     old = frozenset({"ETCD_EXPERIMENTAL_INITIAL_CORRUPT_CHECK"})
     assert not any("orrupt" in flag for text in ("3.5.35", "3.6.16") for flag in etcd_flags(version(text), EVERY, old))
     assert "--feature-gates=CompactHashCheck=true" in etcd_flags(version("3.6.16"), EVERY, old)
@@ -67,7 +67,7 @@ def test_3_6_ends_where_a_feature_is_given_by_its_old_variable_and_as_a_gate() -
         ("3.6.16", "GODEBUG", False),
     ],
 )
-def test_variables_that_etcd_passes_over_in_silence(text: str, variable: str, unknown: bool) -> None:
+def test_ignored_variables_are_reported(text: str, variable: str, unknown: bool) -> None:
     assert unsupported_settings(version(text), spec().etcd, [variable]) == ([variable] if unknown else [])
 
 
@@ -77,13 +77,13 @@ def test_settings_that_an_old_version_does_not_have_are_named() -> None:
     ]  # fmt: skip
 
 
-def test_they_show_in_a_condition() -> None:
+def test_unsupported_settings_appear_in_a_condition() -> None:
     env = [{"name": "ETCD_EXPERIMENTAL_MAX_LEARNERS", "value": "2"}]
     observed = cluster(
         made="3.7.3", version="3.7.3", podTemplate={"spec": {"containers": [{"name": "etcd", "env": env}]}}
     )
     told = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
-    assert "ETCD_EXPERIMENTAL_MAX_LEARNERS (3.7.3 does not know it)" in told.message
+    assert "ETCD_EXPERIMENTAL_MAX_LEARNERS (not supported by etcd 3.7.3)" in told.message
 
 
 @pytest.mark.parametrize(

@@ -32,7 +32,7 @@ def observed_volume(observed, stranded=()):
 
 @pytest.mark.parametrize("fields", [{}, {**ALLOWED, **SCHEDULE}])
 @pytest.mark.parametrize("recreated", ["bc", "abc"])
-def test_new_claim_uids_are_no_lost_quorum(recreated, fields):
+def test_new_pvc_uids_do_not_prove_quorum_loss(recreated, fields):
     observed = not_started(lost(recreated, A, since=1.0, **fields))
     plan = analyze(observed)
     assert (reasons(observed), confirmations(plan)) == (["WaitingForMembers"], [])
@@ -40,12 +40,12 @@ def test_new_claim_uids_are_no_lost_quorum(recreated, fields):
     assert unmet_restore_precondition(ConfirmLoss(("db-1", "db-2")), observed)
 
 
-def test_missing_claims_are_no_lost_quorum():
+def test_missing_pvcs_do_not_prove_quorum_loss():
     observed = replace(lost("abc", since=1.0, **ALLOWED, **SCHEDULE), claims=())
     assert reasons(observed) == ["WaitingForMembers"]
 
 
-def test_member_on_a_new_claim_is_lost_only_after_it_found_no_data():
+def test_member_on_a_new_pvc_is_lost_only_after_it_found_no_data():
     observed = cluster("abc", lost="b")
     assert observed_volume(observed) is VolumeState.GONE
     assert observed_volume(not_started(observed)) is VolumeState.REPLACED
@@ -69,7 +69,7 @@ def test_evidence_lasts_while_the_kubelet_starts_the_container_again():
     assert not last_start_found_no_data(pod("signal: killed"))
 
 
-def test_corrupt_data_on_a_recreated_claim_is_cleared_with_its_member():
+def test_corrupt_data_on_a_recreated_pvc_is_cleared_with_its_member():
     observed = not_started(cluster("abc", lost="b"))
     members = tuple(replace(m, volume=VolumeState.REPLACED) if m.pod == "db-1" else m for m in observed.members)
     pods = tuple(replace(p, sign=DataFault.BROKEN) if p.name == "db-1" else p for p in observed.pods)
@@ -77,7 +77,7 @@ def test_corrupt_data_on_a_recreated_claim_is_cleared_with_its_member():
     assert holds_removed_member_data(replace(cluster("ac", size=3), record=record), "db-1")
 
 
-def test_recreated_claims_keep_a_cluster_on_volumes_when_the_spec_asks_for_empty_dirs():
+def test_recreated_pvcs_stay_in_use_when_the_spec_asks_for_empty_dirs():
     observed = replace(cluster("abc", lost="abc"), stateful_set=None, spec=spec(size=3, storage={"ephemeral": True}))
     assert not observed.ephemeral
 
@@ -90,7 +90,7 @@ def test_last_copies_are_not_restarted(members, deleted):
     assert "is being deleted" in unmet_precondition(RestartMember(last.pod, "uid", last.id), observed)
 
 
-def test_terminating_claim_does_not_block_a_restart_while_a_majority_keeps_its_claims():
+def test_terminating_pvc_does_not_block_a_restart_while_a_majority_keeps_its_pvcs():
     assert next_actions(terminating(cluster("abc", outdated="c"), "c")) == ["RestartMember db-2"]
 
 
@@ -99,26 +99,26 @@ def test_rollout_that_cannot_finish_restarts_no_healthy_member():
 
 
 @pytest.mark.parametrize("known", [True, False])
-def test_stuck_pod_keeps_its_terminating_claim(known):
+def test_stuck_pod_keeps_its_terminating_pvc(known):
     observed = cluster("abc", down="c", outdated="c", complaints={"c": "ImagePullBackOff"}, known=known)
     assert next_actions(observed)
     assert next_actions(terminating(observed, "abc")) == []
 
 
-def test_stuck_pods_are_deleted_only_after_a_live_read_of_their_claims():
+def test_stuck_pods_are_deleted_only_after_a_live_read_of_their_pvcs():
     observed = cluster("a", down="a", known=False)
     assert not unmet_precondition(ConfirmClaimsStay(("db-0",)), observed)
     assert unmet_precondition(ConfirmClaimsStay(("db-0",)), terminating(observed, "a"))
 
 
-def test_cluster_does_not_shrink_onto_terminating_claims():
+def test_cluster_does_not_shrink_onto_terminating_pvcs():
     observed = terminating(cluster("abc", size=1), "a")
     assert (next_actions(observed), reasons(observed)) == ([], ["QuorumAtRisk"])
     assert unmet_precondition(RemoveMember("db-2", 0x102), observed)
     assert next_actions(terminating(cluster("abc", size=1), "c")) == ["RemoveMember db-2"]
 
 
-def test_claim_of_a_removed_member_stays_while_the_remaining_claims_are_terminating():
+def test_pvc_of_a_removed_member_stays_while_the_remaining_pvcs_are_terminating():
     observed = replace(cluster("a"), claims=cluster("ab").claims)
     assert next_actions(observed) == ["Delete PersistentVolumeClaim data-db-1"]
     assert next_actions(terminating(observed, "a")) == []
@@ -129,13 +129,13 @@ def test_last_copy_cannot_be_evicted():
     assert (budget["maxUnavailable"], budget.get("unhealthyPodEvictionPolicy")) == (0, None)
 
 
-def test_survivor_on_a_terminating_claim_is_not_stopped_for_a_rebuild():
+def test_survivor_on_a_terminating_pvc_is_not_stopped_for_a_rebuild():
     observed = terminating(lost("bc", A, since=900.0, **ALLOWED), "a")
     assert (confirmations(analyze(observed)), reasons(observed)) == ([], ["QuorumLost"])
     assert unmet_restore_precondition(ConfirmLoss(("db-1", "db-2")), observed) == "the PVC of db-0 is being deleted"
 
 
-def test_restore_does_not_stop_members_on_terminating_claims():
+def test_restore_does_not_stop_members_on_terminating_pvcs():
     observed = terminating(asked(cluster("abc"), chosen()), "b")
     assert confirmations(analyze(observed)) == []
     assert unmet_restore_precondition(ConfirmRestore("r1"), observed) == "the PVC of db-1 is being deleted"
@@ -149,7 +149,7 @@ def test_member_that_may_have_been_removed_proves_no_lost_quorum():
     assert reasons(observed) == ["WaitingForMembers"]
 
 
-def test_snapshot_does_not_overwrite_claims_that_an_outdated_record_lacks():
+def test_snapshot_does_not_overwrite_pvcs_that_an_outdated_record_lacks():
     observed = replace(lost("a", members="a", size=3, since=1.0, **ALLOWED, **SCHEDULE), claims=cluster("abc").claims)
     assert reasons(observed) == ["QuorumLost"]
     assert "data-db-1, data-db-2 may hold newer data" in analyze(observed).reasons[0].message

@@ -1,4 +1,4 @@
-"""What a cluster was made with, it keeps; and what that means for its pods."""
+"""A cluster keeps the TLS mode that it was created with, and its pods follow from that mode."""
 
 from __future__ import annotations
 
@@ -41,8 +41,8 @@ def flags(version: str, **tls: Any) -> dict[str, str]:
     return dict(flag.removeprefix("--").split("=", 1) for flag in given)
 
 
-def test_members_are_not_parted_by_another_domain() -> None:
-    """Their certificates were made for the new names at once; they know each other by the old ones for good."""
+def test_changed_cluster_domain_does_not_partition_members() -> None:
+    """Certificates would be reissued for the new names while the peer URLs keep the old ones."""
     observed = made_with(desired_tls_config("db", spec(tls=OWN).tls), **OWN)
     assert observed.record is not None
     there = ((f"db-{i}", f"https://db-{i}.db.default.svc.corp.example:2380") for i in range(3))
@@ -65,7 +65,7 @@ def made_with(holding: TlsConfig, **tls: Any) -> Observation:
     )
 
 
-def test_members_and_clients_are_spoken_to_by_tls_alone() -> None:
+def test_peers_and_clients_use_only_tls() -> None:
     template = applied(new(tls=OWN), "StatefulSet")["spec"]["template"]
     (container,) = template["spec"]["containers"]
     assert "--listen-peer-urls=https://0.0.0.0:2380" in container["args"]
@@ -83,7 +83,7 @@ def test_members_and_clients_are_spoken_to_by_tls_alone() -> None:
     assert "db-0=https://db-0.db.default.svc:2380" in data["ETCD_INITIAL_CLUSTER"]
 
 
-def test_without_tls_a_pod_is_as_it_always_was() -> None:
+def test_pod_has_no_tls_settings_when_tls_is_off() -> None:
     template = applied(new(), "StatefulSet")["spec"]["template"]
     assert "annotations" not in template["metadata"]
     assert "volumes" not in template["spec"]
@@ -92,7 +92,7 @@ def test_without_tls_a_pod_is_as_it_always_was() -> None:
     assert claim["metadata"]["annotations"] == PRUNE_PROTECTION
 
 
-def test_only_members_are_admitted_as_members() -> None:
+def test_only_members_are_admitted_as_peers() -> None:
     assert flags("3.4.23", **OWN)["peer-cert-allowed-hostname"] == "db-0.db.default.svc"
     assert flags("3.5.35", **OWN)["experimental-peer-skip-client-san-verification"] == "true"
     assert flags("3.6.16", **OWN)["peer-skip-client-san-verification"] == "true"
@@ -102,7 +102,7 @@ def test_only_members_are_admitted_as_members() -> None:
     assert not [f for f in flags("3.3.27", mode="Secrets", peerSecret="p") if "allowed" in f or "skip" in f]
 
 
-def test_where_clients_need_no_certificate_etcd_must_know_no_authority() -> None:
+def test_no_client_ca_is_set_without_client_authentication() -> None:
     given = flags("3.6.16", mode="Own", clientAuthentication=False)
     assert "trusted-ca-file" not in given
     assert "client-cert-auth" not in given
@@ -120,15 +120,15 @@ def test_where_clients_need_no_certificate_etcd_must_know_no_authority() -> None
         ),
     ],
 )
-def test_a_cluster_stays_as_it_was_made_and_says_so(holding: TlsConfig, wish: dict[str, Any]) -> None:
+def test_tls_mode_change_is_ignored_and_reported(holding: TlsConfig, wish: dict[str, Any]) -> None:
     observed = made_with(holding, **wish)
     assert observed.tls.config == holding
     told = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
-    assert "spec.tls (the cluster was made" in told.message
+    assert "spec.tls (the cluster was created" in told.message
     assert TLS_ANNOTATION in applied(observed, "StatefulSet")["metadata"]["annotations"] or holding == TLS_OFF
 
 
-def test_a_new_cluster_is_encrypted_where_nothing_is_said_and_one_that_is_there_stays_as_it_is() -> None:
+def test_tls_is_the_default_only_for_new_clusters() -> None:
     open_ = desired_tls_config("db", TLS())
     assert (open_.mode, open_.peer_scheme, open_.client_scheme) == ("Own", "https", "https")
     assert effective_tls_config(open_, TLS_OFF, None) == TLS_OFF
@@ -138,14 +138,14 @@ def test_a_new_cluster_is_encrypted_where_nothing_is_said_and_one_that_is_there_
     assert not any(c.type == "FieldsNotActedOn" for c in analyze(observed).conditions), "nobody asked for anything"
 
 
-def test_other_secrets_of_the_same_sort_are_taken() -> None:
+def test_secret_names_can_change_within_a_mode() -> None:
     before = desired_tls_config("db", spec(tls={"mode": "Secrets", "serverSecret": "old", "clientSecret": "c"}).tls)
     observed = made_with(before, mode="Secrets", serverSecret="new", clientSecret="c")
     assert observed.tls.config.server == "new"
     assert not any(c.type == "FieldsNotActedOn" for c in analyze(observed).conditions)
 
 
-def test_what_is_written_down_is_read_back() -> None:
+def test_tls_annotation_round_trips() -> None:
     for tls in ({}, OWN, {"mode": "Secrets", "peerSecret": "p"}, {"mode": "Own", "clientAuthentication": False}):
         wish = desired_tls_config("db", spec(tls=tls).tls)
         assert decode_tls_config(encode_tls_config(wish)) == wish
@@ -159,10 +159,10 @@ def claimed(by_tls: bool, **tls: Any) -> Observation:
     return msgspec.structs.replace(wish, claims=claims, tls=TlsObservation(config=agreed))
 
 
-def test_members_on_old_volumes_are_spoken_to_as_they_were() -> None:
+def test_members_on_retained_pvcs_keep_their_peer_scheme() -> None:
     assert claimed(False, **OWN).tls.config == TLS_OFF
     validate_retained_pvc_tls(claimed(True, **OWN))
-    with pytest.raises(Refused, match="speak TLS with each other"):
+    with pytest.raises(Refused, match="that used peer TLS"):
         validate_retained_pvc_tls(claimed(True, mode="Off"))
     claim = applied(new(tls=OWN), "StatefulSet")["spec"]["volumeClaimTemplates"][0]
     assert claim["metadata"]["annotations"] == {**PRUNE_PROTECTION, TLS_ANNOTATION: PVC_PEER_TLS}
@@ -171,7 +171,7 @@ def test_members_on_old_volumes_are_spoken_to_as_they_were() -> None:
 @pytest.mark.parametrize(
     ("tls", "said"),
     [
-        ({"mode": "Secrets"}, "needs peerSecret"),
+        ({"mode": "Secrets"}, "requires peerSecret"),
         ({"mode": "Secrets", "serverSecret": "s"}, "spec.tls.clientSecret"),
         ({"mode": "CertManager"}, "spec.tls.issuerRef"),
         ({"mode": "Own", "names": ["a b"]}, "spec.tls.names"),
@@ -179,7 +179,7 @@ def test_members_on_old_volumes_are_spoken_to_as_they_were() -> None:
         ({"mode": "Own", "validity": "10m"}, "spec.tls.validity"),
     ],
 )
-def test_a_wish_that_cannot_be_is_refused(tls: dict[str, Any], said: str) -> None:
+def test_invalid_tls_spec_is_rejected(tls: dict[str, Any], said: str) -> None:
     with pytest.raises(Refused, match=said):
         validate_tls_spec(new(tls=tls))
 
@@ -190,20 +190,20 @@ def test_names_and_addresses_of_any_sort_are_accepted() -> None:
     )
 
 
-def test_before_3_4_a_client_could_pass_for_a_member() -> None:
-    with pytest.raises(Refused, match=r"needs etcd 3\.4 or later"):
+def test_before_3_4_a_client_could_pass_as_a_peer() -> None:
+    with pytest.raises(Refused, match=r"requires etcd 3\.4 or later"):
         validate_tls_spec(new(version="3.3.27", tls=OWN))
     validate_tls_spec(new(version="3.3.27", tls={"mode": "Secrets", "peerSecret": "p"}))
 
 
-def test_a_variable_that_would_end_etcd_is_refused() -> None:
+def test_variable_that_conflicts_with_a_tls_flag_is_rejected() -> None:
     env = {"spec": {"containers": [{"name": "etcd", "env": [{"name": "ETCD_TRUSTED_CA_FILE", "value": "/x"}]}]}}
     with pytest.raises(Refused, match="ETCD_TRUSTED_CA_FILE"):
         validate_tls_variables(new(podTemplate=env, tls=OWN))
     validate_tls_variables(new(podTemplate=env))
 
 
-def test_a_job_gets_what_it_needs_and_no_more() -> None:
+def test_job_mounts_only_the_keys_that_it_needs() -> None:
     job = observed_source(new(tls=OWN))
     assert job.endpoints == ("https://db-client.default.svc:2379",)
     assert (job.tls_secret, job.tls_keys) == ("db-client-tls", ())
@@ -211,7 +211,7 @@ def test_a_job_gets_what_it_needs_and_no_more() -> None:
     assert (plain.endpoints, plain.tls_secret) == (("http://db-client.default.svc:2379",), "")
 
 
-def test_a_certificate_that_is_not_renewed_is_news() -> None:
+def test_certificate_that_is_not_renewed_is_reported() -> None:
     from common.certificates.observation import ObservedCertificate
 
     day = 86400.0

@@ -1,4 +1,4 @@
-"""What is seen of pods: the kubelet's and etcd's own words."""
+"""Observing a cluster, and diagnosing its pods from the kubelet's status and etcd's log."""
 
 from __future__ import annotations
 
@@ -52,7 +52,7 @@ async def complaint(waiting: dict[str, Any], ended: dict[str, Any] | None = None
 
 @pytest.mark.parametrize(("owner", "code"), [("uid-db", "RunByAnotherOperator"), ("another", "")])
 async def test_a_cluster_that_coreos_runs_is_not_replaced_by_an_empty_one(owner: str, code: str) -> None:
-    """Its pods are in no cache of ours, and the Services led to the new members at once."""
+    """Its pods are not in the caches, and the Services would switch to the new members at once."""
     there = Cluster()
     db = there.add(coreos_v1beta2.KIND, "db", {"size": 3, "version": "3.5.35"}, status={"phase": "Running"})
     reference = {"apiVersion": "v1", "kind": "EtcdCluster", "name": "db", "uid": owner, "controller": True}
@@ -63,7 +63,7 @@ async def test_a_cluster_that_coreos_runs_is_not_replaced_by_an_empty_one(owner:
     assert bool(plan.steps) is not plan.refused
 
 
-async def test_a_pod_that_never_ends_is_told_with_what_a_person_can_do() -> None:
+async def test_stuck_terminating_pod_is_reported_with_advice() -> None:
     """Its node is dead, and a restore waits for it."""
     there = Cluster()
     there.add(v1.KIND, "db", {"version": "3.6.16"})
@@ -74,7 +74,7 @@ async def test_a_pod_that_never_ends_is_told_with_what_a_person_can_do() -> None
     resource = there.world.resource(KEY)
     assert resource is not None
     observed = await observe(KEY, resource, there.world)
-    assert observed.pod_problems.startswith("; db-0: it should have ended by now")
+    assert observed.pod_problems.startswith("; db-0: it is stuck in Terminating")
     assert (
         "kubectl taint nodes rack-7 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute" in observed.pod_problems
     )
@@ -96,25 +96,25 @@ async def test_a_pod_that_never_ends_is_told_with_what_a_person_can_do() -> None
             "panic: detected disallowed v2 WAL\n\ngoroutine 7 [running]:\nmain.main()\n\tmain.go:1 +0x5\n",
             "CrashLoopBackOff: panic: detected disallowed v2 WAL",
         ),
-        ("main.main()\n\tmain.go:1 +0x5\n", "CrashLoopBackOff: it panicked; its log says why"),
+        ("main.main()\n\tmain.go:1 +0x5\n", "CrashLoopBackOff: it panicked; see its log"),
         ('{"no":"message"}', 'CrashLoopBackOff: {"no":"message"}'),
         ("", "CrashLoopBackOff: back-off 5m0s"),
     ],
 )  # fmt: skip
-async def test_of_etcds_last_words_the_sentence_and_the_error_are_told(log: str, words: str) -> None:
+async def test_termination_message_is_reduced_to_message_and_error(log: str, words: str) -> None:
     waiting = {"reason": "CrashLoopBackOff", "message": "back-off 5m0s"}
     assert await complaint(waiting, {"reason": "Error", "message": log}) == words
 
 
-async def test_who_was_killed_for_its_memory_is_not_told_by_what_it_logged() -> None:
-    """The last lines of a member that was well say nothing of it."""
+async def test_oom_kill_is_reported_instead_of_the_log() -> None:
+    """The last log lines of a healthy member do not explain an OOM kill."""
     waiting = {"reason": "CrashLoopBackOff", "message": "back-off 5m0s"}
     ended = {"reason": "OOMKilled", "exitCode": 137, "message": '{"level":"info","msg":"compacted Raft logs"}\n'}
     assert (await complaint(waiting, ended)).startswith("CrashLoopBackOff: OOMKilled: it needs more memory")
 
 
-async def test_a_container_that_is_not_made_for_minutes_is_told_and_then_made_otherwise() -> None:
-    """It may wait for a ConfigMap that nobody has. A pod that complains of nothing outlived its corrected template."""
+async def test_pod_stuck_in_container_creating_is_reported_and_recreated() -> None:
+    """It may be waiting for a missing ConfigMap. Without a reported problem, it would outlive a corrected template."""
     said = await complaint({"reason": "ContainerCreating"}, scheduled="1969-12-31T23:55:00Z")
     assert "kubectl describe pod db-0" in said
     assert await complaint({"reason": "PodInitializing"}, scheduled="1969-12-31T00:00:00Z") == ""  # it restores
@@ -123,17 +123,17 @@ async def test_a_container_that_is_not_made_for_minutes_is_told_and_then_made_ot
     assert next_actions(first) == ["ConfirmClaimsStay", "Delete Pod db-0"]
 
 
-def test_pods_that_nobody_makes_are_told() -> None:
-    """A quota or a policy that refuses them shows in events of the StatefulSet alone."""
+def test_pods_that_are_never_created_are_reported() -> None:
+    """A rejection by a quota or policy appears only in the StatefulSet's events."""
     observed = cluster("abcd", learner="d", unstarted="d")
     observed = msgspec.structs.replace(observed, pods=observed.pods[:3], now=1000.0, unsettled_since=900.0)
     (reason,) = analyze(observed).reasons
-    assert "db-3 is not made: kubectl describe statefulset db says why" in reason.message
+    assert "db-3 is missing: see kubectl describe statefulset db" in reason.message
     for since in (0.0, 990.0):  # it restarts
-        assert "not made" not in str(analyze(msgspec.structs.replace(observed, unsettled_since=since)).reasons)
+        assert "is missing" not in str(analyze(msgspec.structs.replace(observed, unsettled_since=since)).reasons)
 
 
-async def test_since_when_something_is_wrong_is_known_by_the_status() -> None:
+async def test_unsettled_since_comes_from_the_status() -> None:
     there = Cluster()
     said = [
         {"type": "Available", "status": "True", "lastTransitionTime": "1970-01-01T00:00:10Z"},
@@ -145,7 +145,7 @@ async def test_since_when_something_is_wrong_is_known_by_the_status() -> None:
     assert (await observe(KEY, db, there.world)).unsettled_since == 50
 
 
-async def test_a_container_that_is_being_made_is_no_complaint() -> None:
+async def test_container_that_is_being_created_is_not_a_problem() -> None:
     assert await complaint({"reason": "ContainerCreating"}) == ""
     assert await complaint({"reason": "ImagePullBackOff", "message": "no tag"}) == "ImagePullBackOff: no tag"
 
@@ -161,13 +161,13 @@ async def test_a_container_that_is_being_made_is_no_complaint() -> None:
         ("http://10.0.0.1:2380", ""),
     ],
 )
-def test_a_member_of_a_cluster_of_the_same_name_elsewhere_is_not_ours(url: str, pod: str) -> None:
-    """Who moves a cluster adds such members. Taken for one of ours without its volume, it would be taken out."""
+def test_member_of_a_same_named_cluster_elsewhere_is_unmanaged(url: str, pod: str) -> None:
+    """A migration adds such members. Mistaken for a managed member without a volume, it would be removed."""
     assert pod_for_peer_url(KEY, url) == pod
 
 
-def test_a_member_is_known_by_its_pod_also_when_somebody_changed_its_url() -> None:
-    """By `etcdctl member update`. Taken for a stranger, its volume was deleted as one that a former member had left."""
+def test_member_is_matched_to_its_pod_after_its_url_changed() -> None:
+    """After `etcdctl member update`, mistaking it for an unmanaged member would delete its PVC as a leftover."""
     observed = cluster("a")
     (member,) = observed.members
     answer = MemberStatus(
@@ -182,8 +182,8 @@ def test_a_member_is_known_by_its_pod_also_when_somebody_changed_its_url() -> No
 
 
 @pytest.mark.parametrize(("older", "younger"), [("db", "db-client"), ("db-client", "db")])
-async def test_of_two_clusters_that_need_one_service_the_older_has_it(older: str, younger: str) -> None:
-    """That of `db` for clients has the name of `db-client`'s own, by which its members find each other."""
+async def test_older_cluster_wins_a_service_name_conflict(older: str, younger: str) -> None:
+    """The client Service of `db` has the name of the headless Service of `db-client`."""
     there = Cluster()
     for day, name in enumerate((older, younger), 1):
         made = {"name": name, "namespace": "default", "uid": name, "creationTimestamp": f"2026-11-0{day}T00:00:00Z"}
@@ -196,7 +196,7 @@ async def test_of_two_clusters_that_need_one_service_the_older_has_it(older: str
 
 
 class Server:
-    """So much of a Client as a live look needs: one claim, and a class that lets it grow or not."""
+    """A fake Client with one PVC and a StorageClass that may allow expansion."""
 
     def __init__(self) -> None:
         self.grows = False
@@ -213,7 +213,7 @@ class Server:
         return StorageClass(metadata=ObjectMeta(name="fast"), allow_volume_expansion=self.grows)
 
 
-async def test_a_live_look_believes_no_earlier_answer() -> None:
+async def test_live_observation_ignores_cached_lookups() -> None:
     world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0, offline=True)
     server: Any = Server()
     world.lookup = Lookup(server)
@@ -224,8 +224,8 @@ async def test_a_live_look_believes_no_earlier_answer() -> None:
     assert (await observe_live(KEY, resource, world, server)).expandable is True
 
 
-class TestMadeAnew:
-    """`kubectl replace --force`: the garbage collector takes the objects of the former resource a moment later."""
+class TestRecreatedResource:
+    """After `kubectl replace --force`, the previous resource's objects exist until they are garbage collected."""
 
     MADE, BEFORE = "2026-11-25T12:00:00Z", "2026-11-25T11:00:00Z"
 
@@ -256,14 +256,14 @@ class TestMadeAnew:
             msgspec.json.encode(self.of("db-members", owner, data=data)), type=RawObject
         )
 
-    async def test_what_was_written_down_of_the_former_cluster_is_not_taken_for_its_own(self) -> None:
+    async def test_record_of_the_previous_cluster_is_ignored(self) -> None:
         plan = await self.plan(self.record("old"))
         assert ([r.code for r in plan.reasons], plan.steps) == (["WaitingForFormer"], ())
         assert plan.requeue_after
         assert [r.code for r in (await self.plan(self.record("new"))).reasons] == ["DataLost"]
         assert [r.code for r in (await self.plan(self.record(""))).reasons] == ["DataLost"], "orphans are adopted"
 
-    async def test_nor_are_its_pods(self) -> None:
+    async def test_pods_of_the_previous_cluster_are_ignored(self) -> None:
         def pod(name: str, owner: str) -> tuple[Resource, Any]:
             return POD, msgspec.convert(self.of(name, owner), Pod)
 

@@ -1,4 +1,4 @@
-"""Volumes that are tied to a node which has gone for good."""
+"""Local volumes whose node no longer exists."""
 
 from __future__ import annotations
 
@@ -19,7 +19,7 @@ CLAIM = PersistentVolumeClaim(metadata=ObjectMeta(name="data-db-1"), spec=PVCSpe
 
 
 class Cluster:
-    """A Lookup: one volume, and the nodes that are there, by `label in (values)`."""
+    """A fake Lookup with one volume and the existing nodes, keyed by `label in (values)`."""
 
     def __init__(self, affinity: list[dict[str, Any]] | None, *nodes: str, allowed: bool = True) -> None:
         terms = None if affinity is None else {"nodeSelectorTerms": [{"matchExpressions": [e]} for e in affinity]}
@@ -49,7 +49,7 @@ HOST = "kubernetes.io/hostname"
 GONE = Cluster([on(HOST, "n1")], f"{HOST} in (n2)")
 
 
-async def test_a_pod_whose_volume_is_on_a_node_that_is_not_there_is_stranded() -> None:
+async def test_pod_is_stranded_if_the_node_of_its_volume_is_gone() -> None:
     assert await find_stranded_pods([pod()], [CLAIM], NOW, GONE) == ("db-1",)
     of_a_driver = Cluster([on("topology.topolvm.io/node", "n1")])
     assert await find_stranded_pods([pod()], [CLAIM], NOW, of_a_driver) == ("db-1",)
@@ -64,14 +64,14 @@ async def test_a_pod_whose_volume_is_on_a_node_that_is_not_there_is_stranded() -
         Cluster([on(HOST, "n1", operator="NotIn")]),
         Cluster([]),
         Cluster(None),  # it can be used anywhere
-        Cluster([on(HOST, "n1")], allowed=False),  # nobody may say
+        Cluster([on(HOST, "n1")], allowed=False),  # the lookup is forbidden
     ],
 )
-async def test_a_volume_that_may_be_used_again_is_not(there: Cluster) -> None:
+async def test_pod_is_not_stranded_if_its_volume_may_be_usable_again(there: Cluster) -> None:
     assert await find_stranded_pods([pod()], [CLAIM], NOW, there) == ()
 
 
-async def test_neither_is_a_pod_that_runs_ends_or_has_waited_for_a_moment_only() -> None:
+async def test_running_terminating_or_briefly_pending_pod_is_not_stranded() -> None:
     assert await find_stranded_pods([pod(status="True")], [CLAIM], NOW, GONE) == ()
     assert await find_stranded_pods([pod(deleted=THEN)], [CLAIM], NOW, GONE) == ()
     assert await find_stranded_pods([pod()], [CLAIM], NOW - 1, GONE) == ()

@@ -1,4 +1,4 @@
-"""Modes Secrets and CertManager: what others made is read, checked, and never changed."""
+"""Modes Secrets and CertManager: provided certificates are read and checked, but never changed."""
 
 from __future__ import annotations
 
@@ -45,7 +45,7 @@ async def refusal(play: TlsHarness) -> str:
     return str(told.value)
 
 
-async def test_what_is_good_is_taken_and_nothing_is_written() -> None:
+async def test_valid_secrets_are_used_and_never_written() -> None:
     async with tls_harness(**SECRETS) as play:
         await given(play)
         observed = await play.see()
@@ -78,29 +78,29 @@ async def test_each_generation_of_file_names_is_understood() -> None:
         assert job.endpoints == ("https://db-client.default.svc:2379",)
 
 
-async def test_what_is_missing_is_named() -> None:
+async def test_missing_secret_or_key_is_named() -> None:
     async with tls_harness(**SECRETS) as play:
         await given(play)
         await play.lose("servers")
-        assert "the Secret servers, which holds the server certificate, is not there" in await refusal(play)
+        assert "Secret servers for the server certificate does not exist" in await refusal(play)
         authority = generate_ca("corp", play.now)
         await play.put(
             "servers", {"server.crt": made(authority, play)["tls.crt"], "server-ca.crt": authority.certificate}
         )
-        assert "the Secret servers lacks server.key for the server certificate" in await refusal(play)
+        assert "Secret servers lacks server.key for the server certificate" in await refusal(play)
         assert (await play.see()).credentials is None
 
 
 @pytest.mark.parametrize(
     ("secret", "wrong", "said"),
     [
-        ("peers", {"names": ("db-client.default.svc",)}, r"not good for \*.db.default.svc"),
-        ("servers", {"names": ("other.default.svc",)}, "not good for db-client.default.svc"),
+        ("peers", {"names": ("db-client.default.svc",)}, r"not valid for \*.db.default.svc"),
+        ("servers", {"names": ("other.default.svc",)}, "not valid for db-client.default.svc"),
         ("mine", {"key": b"s3cret"}, "the key cannot be read"),
         ("mine", {"authorities": b"s3cret"}, "a PEM certificate is missing or malformed"),
     ],
 )
-async def test_what_nobody_would_accept_is_refused(secret: str, wrong: dict[str, Any], said: str) -> None:
+async def test_unusable_certificate_is_rejected(secret: str, wrong: dict[str, Any], said: str) -> None:
     async with tls_harness(**SECRETS) as play:
         authority = generate_ca("corp", play.now)
         await given(play, **{secret: made(authority, play, **wrong)})
@@ -110,17 +110,17 @@ async def test_what_nobody_would_accept_is_refused(secret: str, wrong: dict[str,
         assert secret in str(told.value)
 
 
-async def test_before_3_4_members_look_up_by_address_who_is_calling() -> None:
+async def test_before_3_4_peer_certificate_needs_the_cluster_domain() -> None:
     async with tls_harness(**SECRETS) as play:
         play.resource.spec = msgspec.structs.replace(play.resource.spec, version="3.2.13")
         await given(play)
-        assert "not good for *.db.default.svc.cluster.local" in await refusal(play)
+        assert "not valid for *.db.default.svc.cluster.local" in await refusal(play)
         authority = generate_ca("corp", play.now)
         await given(play, peers=made(authority, play, names=(*NAMES, "*.db.default.svc.cluster.local")))
         validate_certificates(await play.see())
 
 
-async def test_a_renewed_certificate_restarts_nobody_and_another_authority_does() -> None:
+async def test_new_ca_restarts_members_but_a_renewal_does_not() -> None:
     async with tls_harness(**SECRETS) as play:
         authority = generate_ca("corp", play.now)
         for name in ("peers", "servers", "mine"):
@@ -133,7 +133,7 @@ async def test_a_renewed_certificate_restarts_nobody_and_another_authority_does(
         assert (await play.see()).tls.trust != before
 
 
-async def test_members_ask_no_client_for_a_certificate_where_that_is_not_wanted() -> None:
+async def test_client_authentication_can_be_disabled() -> None:
     async with tls_harness(mode="Secrets", serverSecret="servers", clientAuthentication=False) as play:
         await given(play)
         observed = await play.see()
@@ -144,7 +144,7 @@ async def test_members_ask_no_client_for_a_certificate_where_that_is_not_wanted(
 
 
 async def test_snapshots_are_taken_by_a_name_that_the_certificate_has() -> None:
-    """Certificates of 2017 are good for names with the domain only."""
+    """Legacy certificates are valid only for names with the cluster domain."""
     async with tls_harness(**SECRETS) as play:
         authority = generate_ca("corp", play.now)
         whole = "db-client.default.svc.cluster.local"
@@ -167,7 +167,7 @@ async def test_snapshots_need_no_certificate_where_members_ask_for_none(tmp_path
 ISSUER = {"mode": "CertManager", "issuerRef": {"name": "corp", "kind": "ClusterIssuer"}}
 
 
-async def test_cert_manager_is_asked_and_waited_for() -> None:
+async def test_cert_manager_certificates_are_requested_and_awaited() -> None:
     async with tls_harness(**ISSUER) as play:
         observed = msgspec.structs.replace(await play.see(), stateful_set=None)
         with pytest.raises(Refused, match="install cert-manager"):
@@ -188,7 +188,7 @@ async def test_cert_manager_is_asked_and_waited_for() -> None:
         assert (wanted["duration"], wanted["renewBefore"]) == ("7776000s", "2592000s")
 
 
-async def test_what_cert_manager_made_is_used() -> None:
+async def test_certificates_issued_by_cert_manager_are_used() -> None:
     async with tls_harness(**ISSUER) as play:
         authority = generate_ca("corp", play.now)
         for name in ("db-peer-tls", "db-server-tls", "db-client-tls"):

@@ -1,4 +1,4 @@
-"""Which schedules run, what is said of them, and what is told once."""
+"""Snapshot schedules, and their conditions and events."""
 
 from __future__ import annotations
 
@@ -82,19 +82,19 @@ def test_each_schedule_is_a_cron_job() -> None:
     assert all(m["spec"]["concurrencyPolicy"] == "Forbid" for m in made.values())
 
 
-def test_a_schedule_with_a_mistake_holds_nothing_up_but_itself() -> None:
+def test_invalid_schedule_blocks_only_itself() -> None:
     world = observation(schedule(), schedule("typo", "every hour"))
     assert list(cron_jobs(world)) == ["db-snapshot-hourly"]
     assert said(world) == ("False", "InvalidSchedule")
     assert not analyze(world).refused
 
 
-def test_the_cron_job_from_before_a_mistake_goes_on() -> None:
+def test_cron_job_keeps_running_when_its_schedule_becomes_invalid() -> None:
     world = observation(schedule(when="oops"), schedules=(ObservedCronJob("db-snapshot-hourly", "u", "hourly"),))
     assert not [s for s in analyze(world).steps if isinstance(s.action, Delete)]
 
 
-def test_a_schedule_that_was_taken_out_goes() -> None:
+def test_cron_job_of_a_removed_schedule_is_deleted() -> None:
     world = observation(schedules=(ObservedCronJob("db-snapshot-hourly", "u", "hourly"),))
     (gone,) = [s.action for s in analyze(world).steps if isinstance(s.action, Delete)]
     assert (gone.kind, gone.name, gone.uid) == ("CronJob", "db-snapshot-hourly", "u")
@@ -106,7 +106,7 @@ def test_a_paused_cluster_keeps_its_schedules_as_they_are() -> None:
     assert analyze(paused).steps == ()
 
 
-def test_pods_of_snapshots_are_no_members() -> None:
+def test_snapshot_pods_are_not_members() -> None:
     labels = cron_jobs(observation(schedule()))["db-snapshot-hourly"]["spec"]["jobTemplate"]["spec"]["template"][
         "metadata"
     ]
@@ -114,7 +114,7 @@ def test_pods_of_snapshots_are_no_members() -> None:
     assert "etcd_cluster" not in labels["labels"]
 
 
-def test_no_secret_stands_where_everybody_reads_it() -> None:
+def test_job_manifest_contains_no_secret_value() -> None:
     pod = cron_jobs(observation(schedule()))["db-snapshot-hourly"]["spec"]["jobTemplate"]["spec"]["template"]["spec"]
     (container,) = pod["containers"]
     assert "env" not in container
@@ -143,19 +143,19 @@ def test_a_pod_that_does_not_start_is_reported_after_a_while() -> None:
     assert said(observation(schedule(), runs=(run,), now=ONE)) == ("False", "DoesNotStart")
 
 
-def test_nothing_is_said_where_no_schedule_runs() -> None:
+def test_nothing_is_reported_without_a_schedule() -> None:
     assert snapshot_condition(observation()) is None
     assert snapshot_condition(observation(schedule(suspend=True), runs=(bad(),))) is None
 
 
-def test_each_end_of_a_run_is_told_once() -> None:
+def test_each_finished_run_is_reported_once() -> None:
     events = snapshot_news(observation(schedule(), runs=(good(ONE), bad())))
     assert [(n.level, n.reason) for n in events] == [("Warning", "SnapshotFailed"), ("Normal", "SnapshotTaken")]
     told = observation(schedule(), runs=(good(ONE), bad()), told=(taken(ONE),))
     assert snapshot_news(told) == ()
 
 
-def test_a_failure_is_told_once_while_no_success_follows() -> None:
+def test_failure_is_reported_once_until_a_success() -> None:
     first = observation(schedule(), runs=(bad(ONE), bad()))
     condition = snapshot_condition(first)
     assert condition is not None
@@ -165,12 +165,12 @@ def test_a_failure_is_told_once_while_no_success_follows() -> None:
     assert snapshot_news(observation(schedule(), runs=(bad(ONE), bad()), told_failures=names)) == ()
 
 
-def test_a_snapshot_that_retention_took_is_not_told_again() -> None:
+def test_snapshot_deleted_by_retention_is_not_reported_again() -> None:
     assert snapshot_news(observation(schedule(), runs=(good(ONE), good()), told=(taken(ONE),))) == ()
 
 
-def test_what_fell_out_of_a_full_status_is_not_told_again() -> None:
-    """Twenty later ones of a frequent schedule push out those of a daily one, whose Jobs stay for days."""
+def test_snapshot_dropped_from_a_full_status_is_not_reported_again() -> None:
+    """Twenty snapshots of a frequent schedule displace those of a daily one, whose Jobs remain for days."""
     often = tuple(taken(f"2026-11-25T13:{i:02}:00Z", name="often") for i in range(MAX_LISTED_SNAPSHOTS))
     runs = (good("2026-11-25T11:00:00Z", "daily"), bad("2026-11-25T10:00:00Z", name="daily"))
     assert snapshot_news(observation(schedule("daily"), schedule("often"), runs=runs, told=often)) == ()
@@ -178,7 +178,7 @@ def test_what_fell_out_of_a_full_status_is_not_told_again() -> None:
     assert len(snapshot_news(observation(schedule("daily"), schedule("often"), runs=(late, *runs), told=often))) == 1
 
 
-def test_what_fails_after_the_snapshot_is_safe_is_a_warning() -> None:
+def test_failure_after_the_upload_is_a_warning() -> None:
     run = msgspec.structs.replace(good(), said=SnapshotOutcome(warning="StorageError: no"))
     assert [n.reason for n in snapshot_news(observation(schedule(), runs=(run,)))] == [
         "SnapshotTaken",
@@ -186,7 +186,7 @@ def test_what_fails_after_the_snapshot_is_safe_is_a_warning() -> None:
     ]
 
 
-def test_status_and_figures_come_from_the_catalogue() -> None:
+def test_status_and_metrics_come_from_the_catalogue() -> None:
     world = observation(schedule(), catalogue=(taken(ONE, 9), taken()))
     assert snapshot_status(world.snapshots)["lastSnapshotTime"] == ONE
     assert [s["revision"] for s in snapshot_status(world.snapshots)["snapshots"]] == [9, 7]
@@ -196,7 +196,7 @@ def test_status_and_figures_come_from_the_catalogue() -> None:
     assert snapshot_metrics(observation(schedule()).snapshots) == {}
 
 
-def test_a_job_on_demand_goes_to_where_the_first_schedule_goes() -> None:
+def test_on_demand_job_uses_the_destination_of_the_first_schedule() -> None:
     made = snapshot_job(observation(schedule()), "db-before-3-7")
     assert made is not None
     assert made["metadata"]["name"] == "db-before-3-7"
@@ -204,7 +204,7 @@ def test_a_job_on_demand_goes_to_where_the_first_schedule_goes() -> None:
     assert snapshot_job(observation(), "db-before-3-7") is None
 
 
-def test_names_have_room_and_never_run_together() -> None:
+def test_names_fit_and_never_collide() -> None:
     assert cron_job_name("db", "hourly") == "db-snapshot-hourly"
     assert cron_job_name("a-snapshot-b", "c") != cron_job_name("a", "b-snapshot-c")
     assert cron_job_name("a-snapshot", "b") != cron_job_name("a", "snapshot-b")

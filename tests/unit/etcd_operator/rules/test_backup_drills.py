@@ -1,4 +1,4 @@
-"""Restore drills: held by a CronJob, told by the status."""
+"""Restore drills run in a CronJob and are reported in the status."""
 
 from __future__ import annotations
 
@@ -55,14 +55,14 @@ def test_the_newest_snapshot_is_restored_by_the_version_of_the_cluster_and_compa
     assert pod["volumes"][0] == {"name": "data", "emptyDir": {}}
 
 
-def test_no_drill_is_held_unasked_and_one_that_is_taken_out_goes() -> None:
+def test_drill_cron_job_exists_only_while_it_is_requested() -> None:
     observed = drilled(drill=None, cron_jobs=(ObservedCronJob("db-drill-snapshot-h", "u", "h"),))
     gone = [s.action for s in analyze(observed).steps if isinstance(s.action, Delete)]
     assert [(g.kind, g.name) for g in gone] == [("CronJob", "db-drill-snapshot-h")]
     assert not any(c.type == "DrillFailed" for c in analyze(observed).conditions)
 
 
-def test_the_last_drill_is_told() -> None:
+def test_last_drill_is_reported() -> None:
     failed = run(100.0, outcome=RestoreResult(reason="ChecksumMismatch", message="it is cut"))
     good = run(200.0, succeeded=True, outcome=RestoreResult(chosen=CHOSEN, revision=41))
     assert condition(drilled()) == ("Unknown", "NoneYet")
@@ -72,13 +72,13 @@ def test_the_last_drill_is_told() -> None:
 
 
 @pytest.mark.parametrize("succeeded", [True, False])
-def test_what_was_told_stays_when_the_job_is_gone(succeeded: bool) -> None:
+def test_drill_result_outlives_its_job(succeeded: bool) -> None:
     told = {"time": "2026-11-25T03:00:00Z", "key": "k", "succeeded": succeeded, "message": "Reason: words"}
     assert analyze(drilled(told=told)).status["drill"] == told
     assert condition(drilled(told=told))[0] == ("False" if succeeded else "True")
 
 
-def test_a_schedule_that_is_none_is_told_and_not_applied() -> None:
+def test_invalid_drill_schedule_is_reported_and_not_applied() -> None:
     observed = drilled(drill="whenever")
     assert condition(observed) == ("Unknown", "InvalidSchedule")
     assert "db-drill-snapshot-h" not in str(analyze(observed).steps)

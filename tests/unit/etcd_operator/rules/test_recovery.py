@@ -1,4 +1,4 @@
-"""A quorum that is truly lost."""
+"""Recovery from a permanent loss of quorum."""
 
 from __future__ import annotations
 
@@ -39,7 +39,7 @@ def lost(which: str, *survivors: Survivor, since: float = 0.0, now: float = 1000
     )
 
 
-def test_it_is_only_reported_unless_the_resource_allows_more() -> None:
+def test_quorum_loss_is_only_reported_by_default() -> None:
     assert reasons(lost("bc", A, since=900.0))[0] == "QuorumLost"
     assert confirmations(analyze(lost("bc", A, since=900.0))) == []
 
@@ -54,7 +54,7 @@ def test_a_minority_that_lost_its_volumes_is_no_lost_quorum() -> None:
     assert reasons(lost("c", A, B, **ALLOWED)) == ["WaitingForMembers"]
 
 
-def test_a_voter_never_seen_with_data_that_finds_none_may_be_counted_out() -> None:
+def test_unrecorded_voter_that_finds_no_data_may_count_as_lost() -> None:
     observed = cluster("abc", lost="c", silent="b", known=False, **ALLOWED)
     assert count_lost_voters(observed) == (1, 3)
     assert count_lost_voters(finding_no_data(observed, "db-1")) == (1, 2)
@@ -62,7 +62,7 @@ def test_a_voter_never_seen_with_data_that_finds_none_may_be_counted_out() -> No
     assert reasons(finding_no_data(learner, "db-3")) == ["WaitingForMembers"]  # two of three voters are merely down
 
 
-def test_a_member_that_was_taken_out_counts_for_no_quorum_though_its_volume_is_still_there() -> None:
+def test_removed_member_does_not_count_although_its_volume_remains() -> None:
     shrunk = cluster("a", size=1, dirty="b", replicas=2, **ALLOWED)
     record = next_record(shrunk)
     assert record.volumes["db-1"] == MemberVolume(0x101 + 900, "claim-b", voter=False)
@@ -83,8 +83,8 @@ def promised(observed: Observation, pod: str) -> Observation:
     return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=held))
 
 
-def test_a_loss_that_rests_on_a_vote_that_was_only_promised_waits_for_all_others() -> None:
-    """The vote was written down, the promotion may have failed, and then the learner's volume went."""
+def test_loss_that_depends_on_an_uncertain_vote_waits_for_all_others() -> None:
+    """The vote was recorded, the promotion may have failed, and then the learner lost its volume."""
     known = cluster("abc", lost="c", known=False, **ALLOWED)
     assert not loss_is_certain(promised(cluster("ab", lost="b", known=False, **ALLOWED), "db-1"))
     assert loss_is_certain(promised(lost("bc", A), "db-2"))
@@ -98,7 +98,7 @@ def test_a_loss_that_rests_on_a_vote_that_was_only_promised_waits_for_all_others
     ]
 
 
-def test_a_promise_is_written_down_until_the_list_tells() -> None:
+def test_uncertain_vote_is_recorded_until_the_member_list_settles_it() -> None:
     observed = cluster("abc", learner="c")
     record = with_pending_promotions(next_record(observed), ["db-2"])
     assert record.volumes["db-2"].vote_uncertain
@@ -112,7 +112,7 @@ def finding_no_data(observed: Observation, pod: str) -> Observation:
     return msgspec.structs.replace(observed, pods=pods)
 
 
-def test_a_loss_is_noted_and_looked_at_twice() -> None:
+def test_loss_is_recorded_and_confirmed_twice() -> None:
     first = analyze(lost("bc", A, **ALLOWED))
     assert written_by(first).doubted_since == 1000.0
     assert confirmations(first) == []
@@ -120,12 +120,12 @@ def test_a_loss_is_noted_and_looked_at_twice() -> None:
     assert confirmations(analyze(lost("bc", A, since=900.0, **ALLOWED))) == [ConfirmLoss(("db-1", "db-2"))]
 
 
-def test_a_doubt_is_forgotten_when_a_volume_is_there_again() -> None:
+def test_suspected_loss_is_dropped_when_a_volume_returns() -> None:
     assert next_record(lost("c", A, since=900.0, **ALLOWED)).recovery.doubted_since == 0.0
 
 
-def test_survivors_that_could_decide_by_their_own_list_are_no_lost_quorum() -> None:
-    """db-2 and db-3 were taken out before that could be written down; the record counts them among the lost."""
+def test_survivors_with_a_quorum_by_their_own_list_are_not_rebuilt() -> None:
+    """db-2 and db-3 were removed before that was recorded, so the record counts them as lost."""
     listing = [msgspec.structs.replace(s, voters=frozenset({0x100, 0x101, 0x104})) for s in (A, B)]
     assert quorum_is_lost(lost("cde", A, B, members="abcde"))
     assert not quorum_is_lost(lost("cde", *listing, members="abcde"))
@@ -138,7 +138,7 @@ def test_a_member_that_answers_has_its_data_on_whatever_volume() -> None:
     assert not quorum_is_lost(lost("bc", *listing, **ALLOWED))
 
 
-def test_a_rebuild_is_called_off_when_a_quorum_answers_before_all_members_stopped() -> None:
+def test_rebuild_is_cancelled_if_quorum_returns_before_all_members_stop() -> None:
     one = ActiveRebuild(
         id="x", stage="Stopping", survivor="db-0", member=0x100, volume="claim-a", before=5, lost=("db-1",)
     )
@@ -152,24 +152,24 @@ def test_a_rebuild_is_called_off_when_a_quorum_answers_before_all_members_stoppe
     assert desired_replicas(silent) == 0
 
 
-def test_the_survivor_that_knows_most_is_chosen() -> None:
+def test_most_up_to_date_survivor_is_selected() -> None:
     observed = lost("cde", A, B, since=900.0, members="abcde", **ALLOWED)
     one = written_by(analyze(observed)).rebuild
     assert one is not None
     assert (one.survivor, one.member, one.volume, one.before) == ("db-1", 0x101, "claim-b", 7)
 
 
-def test_a_silent_survivor_may_know_more_and_is_waited_for_a_while() -> None:
+def test_unresponsive_survivor_is_awaited_until_a_timeout() -> None:
     assert confirmations(analyze(lost("cde", A, since=950.0, members="abcde", **ALLOWED))) == []
     assert confirmations(analyze(lost("cde", A, since=800.0, members="abcde", **ALLOWED)))
 
 
-def test_without_any_that_answers_nothing_is_done() -> None:
+def test_rebuild_needs_a_responding_survivor() -> None:
     assert reasons(lost("bc", since=10.0, **ALLOWED))[0] == "QuorumLost"
     assert confirmations(analyze(lost("bc", since=10.0, **ALLOWED))) == []
 
 
-def test_a_survivor_that_was_never_seen_before_is_known_by_the_member_list() -> None:
+def test_unrecorded_survivor_is_identified_by_the_member_list() -> None:
     observed = lost("bc", A, since=100.0, **ALLOWED)
     assert observed.record is not None
     unseen = {pod: one for pod, one in observed.record.volumes.items() if pod != "db-0"}
@@ -182,7 +182,7 @@ def test_a_survivor_that_was_never_seen_before_is_known_by_the_member_list() -> 
         other = msgspec.structs.replace(
             known, restores=msgspec.structs.replace(observed.restores, survivors=(stranger,))
         )
-        assert "db-0 has to answer first" in analyze(other).reasons[0].message
+        assert "waiting for db-0 to respond" in analyze(other).reasons[0].message
 
 
 def test_a_pod_that_has_yet_to_join_is_no_member_whatever_the_cluster_is_called() -> None:
@@ -192,16 +192,14 @@ def test_a_pod_that_has_yet_to_join_is_no_member_whatever_the_cluster_is_called(
     assert record.joined_members() == {"member-1": 0x1F}
 
 
-def test_what_lives_in_empty_dirs_is_not_stopped() -> None:
+def test_ephemeral_members_are_not_stopped() -> None:
     observed = lost("bc", A, since=900.0, ephemeral=True, **ALLOWED)
     assert reasons(observed)[0] == "QuorumLost"
     assert confirmations(analyze(observed)) == []
 
 
-def test_the_live_look_finds_volumes_that_are_back() -> None:
-    assert (
-        unmet_restore_precondition(ConfirmLoss(("db-1", "db-2")), lost("b", A)) == "the volume of db-2 is there again"
-    )
+def test_live_check_finds_volumes_that_are_back() -> None:
+    assert unmet_restore_precondition(ConfirmLoss(("db-1", "db-2")), lost("b", A)) == "the volume of db-2 is not lost"
     assert unmet_restore_precondition(ConfirmLoss(("db-1", "db-2")), lost("bc", A)) == ""
 
 
@@ -227,7 +225,7 @@ def test_all_members_stop_before_the_volume_is_used() -> None:
     assert confirmations(analyze(rebuilding("Stopping"))) == [ConfirmStopped("q")]
 
 
-def test_a_job_makes_a_cluster_of_one_of_it() -> None:
+def test_job_rebuilds_the_survivor_as_a_single_member_cluster() -> None:
     observed = rebuilding("Forcing")
     assert desired_replicas(observed) == 0
     pod = applied(observed, "Job")["spec"]["template"]["spec"]
@@ -243,8 +241,8 @@ def test_a_job_makes_a_cluster_of_one_of_it() -> None:
     assert "Job" not in [s.action.object["kind"] for s in plan.steps if isinstance(s.action, Apply)], "it is there"
 
 
-def test_a_job_that_does_not_start_is_made_anew_when_its_cause_was_corrected() -> None:
-    """It had the pull secrets of the moment at which it was made, and waited with all members stopped."""
+def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
+    """Otherwise it would keep its old pull secrets and wait forever, with all members stopped."""
     made = with_applied_hash(applied(rebuilding("Forcing"), "Job"))["metadata"]["annotations"][APPLIED_HASH]
     stuck = ObservedRestoreJob(
         name="j", uid="7", id="q", part="rebuild", applied=made, complaint="ErrImagePull: no such image"
@@ -261,7 +259,7 @@ def test_a_job_that_does_not_start_is_made_anew_when_its_cause_was_corrected() -
     assert confirmations(analyze(msgspec.structs.replace(corrected, restores=going))) == []
 
 
-def test_no_job_is_made_on_another_volume_than_the_survivors() -> None:
+def test_job_runs_only_on_the_recorded_volume_of_the_survivor() -> None:
     observed = rebuilding("Forcing")
     other = tuple(msgspec.structs.replace(c, uid="new") if c.pod == "db-0" else c for c in observed.claims)
     plan = analyze(msgspec.structs.replace(observed, claims=other))
@@ -294,7 +292,7 @@ def test_the_survivor_starts_when_the_job_is_done() -> None:
     assert desired_replicas(rebuilding("Starting")) == 1
 
 
-def test_the_end_says_what_was_lost_and_the_usual_rules_go_on() -> None:
+def test_finished_rebuild_reports_the_loss_and_resumes_normal_rules() -> None:
     plan = analyze(rebuilding("Starting", known=True))
     after = written_by(plan)
     assert after.rebuild is None
@@ -303,7 +301,7 @@ def test_the_end_says_what_was_lost_and_the_usual_rules_go_on() -> None:
     assert "9 revisions are lost" in plan.reasons[0].message
 
 
-def test_without_a_survivor_the_last_snapshot_is_put_back() -> None:
+def test_newest_snapshot_is_restored_without_a_survivor() -> None:
     observed = lost("abc", since=900.0, **ALLOWED, **SCHEDULE)
     assert reasons(observed)[0] == "Verifying"
     id_ = applied(observed, "Job")["metadata"]["labels"]["triad.dev/restore-id"]
@@ -312,5 +310,5 @@ def test_without_a_survivor_the_last_snapshot_is_put_back() -> None:
     assert written_by(analyze(done)).restoring is not None
 
 
-def test_without_survivor_and_schedule_a_person_is_told() -> None:
+def test_manual_action_is_required_without_survivor_and_schedule() -> None:
     assert reasons(lost("abc", since=900.0, **ALLOWED))[0] == "DataLost"

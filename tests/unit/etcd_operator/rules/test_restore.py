@@ -1,4 +1,4 @@
-"""Putting a snapshot back: chosen first, then all stop, then all start from it."""
+"""A restore selects a snapshot, stops all members, then starts them all from it."""
 
 from __future__ import annotations
 
@@ -87,7 +87,7 @@ def under_way(observed: Observation, stage: Any, *, stopped: bool = False, **fie
 
 
 def written_by(plan: Plan) -> RecoveryState:
-    """What the last ConfigMap of a plan says of restores."""
+    """Return the recovery state in the last ConfigMap of a plan."""
     maps = [
         s.action.object for s in plan.steps if isinstance(s.action, Apply) and s.action.object["kind"] == "ConfigMap"
     ]
@@ -98,8 +98,8 @@ def confirmations(plan: Plan) -> list[Any]:
     return [s.action for s in plan.steps if not isinstance(s.action, Apply)]
 
 
-def test_what_is_written_down_can_be_read_back() -> None:
-    """The older types let buckets have such names. A new cluster started empty, with no restore on record."""
+def test_state_with_a_legacy_bucket_name_round_trips() -> None:
+    """The legacy APIs allow such bucket names. If the state failed to decode, a new cluster would start empty."""
     there = Destination(bucket="Etcd_Backups", endpoint="http://my_minio:9000", prefix="a b=c")
     one = ActiveRestore(id="r1", stage="Stopping", chosen=CHOSEN, destination=there, members=("db-0",))
     text = encode_recovery_state(RecoveryState(restoring=one))
@@ -107,7 +107,7 @@ def test_what_is_written_down_can_be_read_back() -> None:
     assert encode_recovery_state(decode_recovery_state(text)) == text
 
 
-def test_nothing_stops_before_a_snapshot_was_read_through() -> None:
+def test_no_member_stops_before_the_snapshot_is_verified() -> None:
     observed = asked(cluster("abc"))
     assert desired_replicas(observed) == 3
     assert confirmations(analyze(observed)) == []
@@ -121,7 +121,7 @@ def test_a_snapshot_that_cannot_be_read_changes_nothing() -> None:
     assert reasons(asked(cluster("abc"), failed)) == reasons(cluster("abc"))
 
 
-def test_nobody_stops_for_a_snapshot_that_does_not_fit_beside_the_old_data() -> None:
+def test_no_member_stops_for_a_snapshot_that_does_not_fit() -> None:
     large = msgspec.structs.replace(CHOSEN, size=3 << 30)  # volumes of 8 GiB
     run = ObservedRestoreJob(
         name="j", id="r1", part="choose", ended=True, succeeded=True, outcome=RestoreResult(chosen=large)
@@ -130,8 +130,8 @@ def test_nobody_stops_for_a_snapshot_that_does_not_fit_beside_the_old_data() -> 
     assert confirmations(analyze(asked(cluster("abc", ephemeral=True), run))) == [ConfirmRestore("r1")]
 
 
-def test_nobody_stops_while_a_majority_on_dead_nodes_never_could() -> None:
-    """All the others would be stopped until somebody sees to that node."""
+def test_no_member_stops_while_a_majority_is_on_dead_nodes() -> None:
+    """The other members would stay stopped until the nodes are fixed manually."""
     observed = asked(cluster("abc", down="b"), chosen())
     pods = tuple(msgspec.structs.replace(p, terminating=p.ordinal > 0, overdue=p.ordinal > 0) for p in observed.pods)
     assert confirmations(analyze(observed)) == [ConfirmRestore("r1")]
@@ -139,7 +139,7 @@ def test_nobody_stops_while_a_majority_on_dead_nodes_never_could() -> None:
     assert (confirmations(analyze(observed)), desired_replicas(observed)) == ([], 3)
 
 
-def test_a_chosen_snapshot_is_written_down_after_a_live_look() -> None:
+def test_selected_snapshot_is_recorded_after_a_live_check() -> None:
     plan = analyze(asked(cluster("abc"), chosen()))
     assert confirmations(plan) == [ConfirmRestore("r1")]
     one = written_by(plan).restoring
@@ -155,9 +155,9 @@ def test_all_members_stop_before_any_starts_from_it(stopped: bool) -> None:
     assert reasons(observed)[0] == "Stopping"
 
 
-def test_why_a_member_does_not_stop_is_told() -> None:
+def test_member_that_does_not_stop_is_reported() -> None:
     observed = under_way(cluster("abc", complaints={"b": "its node has gone"}), "Stopping")
-    assert analyze(observed).reasons[0].message == "db-0, db-1, db-2 stops; db-1: its node has gone"
+    assert analyze(observed).reasons[0].message == "Stopping db-0, db-1, db-2; db-1: its node has gone"
 
 
 def test_a_cache_without_pods_is_no_proof_that_they_have_stopped() -> None:
@@ -176,15 +176,15 @@ def test_when_all_have_stopped_the_pods_learn_who_is_to_be_restored() -> None:
     assert not any(record.may_start_empty(pod) for pod in ("db-0", "db-1", "db-2"))
 
 
-def test_a_pod_that_cannot_start_from_it_is_made_anew_from_a_mended_template_also_in_empty_dirs() -> None:
-    """Nothing is lost with it: it would be restored again. Otherwise no correction would ever reach the pods."""
+def test_pod_that_cannot_restore_is_recreated_from_a_fixed_template_even_if_ephemeral() -> None:
+    """No data is lost, because the new pod is restored too. Otherwise no fix would ever reach the pods."""
     stuck = cluster("abc", ephemeral=True, known=False, outdated="b", complaints={"b": "Unschedulable"})
     assert next_actions(under_way(stuck, "Restoring")) == ["Delete Pod db-1"]
     assert next_actions(under_way(stuck, "Restoring", served_since=1.0)) == []
     assert next_actions(stuck) == []
 
 
-def test_passwords_are_set_anew_since_the_snapshot_may_have_older_ones() -> None:
+def test_passwords_are_set_again_after_a_restore() -> None:
     made = ManagedAuth(users=frozenset({"app"}), passwords={"app": "uid/2"}, enabled=True)
     observed = under_way(msgspec.structs.replace(cluster("abc", known=False), pods=()), "Stopping", stopped=True)
     plan = analyze(msgspec.structs.replace(observed, auth=AuthObservation(managed=made)))
@@ -197,7 +197,7 @@ def test_passwords_are_set_anew_since_the_snapshot_may_have_older_ones() -> None
     assert maps["db-auth"]["data"][SYNCED_KEY] == ""
 
 
-def test_the_template_restores_while_members_start_from_it_and_never_else() -> None:
+def test_template_has_restore_containers_only_while_restoring() -> None:
     def inits(observed: Observation) -> list[str]:
         spec = applied(observed, "StatefulSet")["spec"]["template"]["spec"]
         return [c["name"] for c in spec.get("initContainers", [])]
@@ -234,7 +234,7 @@ def test_a_member_that_does_not_come_up_is_waited_for_and_then_left_to_the_other
 
 
 def test_a_member_that_came_too_late_to_be_restored_is_replaced() -> None:
-    """Its pod starts without the restore then: on the data from before, with which it never joins."""
+    """Its pod then starts on the old data, with which it can never join."""
     observed = over(cluster("abc", unstarted="c", silent="c"), leftovers=("db-0", "db-1", "db-2"))
     found = volume_state(observed.record, "db-2", 0x102, "claim-c", started=False, alive=False)
     assert found is VolumeState.UNKNOWN
@@ -243,7 +243,7 @@ def test_a_member_that_came_too_late_to_be_restored_is_replaced() -> None:
     assert volume_state(tidy.record, "db-2", 0x102, "claim-c", started=False, alive=False) is VolumeState.THERE
 
 
-def test_the_end_says_what_was_lost_and_which_volumes_hold_old_data() -> None:
+def test_finished_restore_records_the_loss_and_the_volumes_with_old_data() -> None:
     plan = analyze(under_way(cluster("abc"), "Restoring", served_since=1.0))
     after = written_by(plan)
     assert after.restoring is None
@@ -251,14 +251,14 @@ def test_the_end_says_what_was_lost_and_which_volumes_hold_old_data() -> None:
     (done,) = after.finished
     assert (done.id, done.source, done.before, done.snapshot) == ("r1", "default/db/1.db", 57, 41)
     assert "16 revisions are lost" in plan.reasons[0].message
-    assert after.pending == "r1"  # late pods find the restore, and nobody in it
+    assert after.pending == "r1"  # late pods find the restore ID, with no pods pending
 
 
 @pytest.mark.parametrize(
     ("stage", "failed", "taken"), [("Forcing", False, False), ("Forcing", True, True), ("Starting", False, True)]
 )
 def test_a_restore_is_the_way_out_of_a_rebuild_that_fails(stage: Any, failed: bool, taken: bool) -> None:
-    """The survivor's data may be broken as well; all members have stopped, and it would be tried again for ever."""
+    """The survivor's data may be corrupt too, in which case the rebuild would be retried forever."""
     one = ActiveRebuild(id="q", stage=stage, survivor="db-0", member=0x100, volume="claim-a", before=9, lost=("db-1",))
     observed = cluster("abc", known=False)
     assert observed.record is not None
@@ -278,14 +278,14 @@ def over(observed: Observation, **fields: Any) -> Observation:
     return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, recovery=after))
 
 
-def test_a_restore_that_is_over_is_never_made_again() -> None:
+def test_finished_restore_is_never_repeated() -> None:
     finished = written_by(analyze(under_way(cluster("abc"), "Restoring", served_since=1.0))).finished
     observed = asked(over(cluster("abc"), finished=finished), chosen())
     assert unmet_restore_precondition(ConfirmRestore("r1"), observed)
     assert not unmet_restore_precondition(ConfirmRestore("r2"), observed)
 
 
-def test_old_data_goes_only_when_all_are_well_without_the_restore() -> None:
+def test_old_data_is_deleted_only_when_all_members_are_ready_and_updated() -> None:
     observed = over(cluster("abc", outdated="a"), leftovers=("db-0",))
     assert "TidyingUp" not in reasons(observed)
     assert "TidyingUp" not in reasons(over(cluster("abc", unready="b"), leftovers=("db-0",)))
@@ -295,15 +295,15 @@ def test_old_data_goes_only_when_all_are_well_without_the_restore() -> None:
     assert job["spec"]["template"]["spec"]["volumes"][0]["persistentVolumeClaim"] == {"claimName": "data-db-0"}
 
 
-def test_why_old_data_cannot_be_taken_away_is_told() -> None:
-    """A ReadWriteOncePod volume lets nobody in beside its member: the Job's pod waits for ever."""
+def test_blocked_cleanup_is_reported() -> None:
+    """A ReadWriteOncePod volume cannot be shared with its member, so the Job's pod never starts."""
     held = ObservedRestoreJob(name="t", id="r1", part="tidy", pod="db-0", complaint="Unschedulable: ReadWriteOncePod")
     plan = analyze(asked(over(cluster("abc"), leftovers=("db-0", "db-1")), held))
     assert "; db-0: Unschedulable: ReadWriteOncePod" in plan.reasons[0].message
 
 
-def test_a_job_that_is_there_is_not_applied_again() -> None:
-    """None can be changed: after a new release of the operator the API server would refuse it, and what comes after."""
+def test_existing_job_is_not_applied_again() -> None:
+    """Jobs are immutable: after an operator upgrade the apply would fail and block the steps after it."""
 
     def jobs(observed: Observation, *runs: ObservedRestoreJob) -> int:
         steps = analyze(asked(observed, *runs)).steps
@@ -317,7 +317,7 @@ def test_a_job_that_is_there_is_not_applied_again() -> None:
     assert jobs(first, ObservedRestoreJob(name="c", id=id_, part="choose")) == 0
 
 
-def test_a_volume_is_no_longer_minded_once_it_was_tidied() -> None:
+def test_volume_is_forgotten_after_its_cleanup() -> None:
     done = ObservedRestoreJob(name="t", id="r1", part="tidy", pod="db-0", ended=True, succeeded=True)
     observed = asked(over(cluster("abc"), leftovers=("db-0", "db-1")), done)
     assert next_record(observed).recovery.leftovers == ("db-1",)
@@ -348,10 +348,10 @@ def test_new_operator_image_reaches_only_a_restore_in_progress(finished, image):
     assert fetch["image"] == swap["image"] == image
 
 
-def test_the_restore_leaves_the_template_of_empty_dirs_for_good_with_another_version() -> None:
-    """Its pods need the Secret of the bucket for as long, and would not start without it."""
+def test_version_change_removes_the_restore_from_an_ephemeral_template() -> None:
+    """Until then, the pods need the bucket's Secret in order to start."""
     after = written_by(analyze(under_way(cluster("abc", ephemeral=True), "Restoring", served_since=1.0)))
-    for made in ("3.6.15", "3.6.16"):  # the template changes, and is looked at once more
+    for made in ("3.6.15", "3.6.16"):  # the template changes, and the cluster is reconciled again
         observed = cluster("abc", ephemeral=True, made=made, version="3.6.16")
         assert observed.record is not None
         plan = analyze(
@@ -363,7 +363,7 @@ def test_the_restore_leaves_the_template_of_empty_dirs_for_good_with_another_ver
         after = written_by(plan)
 
 
-def test_what_is_written_down_can_be_read_again() -> None:
+def test_recovery_state_round_trips() -> None:
     record = under_way(cluster("abc"), "Restoring", pending=("db-1",)).record
     assert record is not None
     assert decode_record(encode_record(record)) == record

@@ -26,7 +26,7 @@ def test_a_new_cluster_does_not_start_before_its_snapshot_is_chosen() -> None:
     assert next_record(observed).recovery.awaits
 
 
-def test_the_field_counts_at_the_first_start_only() -> None:
+def test_restore_from_applies_only_at_the_first_start() -> None:
     assert reasons(cluster("abc", **FROM)) == reasons(cluster("abc"))
     assert desired_replicas(cluster("abc", **FROM)) == 3
 
@@ -35,10 +35,10 @@ def ignored(observed: Observation) -> str:
     return next((c.message for c in analyze(observed).conditions if c.type == "FieldsNotActedOn"), "")
 
 
-def test_that_old_volumes_went_before_the_snapshot_that_was_asked_for_is_told() -> None:
-    """Who makes a broken cluster anew to have a snapshot back would believe that he has it."""
+def test_restore_from_ignored_because_of_old_pvcs_is_reported() -> None:
+    """A user who recreates a broken cluster would otherwise assume that the snapshot was restored."""
     observed = cluster("abc", **FROM)
-    assert "spec.restoreFrom (it counts for a new cluster only" in ignored(observed)
+    assert "spec.restoreFrom (it applies only to a new cluster" in ignored(observed)
     assert observed.record is not None
     assert observed.spec.restore_from is not None
     done = FinishedRecovery(
@@ -49,7 +49,7 @@ def test_that_old_volumes_went_before_the_snapshot_that_was_asked_for_is_told() 
         assert ignored(msgspec.structs.replace(observed, record=record)) == ""
 
 
-def test_a_new_cluster_starts_empty_where_the_field_is_taken_out_again() -> None:
+def test_new_cluster_starts_empty_if_restore_from_is_removed() -> None:
     record = next_record(new(**FROM))
     observed = msgspec.structs.replace(new(), record=record)
     assert desired_replicas(observed) == 3

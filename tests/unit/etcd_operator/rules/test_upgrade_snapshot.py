@@ -33,7 +33,7 @@ FIRST = "db-before-3-6-4-1"
 def test_snapshot_precedes_a_minor_upgrade_if_there_is_a_destination() -> None:
     observed = with_runs()
     assert (jobs(observed), image(observed)) == ([FIRST], "3.5.35")
-    assert f"{FIRST} takes a snapshot" in message_of(observed, "UpgradeWaits")
+    assert f"Job {FIRST} is taking a snapshot" in message_of(observed, "UpgradeWaits")
     under_way = with_runs(ObservedSnapshotJob(name=FIRST, started=1.0))
     assert (jobs(under_way), image(under_way)) == ([], "3.5.35")
     taken = with_runs(ObservedSnapshotJob(name=FIRST, started=1.0, ended=2.0, succeeded=True))

@@ -143,5 +143,5 @@ def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:
     keys = find_secret_keys("client", present)
     if keys is None:
         raise Failure(TLS_SECRET_INVALID, f"The client TLS Secret lacks {describe_missing_keys('client', present)}")
-    authority, key, certificate = (folder / name for name in (keys.authorities, keys.key, keys.certificate))
-    return authority.read_bytes(), key.read_bytes(), certificate.read_bytes()
+    ca, key, certificate = (folder / name for name in (keys.authorities, keys.key, keys.certificate))
+    return ca.read_bytes(), key.read_bytes(), certificate.read_bytes()

@@ -32,11 +32,13 @@ class Maintenance(rpc_pb2_grpc.MaintenanceServicer):
         if self.refusal:
             await context.abort(grpc.StatusCode.INVALID_ARGUMENT, self.refusal)
         header = rpc.ResponseHeader(cluster_id=7, member_id=1)
-        said = rpc.StatusResponse(header=header, version=self.version, leader=1, raftIndex=42, errors=["alarm:NOSPACE"])
+        reply = rpc.StatusResponse(
+            header=header, version=self.version, leader=1, raftIndex=42, errors=["alarm:NOSPACE"]
+        )
         # storageVersion and downgradeInfo came with 3.6; on the wire as a real member of 3.6.16 sends them.
         job = b"\x08\x01\x12" + _text(self.downgrade_to) if self.downgrade_to else b""
-        said.MergeFromString(b"\x5a" + _text("3.5.0") + b"\x6a" + bytes([len(job)]) + job)
-        return said
+        reply.MergeFromString(b"\x5a" + _text("3.5.0") + b"\x6a" + bytes([len(job)]) + job)
+        return reply
 
     async def Downgrade(self, request: Any, context: Any) -> Any:
         self.asked.append((request.action, request.version))
@@ -131,31 +133,31 @@ async def etcd() -> AsyncIterator[Server]:
 async def test_members_are_queried_concurrently_and_unresponsive_ones_omitted(etcd: Server) -> None:
     answers = await fetch_statuses(["127.0.0.1", "127.0.0.9"], etcd.port)
     assert answers.keys() == {"127.0.0.1"}
-    said = answers["127.0.0.1"]
-    assert (said.member_id, said.cluster_id, said.leader_id, said.raft_index) == (1, 7, 1, 42)
+    reply = answers["127.0.0.1"]
+    assert (reply.member_id, reply.cluster_id, reply.leader_id, reply.raft_index) == (1, 7, 1, 42)
 
 
 async def test_member_list_is_linearizable_and_includes_alarms(etcd: Server) -> None:
-    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
-    assert [(m.id, m.started, m.learner) for m in said.listed] == [
+    reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
+    assert [(m.id, m.started, m.learner) for m in reply.listed] == [
         (1, True, False),
         (2, False, False),
         (3, False, True),
     ]
-    assert (said.cluster_id, said.alarms) == (7, (Alarm(1, "NOSPACE"),))
+    assert (reply.cluster_id, reply.alarms) == (7, (Alarm(1, "NOSPACE"),))
     assert etcd.membership.linearizable
 
 
 async def test_member_of_another_cluster_is_identified(etcd: Server) -> None:
-    said = await query_cluster({"db-0": "127.0.0.1"}, known_cluster=8, port=etcd.port)
-    assert (said.answers, said.foreign, said.listed) == ({}, ("db-0",), ())
+    reply = await query_cluster({"db-0": "127.0.0.1"}, known_cluster=8, port=etcd.port)
+    assert (reply.answers, reply.foreign, reply.listed) == ({}, ("db-0",), ())
 
 
 @pytest.mark.parametrize("refusal", ["etcdserver: user name is empty", "etcdserver: permission denied"])
 async def test_member_that_denies_status_counts_as_present(etcd: Server, refusal: str) -> None:
     etcd.maintenance.refusal = refusal
-    said = await query_cluster({"db-0": "127.0.0.1", "db-1": "127.0.0.9"}, port=etcd.port)
-    assert (said.answers, said.denying) == ({}, ("db-0",))
+    reply = await query_cluster({"db-0": "127.0.0.1", "db-1": "127.0.0.9"}, port=etcd.port)
+    assert (reply.answers, reply.denying) == ({}, ("db-0",))
 
 
 async def test_members_are_added_as_learners(etcd: Server) -> None:
@@ -191,8 +193,8 @@ async def test_over_tls_each_side_checks_the_other() -> None:
             authorities=trusting.certificate, server_name=name, certificate=own.certificate, key=own.key
         )
         assert "PRIVATE" not in repr(credentials)
-        said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, credentials=credentials)
-        return len(said.listed)
+        reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, credentials=credentials)
+        return len(reply.listed)
 
     try:
         assert await asked(authority, authority) == 3
@@ -204,8 +206,8 @@ async def test_over_tls_each_side_checks_the_other() -> None:
 
 
 async def test_what_3_6_added_to_status_is_read_although_the_stubs_do_not_know_it(etcd: Server) -> None:
-    said = (await fetch_statuses(["127.0.0.1"], etcd.port))["127.0.0.1"]
-    assert (said.storage_version, said.downgrade_to) == ("3.5.0", "")
+    reply = (await fetch_statuses(["127.0.0.1"], etcd.port))["127.0.0.1"]
+    assert (reply.storage_version, reply.downgrade_to) == ("3.5.0", "")
     etcd.maintenance.downgrade_to = "3.5.0"
     assert (await fetch_statuses(["127.0.0.1"], etcd.port))["127.0.0.1"].downgrade_to == "3.5.0"
 
@@ -227,16 +229,16 @@ async def test_cluster_version_is_probed(
     etcd: Server, version: str, line: tuple[int, int], downgrade_to: str, protocol: ClusterProtocol
 ) -> None:
     etcd.maintenance.version, etcd.maintenance.line, etcd.maintenance.downgrade_to = version, line, downgrade_to
-    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
-    assert said.protocol == protocol
+    reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)
+    assert reply.protocol == protocol
     assert {action for action, _ in etcd.maintenance.asked} <= {rpc.DowngradeRequest.VALIDATE}
 
 
 @pytest.mark.parametrize("enabled", [True, False])
 async def test_a_member_of_3_4_says_whether_it_authenticates(etcd: Server, enabled: bool) -> None:
     etcd.maintenance.version, etcd.auth.enabled = "3.4.23", enabled
-    said = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, may_authenticate=True)
-    assert said.protocol.authenticates is enabled
+    reply = await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port, may_authenticate=True)
+    assert reply.protocol.authenticates is enabled
     assert not (await query_cluster({"db-0": "127.0.0.1"}, port=etcd.port)).protocol.authenticates
 
 

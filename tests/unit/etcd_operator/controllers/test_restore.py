@@ -31,7 +31,7 @@ KEY = Key(v1_restore.KIND.key, "ns", "back")
 HERE = Destination(bucket="backups", secret_name="s3")
 CHOSEN = SelectedSnapshot(bucket="backups", key="k", size=10, sha256="ab", revision=41)
 PLACE = JobContext("EtcdCluster.data.triad.dev", "ns", "db", "ours", {"kind": "EtcdRestore"}, {})
-WISH = RestoreRequest(
+REQUEST = RestoreRequest(
     id="r1", asked_by="EtcdRestore back", resource_name="back", source=RestoreSource(destination=HERE, prefix="ns/db")
 )
 DONE = FinishedRecovery(id="r1", time="2026-11-25T03:00:00Z", source="k", before=57, after=1041, snapshot=41)
@@ -41,7 +41,7 @@ def observation(**fields: Any) -> EtcdRestoreObservation:
     known: dict[str, Any] = {
         "key": KEY, "meta": ObjectMeta(name="back", namespace="ns", uid="u"), "status": {}, "now": 1_000.0,
         "cluster": "db",
-        "request": WISH, "context": PLACE, "version": "3.6.16",
+        "request": REQUEST, "context": PLACE, "version": "3.6.16",
     }  # fmt: skip
     return EtcdRestoreObservation(**(known | fields))
 
@@ -209,7 +209,7 @@ async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
         "spec": {"nodeName": "rack-7"},
     }  # fmt: skip
     assert (await hindered({})).steps
-    for plan, said in (
+    for plan, expected in (
         (await hindered({"paused": True}), "unset its spec.paused"),
         (await hindered({}, refused), "db must be fixed first: spec.storage.size: less"),
         (
@@ -218,7 +218,7 @@ async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
         ),
     ):
         assert (plan.steps, plan.status["phase"]) == ((), "Pending")
-        assert said in plan.status["message"]
+        assert expected in plan.status["message"]
         assert plan.requeue_after
 
 

@@ -95,7 +95,7 @@ def test_the_catalogue_is_bounded() -> None:
     assert [s.revision for s in merge_catalog(many, ())] == list(range(49, 29, -1))
 
 
-class TestByHand:
+class TestOnDemand:
     SPEC = {"clusterName": "db"}  # noqa: RUF012
 
     async def test_job_of_an_earlier_snapshot_with_the_same_name_is_ignored(self) -> None:

@@ -175,12 +175,12 @@ def test_cleanup_ignores_a_series_with_a_similar_prefix() -> None:
             for i in (1, 2)
         )
     )
-    wish = SnapshotRequest(
+    request = SnapshotRequest(
         endpoints=(), place=BucketConfig(bucket="b"), prefix="a/etcd", style="backup", owner=owner, count=1
     )
-    abort_stale_uploads(shelf, wish, AT)
+    abort_stale_uploads(shelf, request, AT)
     assert ["vault" in key for key in shelf.uploads] == [True, True]
-    deleted, newest, warning = apply_retention(shelf, wish, owner, AT)
+    deleted, newest, warning = apply_retention(shelf, request, owner, AT)
     assert (deleted, [m.key for m in newest], warning) == (1, ["a/etcd_v2_2026-11-25-02:54:12"], "")
     assert sum("vault" in key for key in shelf.files) == 4
 
@@ -195,9 +195,9 @@ def test_snapshot_without_a_manifest_is_deleted_after_the_run_timeout() -> None:
     shelf: Any = Shelf(*(Manifest(key=k, time="2026-11-25T02:54:11Z", size=1, sha256="", owner=owner) for k in keys))
     for key in keys[1:]:
         shelf.delete(key + ".json")
-    wish = SnapshotRequest(endpoints=(), place=BucketConfig(bucket="b"), prefix="ns/db", owner=owner, schedule="a")
-    there, keeping_five = shelf.list_("ns/db/"), msgspec.structs.replace(wish, count=5)
-    delete_incomplete_snapshots(shelf, wish, there, AT + 1)
+    request = SnapshotRequest(endpoints=(), place=BucketConfig(bucket="b"), prefix="ns/db", owner=owner, schedule="a")
+    there, keeping_five = shelf.list_("ns/db/"), msgspec.structs.replace(request, count=5)
+    delete_incomplete_snapshots(shelf, request, there, AT + 1)
     delete_incomplete_snapshots(shelf, keeping_five, there, AT)
     assert set(keys) <= shelf.files.keys(), "all are kept, or it may yet be written"
     delete_incomplete_snapshots(shelf, keeping_five, there, AT + 1)
@@ -233,11 +233,11 @@ def test_nothing_is_deleted_under_the_prefix_of_another_cluster(monkeypatch: pyt
     before = dict(shelf.files)
     monkeypatch.setattr(program, "Bucket", lambda _: shelf)
     monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
-    wish = SnapshotRequest(
+    request = SnapshotRequest(
         endpoints=(), place=BucketConfig(bucket="b"), prefix="p", owner=Owner(uid="u"), schedule="a", count=1
     )
     with pytest.raises(Failure, match="another"):
-        program.take_snapshot(wish, clock=lambda: AT + 1e6)
+        program.take_snapshot(request, clock=lambda: AT + 1e6)
     assert shelf.files == before
 
 
@@ -251,12 +251,14 @@ def test_overwritten_backup_matches_its_manifest_even_if_the_run_is_killed(
     monkeypatch.setattr(program, "Bucket", lambda _: shelf)
     monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
     monkeypatch.setattr(program, "upload", lambda _, key, chunks: shelf.write(key, b"".join(chunks)))
-    wish = SnapshotRequest(endpoints=(), place=BucketConfig(bucket="b"), prefix="p", style="2017", owner=Owner(uid="u"))
-    shelf.write("p/.owner.json", msgspec.json.encode(wish.owner))
+    request = SnapshotRequest(
+        endpoints=(), place=BucketConfig(bucket="b"), prefix="p", style="2017", owner=Owner(uid="u")
+    )
+    shelf.write("p/.owner.json", msgspec.json.encode(request.owner))
     with pytest.raises(Killed):
-        program.take_snapshot(wish)
-    said = msgspec.json.decode(shelf.files[key + ".json"], type=Manifest)
-    assert (said.size, said.sha256) == (len(shelf.files[key]), hashlib.sha256(shelf.files[key]).hexdigest())
+        program.take_snapshot(request)
+    stored = msgspec.json.decode(shelf.files[key + ".json"], type=Manifest)
+    assert (stored.size, stored.sha256) == (len(shelf.files[key]), hashlib.sha256(shelf.files[key]).hexdigest())
 
 
 def test_our_keys_sort_by_time() -> None:

@@ -299,8 +299,8 @@ def test_placeholder_is_a_valid_snapshot() -> None:
 
 
 def test_result_round_trips_through_a_termination_message() -> None:
-    told = RestoreResult(chosen=SelectedSnapshot(bucket="b", key="k", size=1, sha256="s", revision=2), revision=3)
-    assert decode_result(msgspec.json.encode(told).decode(), RestoreResult) == told
+    result = RestoreResult(chosen=SelectedSnapshot(bucket="b", key="k", size=1, sha256="s", revision=2), revision=3)
+    assert decode_result(msgspec.json.encode(result).decode(), RestoreResult) == result
     assert decode_result("Killed", RestoreResult) is None
 
 
@@ -313,7 +313,7 @@ def test_source_requires_a_destination() -> None:
     from etcd_operator.api.v1 import RestoreFrom
 
     assert "snapshot location is unknown" in str(resolve_source(RestoreFrom(), "ns/db", [], {}))
-    assert "no EtcdSnapshot gone" in str(resolve_source(RestoreFrom(snapshot_name="gone"), "ns/db", [], {}))
+    assert "EtcdSnapshot gone does not exist" in str(resolve_source(RestoreFrom(snapshot_name="gone"), "ns/db", [], {}))
 
 
 def test_legacy_cluster_starts_from_the_backups_of_another() -> None:

@@ -165,10 +165,10 @@ def test_flags_follow_the_version(text: str, check: str | None) -> None:
 
 
 def test_options_become_flags_in_etcds_units() -> None:
-    wish = spec(
+    desired = spec(
         etcd={"quotaBackend": "8Gi", "heartbeatInterval": "250ms", "electionTimeout": "2.5s", "maxRequest": "1536Ki"}
     )
-    given = etcd_flags(version("3.6.16"), wish.etcd)
+    given = etcd_flags(version("3.6.16"), desired.etcd)
     assert {
         "--quota-backend-bytes=8589934592", "--heartbeat-interval=250", "--election-timeout=2500",
         "--max-request-bytes=1572864", "--auto-compaction-mode=periodic", "--auto-compaction-retention=1h",

@@ -82,8 +82,8 @@ def test_unsupported_settings_appear_in_a_condition() -> None:
     observed = cluster(
         made="3.7.3", version="3.7.3", podTemplate={"spec": {"containers": [{"name": "etcd", "env": env}]}}
     )
-    told = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
-    assert "ETCD_EXPERIMENTAL_MAX_LEARNERS (not supported by etcd 3.7.3)" in told.message
+    condition = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
+    assert "ETCD_EXPERIMENTAL_MAX_LEARNERS (not supported by etcd 3.7.3)" in condition.message
 
 
 @pytest.mark.parametrize(

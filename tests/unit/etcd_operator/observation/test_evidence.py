@@ -144,8 +144,8 @@ def test_restore_does_not_stop_members_on_terminating_pvcs():
 def test_member_that_may_have_been_removed_proves_no_lost_quorum():
     removing = cluster("abcd", lost="d", **ALLOWED)
     record = decode_record(applied(removing, "ConfigMap")["data"])
-    held = {**record.volumes, "db-2": replace(record.volumes["db-2"], volume="old")}
-    observed = replace(lost("cd", members="abcd", since=1.0, **ALLOWED), record=replace(record, volumes=held))
+    volumes = {**record.volumes, "db-2": replace(record.volumes["db-2"], volume="old")}
+    observed = replace(lost("cd", members="abcd", since=1.0, **ALLOWED), record=replace(record, volumes=volumes))
     assert reasons(observed) == ["WaitingForMembers"]
 
 

@@ -36,8 +36,8 @@ OWN = {"mode": "Own"}
 def flags(version: str, **tls: Any) -> dict[str, str]:
     number = parse_version(version)
     assert number is not None
-    wish = spec(tls=tls)
-    given = tls_flags(desired_tls_config("db", wish.tls), number, KEY, wish)
+    desired = spec(tls=tls)
+    given = tls_flags(desired_tls_config("db", desired.tls), number, KEY, desired)
     return dict(flag.removeprefix("--").split("=", 1) for flag in given)
 
 
@@ -110,7 +110,7 @@ def test_no_client_ca_is_set_without_client_authentication() -> None:
 
 
 @pytest.mark.parametrize(
-    ("holding", "wish"),
+    ("holding", "desired"),
     [
         (TLS_OFF, {"mode": "Own"}),
         (desired_tls_config("db", spec(tls=OWN).tls), {"mode": "Off"}),
@@ -120,11 +120,11 @@ def test_no_client_ca_is_set_without_client_authentication() -> None:
         ),
     ],
 )
-def test_tls_mode_change_is_ignored_and_reported(holding: TlsConfig, wish: dict[str, Any]) -> None:
-    observed = made_with(holding, **wish)
+def test_tls_mode_change_is_ignored_and_reported(holding: TlsConfig, desired: dict[str, Any]) -> None:
+    observed = made_with(holding, **desired)
     assert observed.tls.config == holding
-    told = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
-    assert "spec.tls (the cluster was created" in told.message
+    condition = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
+    assert "spec.tls (the cluster was created" in condition.message
     assert TLS_ANNOTATION in applied(observed, "StatefulSet")["metadata"]["annotations"] or holding == TLS_OFF
 
 
@@ -147,29 +147,29 @@ def test_secret_names_can_change_within_a_mode() -> None:
 
 def test_tls_annotation_round_trips() -> None:
     for tls in ({}, OWN, {"mode": "Secrets", "peerSecret": "p"}, {"mode": "Own", "clientAuthentication": False}):
-        wish = desired_tls_config("db", spec(tls=tls).tls)
-        assert decode_tls_config(encode_tls_config(wish)) == wish
+        desired = desired_tls_config("db", spec(tls=tls).tls)
+        assert decode_tls_config(encode_tls_config(desired)) == desired
     assert decode_tls_config("") == decode_tls_config("nonsense") == TLS_OFF
 
 
-def claimed(by_tls: bool, **tls: Any) -> Observation:
+def with_retained_pvcs(by_tls: bool, **tls: Any) -> Observation:
     claims = (ObservedPvc(name="data-db-0", pod="db-0", ordinal=0, uid="c", peers_by_tls=by_tls),)
-    wish = new(tls=tls)
-    agreed = effective_tls_config(wish.tls.config, None, by_tls)
-    return msgspec.structs.replace(wish, claims=claims, tls=TlsObservation(config=agreed))
+    desired = new(tls=tls)
+    agreed = effective_tls_config(desired.tls.config, None, by_tls)
+    return msgspec.structs.replace(desired, claims=claims, tls=TlsObservation(config=agreed))
 
 
 def test_members_on_retained_pvcs_keep_their_peer_scheme() -> None:
-    assert claimed(False, **OWN).tls.config == TLS_OFF
-    validate_retained_pvc_tls(claimed(True, **OWN))
+    assert with_retained_pvcs(False, **OWN).tls.config == TLS_OFF
+    validate_retained_pvc_tls(with_retained_pvcs(True, **OWN))
     with pytest.raises(Refused, match="that used peer TLS"):
-        validate_retained_pvc_tls(claimed(True, mode="Off"))
+        validate_retained_pvc_tls(with_retained_pvcs(True, mode="Off"))
     claim = applied(new(tls=OWN), "StatefulSet")["spec"]["volumeClaimTemplates"][0]
     assert claim["metadata"]["annotations"] == {**PRUNE_PROTECTION, TLS_ANNOTATION: PVC_PEER_TLS}
 
 
 @pytest.mark.parametrize(
-    ("tls", "said"),
+    ("tls", "expected"),
     [
         ({"mode": "Secrets"}, "requires peerSecret"),
         ({"mode": "Secrets", "serverSecret": "s"}, "spec.tls.clientSecret"),
@@ -179,8 +179,8 @@ def test_members_on_retained_pvcs_keep_their_peer_scheme() -> None:
         ({"mode": "Own", "validity": "10m"}, "spec.tls.validity"),
     ],
 )
-def test_invalid_tls_spec_is_rejected(tls: dict[str, Any], said: str) -> None:
-    with pytest.raises(Refused, match=said):
+def test_invalid_tls_spec_is_rejected(tls: dict[str, Any], expected: str) -> None:
+    with pytest.raises(Refused, match=expected):
         validate_tls_spec(new(tls=tls))
 
 

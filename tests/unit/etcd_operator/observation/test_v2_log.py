@@ -13,9 +13,9 @@ from tests.support.etcd.observations import applied, cluster, next_actions
 from tests.unit.etcd_operator.rules.test_upgrade import UP, image, message_of
 
 
-def from_3_4(log: int | None, **wish: Any) -> Observation:
+def from_3_4(log: int | None, **overrides: Any) -> Observation:
     """Return a 3.5 cluster whose record has this v2 log index."""
-    observed = cluster("abc", **{**UP, **wish})
+    observed = cluster("abc", **{**UP, **overrides})
     assert observed.record is not None
     return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, v2_log=log))
 
@@ -41,8 +41,8 @@ def test_last_v2_index_is_recorded() -> None:
     assert v2_log(from_3_4(77, made="3.7.3", version="3.7.3", runs={"a": "3.6.16"})) == 77
 
 
-def at_3_6(log: int | None, noted: tuple[int, int] | None, **wish: Any) -> Observation:
-    observed = cluster("abc", **{"made": "3.6.16", "version": "3.7.3", **wish})
+def at_3_6(log: int | None, noted: tuple[int, int] | None, **overrides: Any) -> Observation:
+    observed = cluster("abc", **{"made": "3.6.16", "version": "3.7.3", **overrides})
     assert observed.record is not None
     return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, v2_log=log, line=noted))
 

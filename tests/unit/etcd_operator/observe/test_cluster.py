@@ -115,10 +115,10 @@ async def test_oom_kill_is_reported_instead_of_the_log() -> None:
 
 async def test_pod_stuck_in_container_creating_is_reported_and_recreated() -> None:
     """It may be waiting for a missing ConfigMap. Without a reported problem, it would outlive a corrected template."""
-    said = await complaint({"reason": "ContainerCreating"}, scheduled="1969-12-31T23:55:00Z")
-    assert "kubectl describe pod db-0" in said
+    reported = await complaint({"reason": "ContainerCreating"}, scheduled="1969-12-31T23:55:00Z")
+    assert "kubectl describe pod db-0" in reported
     assert await complaint({"reason": "PodInitializing"}, scheduled="1969-12-31T00:00:00Z") == ""  # it restores
-    first = cluster("abc", known=False, outdated="abc", complaints={"a": said})
+    first = cluster("abc", known=False, outdated="abc", complaints={"a": reported})
     first = msgspec.structs.replace(first, record=ClusterRecord(()))
     assert next_actions(first) == ["ConfirmClaimsStay", "Delete Pod db-0"]
 
@@ -135,12 +135,12 @@ def test_pods_that_are_never_created_are_reported() -> None:
 
 async def test_unsettled_since_comes_from_the_status() -> None:
     there = Cluster()
-    said = [
+    reported = [
         {"type": "Available", "status": "True", "lastTransitionTime": "1970-01-01T00:00:10Z"},
         {"type": "Degraded", "status": "True", "lastTransitionTime": "1970-01-01T00:00:50Z"},
         {"type": "Progressing", "status": "False", "lastTransitionTime": "1970-01-01T00:00:20Z"},
     ]
-    db = there.world.resource(there.add(v1.KIND, "db", {"version": "3.6.16"}, {"conditions": said}))
+    db = there.world.resource(there.add(v1.KIND, "db", {"version": "3.6.16"}, {"conditions": reported}))
     assert db is not None
     assert (await observe(KEY, db, there.world)).unsettled_since == 50
 
@@ -175,8 +175,8 @@ def test_member_is_matched_to_its_pod_after_its_url_changed() -> None:
         learner=False, revision=5,
     )  # fmt: skip
     listed = (MemberListEntry(member.id, ("http://10.0.0.9:2380",), False, True),)
-    for said in (ClusterReport(listed=listed, answers={"db-0": answer}), ClusterReport(listed=listed)):
-        (found,) = _observe_members(observed, said, {"db-0": 60.0}, ())
+    for reported in (ClusterReport(listed=listed, answers={"db-0": answer}), ClusterReport(listed=listed)):
+        (found,) = _observe_members(observed, reported, {"db-0": 60.0}, ())
         assert found.pod == "db-0"
         assert next_actions(msgspec.structs.replace(observed, members=(found,))) == []
 
@@ -250,8 +250,8 @@ class TestRecreatedResource:
         }  # fmt: skip
 
     def record(self, owner: str) -> tuple[Resource, Any]:
-        held = {f"db-{i}": MemberVolume(i + 1, f"pod-{i}") for i in range(3)}
-        data = encode_record(ClusterRecord((("member-1", "http://db-0.db.default.svc:2380"),), True, 7, held))
+        volumes = {f"db-{i}": MemberVolume(i + 1, f"pod-{i}") for i in range(3)}
+        data = encode_record(ClusterRecord((("member-1", "http://db-0.db.default.svc:2380"),), True, 7, volumes))
         return CONFIG_MAP, msgspec.json.decode(
             msgspec.json.encode(self.of("db-members", owner, data=data)), type=RawObject
         )

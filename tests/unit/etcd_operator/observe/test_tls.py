@@ -40,9 +40,9 @@ async def given(play: TlsHarness, **instead: dict[str, bytes]) -> None:
 
 
 async def refusal(play: TlsHarness) -> str:
-    with pytest.raises(Refused) as told:
+    with pytest.raises(Refused) as raised:
         validate_certificates(await play.see())
-    return str(told.value)
+    return str(raised.value)
 
 
 async def test_valid_secrets_are_used_and_never_written() -> None:
@@ -92,7 +92,7 @@ async def test_missing_secret_or_key_is_named() -> None:
 
 
 @pytest.mark.parametrize(
-    ("secret", "wrong", "said"),
+    ("secret", "wrong", "expected"),
     [
         ("peers", {"names": ("db-client.default.svc",)}, r"not valid for \*.db.default.svc"),
         ("servers", {"names": ("other.default.svc",)}, "not valid for db-client.default.svc"),
@@ -100,14 +100,14 @@ async def test_missing_secret_or_key_is_named() -> None:
         ("mine", {"authorities": b"s3cret"}, "a PEM certificate is missing or malformed"),
     ],
 )
-async def test_unusable_certificate_is_rejected(secret: str, wrong: dict[str, Any], said: str) -> None:
+async def test_unusable_certificate_is_rejected(secret: str, wrong: dict[str, Any], expected: str) -> None:
     async with tls_harness(**SECRETS) as play:
         authority = generate_ca("corp", play.now)
         await given(play, **{secret: made(authority, play, **wrong)})
-        with pytest.raises(Refused, match=said) as told:
+        with pytest.raises(Refused, match=expected) as raised:
             validate_certificates(await play.see())
-        assert "s3cret" not in str(told.value)
-        assert secret in str(told.value)
+        assert "s3cret" not in str(raised.value)
+        assert secret in str(raised.value)
 
 
 async def test_before_3_4_peer_certificate_needs_the_cluster_domain() -> None:

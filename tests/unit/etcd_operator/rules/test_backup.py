@@ -67,7 +67,7 @@ def cron_jobs(world: Observation) -> dict[str, Any]:
     return {m["metadata"]["name"]: m for m in applied if m["kind"] == "CronJob"}
 
 
-def said(world: Observation) -> tuple[str, str]:
+def snapshot_state(world: Observation) -> tuple[str, str]:
     condition = snapshot_condition(world)
     assert condition is not None
     return condition.status, condition.reason
@@ -85,7 +85,7 @@ def test_each_schedule_is_a_cron_job() -> None:
 def test_invalid_schedule_blocks_only_itself() -> None:
     world = observation(schedule(), schedule("typo", "every hour"))
     assert list(cron_jobs(world)) == ["db-snapshot-hourly"]
-    assert said(world) == ("False", "InvalidSchedule")
+    assert snapshot_state(world) == ("False", "InvalidSchedule")
     assert not analyze(world).refused
 
 
@@ -134,13 +134,13 @@ def test_job_manifest_contains_no_secret_value() -> None:
     ],
 )
 def test_the_condition_follows_the_newest_run_of_each_schedule(world: Observation, says: tuple[str, str]) -> None:
-    assert said(world) == says
+    assert snapshot_state(world) == says
 
 
 def test_a_pod_that_does_not_start_is_reported_after_a_while() -> None:
     run = ObservedSnapshotJob(name="r", schedule="hourly", started=epoch(NOON), complaint="ErrImagePull: no")
-    assert said(observation(schedule(), runs=(run,), now="2026-11-25T12:00:30Z")) == ("Unknown", "NoneYet")
-    assert said(observation(schedule(), runs=(run,), now=ONE)) == ("False", "DoesNotStart")
+    assert snapshot_state(observation(schedule(), runs=(run,), now="2026-11-25T12:00:30Z")) == ("Unknown", "NoneYet")
+    assert snapshot_state(observation(schedule(), runs=(run,), now=ONE)) == ("False", "DoesNotStart")
 
 
 def test_nothing_is_reported_without_a_schedule() -> None:

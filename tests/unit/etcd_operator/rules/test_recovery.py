@@ -79,8 +79,11 @@ def test_removed_member_does_not_count_although_its_volume_remains() -> None:
 
 def promised(observed: Observation, pod: str) -> Observation:
     assert observed.record is not None
-    held = {**observed.record.volumes, pod: msgspec.structs.replace(observed.record.volumes[pod], vote_uncertain=True)}
-    return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=held))
+    volumes = {
+        **observed.record.volumes,
+        pod: msgspec.structs.replace(observed.record.volumes[pod], vote_uncertain=True),
+    }
+    return msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=volumes))
 
 
 def test_loss_that_depends_on_an_uncertain_vote_waits_for_all_others() -> None:
@@ -172,15 +175,15 @@ def test_rebuild_needs_a_responding_survivor() -> None:
 def test_unrecorded_survivor_is_identified_by_the_member_list() -> None:
     observed = lost("bc", A, since=100.0, **ALLOWED)
     assert observed.record is not None
-    unseen = {pod: one for pod, one in observed.record.volumes.items() if pod != "db-0"}
-    for held in (unseen, {**unseen, "db-0": MemberVolume(UNKNOWN_MEMBER_ID, "claim-a")}):
-        known = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=held))
+    recorded = {pod: one for pod, one in observed.record.volumes.items() if pod != "db-0"}
+    for volumes in (recorded, {**recorded, "db-0": MemberVolume(UNKNOWN_MEMBER_ID, "claim-a")}):
+        known = msgspec.structs.replace(observed, record=msgspec.structs.replace(observed.record, volumes=volumes))
         one = written_by(analyze(known)).rebuild
         assert one is not None
         assert (one.survivor, one.member, one.volume) == ("db-0", 0x100, "claim-a")
-        stranger = msgspec.structs.replace(A, id=0x999)
+        unmanaged = msgspec.structs.replace(A, id=0x999)
         other = msgspec.structs.replace(
-            known, restores=msgspec.structs.replace(observed.restores, survivors=(stranger,))
+            known, restores=msgspec.structs.replace(observed.restores, survivors=(unmanaged,))
         )
         assert "waiting for db-0 to respond" in analyze(other).reasons[0].message
 
@@ -249,8 +252,8 @@ def test_job_that_cannot_start_is_recreated_after_a_fix() -> None:
     )
     observed = rebuilding("Forcing", stuck)
     assert confirmations(analyze(observed)) == []
-    wish = {"podTemplate": {"spec": {"imagePullSecrets": [{"name": "registry"}]}}, **ALLOWED}
-    corrected = msgspec.structs.replace(observed, spec=spec(size=3, **wish))
+    desired = {"podTemplate": {"spec": {"imagePullSecrets": [{"name": "registry"}]}}, **ALLOWED}
+    corrected = msgspec.structs.replace(observed, spec=spec(size=3, **desired))
     plan = analyze(corrected)
     # In the foreground: the next one may not work on the survivor's volume while a pod of this one still does.
     assert confirmations(plan) == [Delete("batch/v1", "Job", "default", "j", "7", propagation="Foreground")]

@@ -50,7 +50,7 @@ from tests.unit.etcd_operator.rules.test_restore_from import FROM
 HERE = Destination(bucket="backups", secret_name="s3")
 WHERE = S3Location(bucket="backups", secret_name="s3")
 CHOSEN = SelectedSnapshot(bucket="backups", key="default/db/1.db", size=10, sha256="ab", revision=41, version="3.6.16")
-WISH = RestoreRequest(
+REQUEST = RestoreRequest(
     id="r1",
     asked_by="EtcdRestore back",
     resource_name="back",
@@ -69,7 +69,7 @@ def chosen(id_: str = "r1", **outcome: Any) -> ObservedRestoreJob:
 
 
 def asked(observed: Observation, *runs: ObservedRestoreJob, stopped: bool = False) -> Observation:
-    restores = RestoreObservation(requests=(WISH,), runs=runs, image="ours", stopped=stopped)
+    restores = RestoreObservation(requests=(REQUEST,), runs=runs, image="ours", stopped=stopped)
     return msgspec.structs.replace(
         observed, restores=restores, snapshots=ObservedSnapshots(runs=(SAFETY,), told=(TAKEN,))
     )
@@ -190,10 +190,10 @@ def test_passwords_are_set_again_after_a_restore() -> None:
     plan = analyze(msgspec.structs.replace(observed, auth=AuthObservation(managed=made)))
     maps = {m["metadata"]["name"]: m for s in plan.steps if isinstance(s.action, Apply) and (m := s.action.object)}
     noted = decode_managed_auth(maps["db-auth"]["data"])
-    wish = DesiredAuth(users={"app": DesiredUser(password=PasswordSource(name="s"))}, roles={})
+    desired = DesiredAuth(users={"app": DesiredUser(password=PasswordSource(name="s"))}, roles={})
     restored = LiveAuth(enabled=True, users={"app": frozenset()})
-    assert diff_auth(wish, restored, made, {"app": "uid/2"}, enabled=True) == ()
-    assert diff_auth(wish, restored, noted, {"app": "uid/2"}, enabled=True) == (SetPassword("app"),)
+    assert diff_auth(desired, restored, made, {"app": "uid/2"}, enabled=True) == ()
+    assert diff_auth(desired, restored, noted, {"app": "uid/2"}, enabled=True) == (SetPassword("app"),)
     assert maps["db-auth"]["data"][SYNCED_KEY] == ""
 
 
@@ -297,8 +297,10 @@ def test_old_data_is_deleted_only_when_all_members_are_ready_and_updated() -> No
 
 def test_blocked_cleanup_is_reported() -> None:
     """A ReadWriteOncePod volume cannot be shared with its member, so the Job's pod never starts."""
-    held = ObservedRestoreJob(name="t", id="r1", part="tidy", pod="db-0", complaint="Unschedulable: ReadWriteOncePod")
-    plan = analyze(asked(over(cluster("abc"), leftovers=("db-0", "db-1")), held))
+    blocked = ObservedRestoreJob(
+        name="t", id="r1", part="tidy", pod="db-0", complaint="Unschedulable: ReadWriteOncePod"
+    )
+    plan = analyze(asked(over(cluster("abc"), leftovers=("db-0", "db-1")), blocked))
     assert "; db-0: Unschedulable: ReadWriteOncePod" in plan.reasons[0].message
 
 

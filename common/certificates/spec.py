@@ -70,7 +70,7 @@ def is_ip_address(name: str) -> bool:
     return True
 
 
-def matches_hostname(name: str, certified: tuple[str, ...]) -> bool:
-    """Whether a certificate for the `certified` names is valid for `name` (RFC 6125, as in Go and BoringSSL)."""
+def matches_hostname(name: str, names: tuple[str, ...]) -> bool:
+    """Whether a certificate for the given names is valid for `name` (RFC 6125, as in Go and BoringSSL)."""
     rest = name.partition(".")[2]
-    return name in certified or (bool(rest) and f"*.{rest}" in certified)
+    return name in names or (bool(rest) and f"*.{rest}" in names)

@@ -82,7 +82,7 @@ class Catalog:
             if self._index.is_complete(manifest, key):
                 yield manifest
 
-    def spoiled(self) -> Iterator[Manifest]:
+    def corrupt(self) -> Iterator[Manifest]:
         """Yield the snapshots whose object exists but does not match its manifest, newest first."""
         for key, manifest in read_manifests(self._bucket, self._index.manifests):
             if manifest.key in self._index.objects and not self._index.is_complete(manifest, key):

@@ -55,7 +55,7 @@ class Application(ABC):
         return f"app.kubernetes.io/instance={self.name},app.kubernetes.io/name={self.label}"
 
     @abstractmethod
-    def wanted(self, spec: Mapping[str, Any]) -> int:
+    def desired_pods(self, spec: Mapping[str, Any]) -> int:
         """Return the desired number of pods."""
 
     @abstractmethod
@@ -63,7 +63,7 @@ class Application(ABC):
         """Return a spec patch that scales the application up, and a description of it."""
 
     @abstractmethod
-    def itself(self, pods: list[str], wanted: int) -> State:
+    def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check the application's own view of its health, given the ready pods and the desired pod count."""
 
     def resource(self) -> dict[str, Any]:
@@ -81,13 +81,13 @@ class Application(ABC):
 
     def state(self) -> State:
         """Check that exactly the desired number of pods exist and are ready, and that the application is healthy."""
-        wanted, pods = self.wanted(self.resource()["spec"]), self.pods()
+        desired_pods, pods = self.desired_pods(self.resource()["spec"]), self.pods()
         ready = [p["metadata"]["name"] for p in pods if pod_is_ready(p)]
-        counted = f"{len(ready)}/{wanted} pods ready"
+        counted = f"{len(ready)}/{desired_pods} pods ready"
         if not ready:
             return State(False, counted)
-        health = self.itself(ready, wanted)
-        return State(health.ready and len(ready) == len(pods) == wanted, f"{counted}, {health.text}")
+        health = self.health_of(ready, desired_pods)
+        return State(health.ready and len(ready) == len(pods) == desired_pods, f"{counted}, {health.text}")
 
     def edit(self, spec: Mapping[str, Any]) -> None:
         """Merge-patch the spec."""
@@ -119,16 +119,16 @@ class Etcd(Application):
     title = "etcd"
     label = "etcd"
 
-    def wanted(self, spec: Mapping[str, Any]) -> int:
+    def desired_pods(self, spec: Mapping[str, Any]) -> int:
         """Return `spec.size`."""
         return int(spec.get("size", 0))
 
     def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
         """Add two members, so that the size stays odd."""
-        size = self.wanted(spec)
+        size = self.desired_pods(spec)
         return {"size": size + 2}, f"{size} to {size + 2} members"
 
-    def itself(self, pods: list[str], wanted: int) -> State:
+    def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check that there is a leader, no learner, and the desired number of voters."""
         members = self.call(pods[0], "/v3/cluster/member/list")["members"]
         voters = [m for m in members if not m.get("isLearner")]
@@ -136,7 +136,7 @@ class Etcd(Application):
         status = self.call(pods[0], "/v3/maintenance/status")
         has_leader = status.get("leader", "0") != "0"
         text = f"{len(voters)} voters{learners}" + ("" if has_leader else ", no leader")
-        return State(has_leader and len(voters) == len(members) == wanted, text)
+        return State(has_leader and len(voters) == len(members) == desired_pods, text)
 
     def put(self, key: str, value: str) -> None:
         """Write one key."""
@@ -168,7 +168,7 @@ class Elasticsearch(Application):
     label = "elasticsearch"
     roles = ("client-node-replicas", "master-node-replicas", "data-node-replicas")
 
-    def wanted(self, spec: Mapping[str, Any]) -> int:
+    def desired_pods(self, spec: Mapping[str, Any]) -> int:
         """Sum the counts of the node sets, or of the roles in a legacy spec."""
         if "nodeSets" in spec:
             return sum(int(node_set["count"]) for node_set in spec["nodeSets"])
@@ -193,13 +193,13 @@ class Elasticsearch(Application):
         """Return the credentials of the elastic user, or None if security is disabled."""
         return login(self.cluster, self.api_version, self.namespace, self.name)
 
-    def itself(self, pods: list[str], wanted: int) -> State:
+    def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check that the cluster is green and has the desired number of nodes."""
         health = self.call("GET", "/_cluster/health?timeout=1s", pod=pods[0])
         nodes, color = health["number_of_nodes"], health["status"]
         moving = health["relocating_shards"] + health["initializing_shards"]
         text = f"{nodes} nodes, {color}" + (f", {moving} shards moving" if moving else "")
-        return State(color == "green" and nodes == wanted, text)
+        return State(color == "green" and nodes == desired_pods, text)
 
     def call(self, method: str, path: str, body: Mapping[str, Any] | None = None, pod: str | None = None) -> Any:
         """Call the Elasticsearch API, by default on any ready node."""
@@ -227,7 +227,7 @@ class Prometheus(Application):
         """The replica that snapshots are taken of."""
         return f"prometheus-{self.name}-0"
 
-    def wanted(self, spec: Mapping[str, Any]) -> int:
+    def desired_pods(self, spec: Mapping[str, Any]) -> int:
         """Multiply replicas by shards."""
         return int(spec.get("replicas", 1)) * int(spec.get("shards", 1))
 
@@ -236,7 +236,7 @@ class Prometheus(Application):
         replicas = int(spec.get("replicas", 1))
         return {"replicas": replicas + 1}, f"{replicas} to {replicas + 1} replicas"
 
-    def itself(self, pods: list[str], wanted: int) -> State:
+    def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check that every replica answers queries."""
         answers = [self.query("vector(1)", pod) for pod in pods]
         return State(all(answers), f"{len(answers)} answering queries")
@@ -253,19 +253,19 @@ class Alertmanager(Application):
     title = "Alertmanager"
     label = "alertmanager"
 
-    def wanted(self, spec: Mapping[str, Any]) -> int:
+    def desired_pods(self, spec: Mapping[str, Any]) -> int:
         """Return `spec.replicas`."""
         return int(spec.get("replicas", 1))
 
     def scale_up_patch(self, spec: Mapping[str, Any]) -> tuple[dict[str, Any], str]:
         """Add one replica."""
-        replicas = self.wanted(spec)
+        replicas = self.desired_pods(spec)
         return {"replicas": replicas + 1}, f"{replicas} to {replicas + 1} members"
 
-    def itself(self, pods: list[str], wanted: int) -> State:
+    def health_of(self, pods: list[str], desired_pods: int) -> State:
         """Check that every member sees all of its peers."""
         known = [len(self.ask(pod, ALERTMANAGER_PORT, "/api/v2/status")["cluster"].get("peers", [])) for pod in pods]
-        return State(known == [wanted] * len(pods), f"{min(known)} members joined")
+        return State(known == [desired_pods] * len(pods), f"{min(known)} members joined")
 
     def alerts(self) -> State:
         """Check that the Watchdog alert has reached every member."""

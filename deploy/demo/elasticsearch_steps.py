@@ -7,10 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from deploy.demo import once
+from deploy.demo import on_demand
 from deploy.demo.applications import Elasticsearch
 from deploy.demo.client import Client
-from deploy.demo.settle import Settle
+from deploy.demo.waiting import Wait
 from deploy.install.images import make_images
 from deploy.install.waiting import State
 
@@ -34,10 +34,12 @@ NODE = {
 class ElasticsearchSteps:
     """Steps for the legacy example cluster. Each returns the seconds that it took."""
 
-    def __init__(self, elasticsearch: Elasticsearch, say: Callable[[str], None], settle: Settle) -> None:
+    def __init__(self, elasticsearch: Elasticsearch, say: Callable[[str], None], settle: Wait) -> None:
         self.elasticsearch = elasticsearch
         self.client = Client(self._index)
-        self._copy = Elasticsearch(elasticsearch.cluster, once.API, elasticsearch.kind, elasticsearch.namespace, COPY)
+        self._copy = Elasticsearch(
+            elasticsearch.cluster, on_demand.API, elasticsearch.kind, elasticsearch.namespace, COPY
+        )
         self._say = say
         self._settle = settle
 
@@ -76,16 +78,20 @@ class ElasticsearchSteps:
         """Restore a snapshot into a second cluster, and compare the document counts."""
         self.client.__exit__(None, None, None)
         self._say(f"  ElasticsearchSnapshot {SNAPSHOT}, after {self.client.acknowledged} acknowledged documents")
-        once.ask(self.elasticsearch, "ElasticsearchSnapshot", SNAPSHOT, {"clusterName": self.elasticsearch.name})
-        taken = self._settle({"snapshot": lambda: once.done(self.elasticsearch, "ElasticsearchSnapshot", SNAPSHOT)})
+        on_demand.create(
+            self.elasticsearch, "ElasticsearchSnapshot", SNAPSHOT, {"clusterName": self.elasticsearch.name}
+        )
+        taken = self._settle(
+            {"snapshot": lambda: on_demand.succeeded(self.elasticsearch, "ElasticsearchSnapshot", SNAPSHOT)}
+        )
         self._say(f"  ElasticsearchRestore {COPY}: snapshot {SNAPSHOT} into a new cluster with that name")
         spec = {
             "clusterName": COPY, "source": {"snapshotName": SNAPSHOT}, "indices": [INDEX],
             "template": {"version": TARGET_VERSION, "nodeSets": [NODE]},
         }  # fmt: skip
         self._delete_restored_index()
-        once.ask(self.elasticsearch, "ElasticsearchRestore", COPY, spec)
-        restored = self._settle({"copy": lambda: once.done(self.elasticsearch, "ElasticsearchRestore", COPY)})
+        on_demand.create(self.elasticsearch, "ElasticsearchRestore", COPY, spec)
+        restored = self._settle({"copy": lambda: on_demand.succeeded(self.elasticsearch, "ElasticsearchRestore", COPY)})
         self._verify_documents()
         return {f"Elasticsearch {COPY}": taken["snapshot"] + restored["copy"]}
 

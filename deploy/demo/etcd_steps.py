@@ -7,11 +7,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from deploy.demo import once
+from deploy.demo import on_demand
 from deploy.demo.applications import Etcd
 from deploy.demo.client import Client
 from deploy.demo.s3 import S3Server
-from deploy.demo.settle import Settle
+from deploy.demo.waiting import Wait
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
@@ -25,7 +25,7 @@ SNAPSHOT, RESTORE = "before-the-fire", "after-the-fire"
 class EtcdSteps:
     """Steps for the example cluster with snapshots. Each returns the seconds that it took."""
 
-    def __init__(self, cluster: Cluster, say: Callable[[str], None], settle: Settle) -> None:
+    def __init__(self, cluster: Cluster, say: Callable[[str], None], settle: Wait) -> None:
         manifest = next(m for m in manifests_of(EXAMPLE) if m["kind"] == "EtcdCluster")
         self.etcd = Etcd.of(cluster, manifest)
         self.client = Client(lambda number: self.etcd.put(_key(number), str(number)))
@@ -59,8 +59,8 @@ class EtcdSteps:
         """Take a snapshot on demand. Every write that was acknowledged before it must survive the restore."""
         self._before_snapshot = self.client.acknowledged
         self._say(f"  EtcdSnapshot {SNAPSHOT}, after {self._before_snapshot} acknowledged writes")
-        once.ask(self.etcd, "EtcdSnapshot", SNAPSHOT, {"clusterName": self.etcd.name})
-        return self._settle({self.title: lambda: once.done(self.etcd, "EtcdSnapshot", SNAPSHOT)})
+        on_demand.create(self.etcd, "EtcdSnapshot", SNAPSHOT, {"clusterName": self.etcd.name})
+        return self._settle({self.title: lambda: on_demand.succeeded(self.etcd, "EtcdSnapshot", SNAPSHOT)})
 
     def delete_all_data(self) -> dict[str, float]:
         """Delete all pods and PVCs, and wait until the operator reports DataLost."""
@@ -77,7 +77,7 @@ class EtcdSteps:
         """Restore in place. The Service stays the same, so the client resumes without reconfiguration."""
         self._say(f"  EtcdRestore {RESTORE}: snapshot {SNAPSHOT} into {self.etcd.name}")
         spec = {"clusterName": self.etcd.name, "source": {"snapshotName": SNAPSHOT}}
-        once.ask(self.etcd, "EtcdRestore", RESTORE, spec)
+        on_demand.create(self.etcd, "EtcdRestore", RESTORE, spec)
         resumed = self.client.acknowledged
         took = self._settle({self.title: self.etcd.state, "client": lambda: self._client_resumed(resumed)})
         self.client.__exit__(None, None, None)

@@ -6,9 +6,9 @@ from collections.abc import Callable
 from datetime import datetime
 from typing import Any
 
-from deploy.demo import once
+from deploy.demo import on_demand
 from deploy.demo.applications import Prometheus
-from deploy.demo.settle import Settle
+from deploy.demo.waiting import Wait
 from deploy.install.waiting import State
 
 SNAPSHOT, COPY = "until-now", "look-back"
@@ -26,7 +26,7 @@ SERIES = 'count(last_over_time({__name__=~".+"}[1h]))'
 class PrometheusSteps:
     """Steps for the example Prometheus. Each returns the seconds that it took."""
 
-    def __init__(self, prometheus: Prometheus, say: Callable[[str], None], settle: Settle) -> None:
+    def __init__(self, prometheus: Prometheus, say: Callable[[str], None], settle: Wait) -> None:
         self.prometheus = prometheus
         self.copy = Prometheus(prometheus.cluster, prometheus.api_version, prometheus.kind, prometheus.namespace, COPY)
         self._say = say
@@ -36,8 +36,10 @@ class PrometheusSteps:
         """Take a snapshot on demand."""
         self._say(f"  PrometheusSnapshot {SNAPSHOT} of {self.prometheus.name}")
         spec = {"prometheusName": self.prometheus.name, "destination": DESTINATION}
-        once.ask(self.prometheus, "PrometheusSnapshot", SNAPSHOT, spec)
-        return self._settle({"Prometheus": lambda: once.done(self.prometheus, "PrometheusSnapshot", SNAPSHOT)})
+        on_demand.create(self.prometheus, "PrometheusSnapshot", SNAPSHOT, spec)
+        return self._settle(
+            {"Prometheus": lambda: on_demand.succeeded(self.prometheus, "PrometheusSnapshot", SNAPSHOT)}
+        )
 
     def restore(self) -> dict[str, float]:
         """Restore into a new Prometheus. It scrapes nothing, so all of its data comes from the snapshot."""
@@ -46,8 +48,8 @@ class PrometheusSteps:
         spec = self.prometheus.resource()["spec"]
         template = {field: spec[field] for field in ("version", "serviceAccountName", "storage", "resources")}
         restore = {"prometheusName": COPY, "source": {"snapshotName": SNAPSHOT}, "template": template}
-        once.ask(self.prometheus, "PrometheusRestore", COPY, restore)
-        done = lambda: once.done(self.prometheus, "PrometheusRestore", COPY)  # noqa: E731
+        on_demand.create(self.prometheus, "PrometheusRestore", COPY, restore)
+        done = lambda: on_demand.succeeded(self.prometheus, "PrometheusRestore", COPY)  # noqa: E731
         took = self._settle({"restored": done, COPY: self.copy.state})
         self._compare()
         return {f"Prometheus {COPY}": took[COPY]}
@@ -75,7 +77,9 @@ class PrometheusSteps:
             raise AssertionError("The restored Prometheus does not have the series of the original")
 
     def _snapshot_status(self) -> Any:
-        found = self.prometheus.cluster.get(once.API, "PrometheusSnapshot", self.prometheus.namespace, SNAPSHOT) or {}
+        found = (
+            self.prometheus.cluster.get(on_demand.API, "PrometheusSnapshot", self.prometheus.namespace, SNAPSHOT) or {}
+        )
         (taken,) = found["status"]["snapshots"]
         return taken
 

@@ -12,7 +12,7 @@ from rich.console import Console
 
 from deploy.demo.applications import Application, Prometheus
 from deploy.demo.board import Board
-from deploy.demo.settle import settle
+from deploy.demo.waiting import wait_for_all
 from deploy.install.cluster import Cluster
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
@@ -68,4 +68,4 @@ class Demo(ABC):
         self.console.print(text, highlight=False, markup=False, soft_wrap=True)
 
     def _settle(self, checks: dict[str, Callable[[], State]]) -> dict[str, float]:
-        return settle(Board(self.console), checks, self.timeout_seconds)
+        return wait_for_all(Board(self.console), checks, self.timeout_seconds)

@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any, Generic, TypeVar
 
-from deploy.demo import once
+from deploy.demo import on_demand
 from deploy.demo.applications import Application, Elasticsearch, Etcd, Prometheus
 from deploy.install.cluster import Cluster, manifests_of
 from deploy.install.waiting import State, eventually
@@ -90,8 +90,8 @@ class Tour(ABC, Generic[A]):
 
     def _run(self, operation: str, name: str, spec: dict[str, Any]) -> None:
         kind = self.kind_prefix + operation
-        once.ask(self.application, kind, name, spec)
-        self._wait({kind: partial(once.done, self.application, kind, name)})
+        on_demand.create(self.application, kind, name, spec)
+        self._wait({kind: partial(on_demand.succeeded, self.application, kind, name)})
 
 
 class EtcdTour(Tour[Etcd]):

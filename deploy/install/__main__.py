@@ -9,7 +9,7 @@ from deploy.install.cluster import Cluster
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import kubeconfig
 from deploy.install.operators import operators
-from deploy.install.waiting import NotInTime
+from deploy.install.waiting import WaitTimeout
 
 
 def main() -> int:
@@ -22,7 +22,7 @@ def main() -> int:
     for installation in installations:
         try:
             installation.wait(cluster)
-        except NotInTime as problem:
+        except WaitTimeout as problem:
             print(problem, file=sys.stderr)
             print(f"To investigate, run: kubectl -n {installation.namespace} describe deployment,pods", file=sys.stderr)
             return 1

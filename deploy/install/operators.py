@@ -46,7 +46,7 @@ class Installation:
         return cluster.pods(self.namespace, self.selector)
 
     def wait(self, cluster: Cluster) -> None:
-        """Wait until the operator is available. Raises NotInTime on timeout."""
+        """Wait until the operator is available. Raises WaitTimeout on timeout."""
         eventually(lambda: self.state(cluster), TIMEOUT_SECONDS, f"Deployment {self.deployment}")
 
     def delete_deployment(self, cluster: Cluster) -> bool:

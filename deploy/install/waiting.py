@@ -11,7 +11,7 @@ from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import HTTPError
 
 POLL_SECONDS = 0.5
-MARGIN = float(os.environ.get("PATIENCE") or 1)
+TIMEOUT_FACTOR = float(os.environ.get("PATIENCE") or 1)
 """A multiplier for all timeouts, for slow machines."""
 
 
@@ -22,11 +22,11 @@ class State(NamedTuple):
     text: str
 
 
-class NotInTime(AssertionError):
+class WaitTimeout(AssertionError):
     """A check did not become ready before its timeout."""
 
 
-def look(check: Callable[[], State]) -> State:
+def run_check(check: Callable[[], State]) -> State:
     """Run a check once. A connection or API error counts as not ready."""
     try:
         return check()
@@ -36,11 +36,13 @@ def look(check: Callable[[], State]) -> State:
 
 
 def eventually(check: Callable[[], State], seconds: float, what: str = "") -> State:
-    """Poll until the check is ready. Raises NotInTime with the last state on timeout."""
-    seconds *= MARGIN
+    """Poll until the check is ready. Raises WaitTimeout with the last state on timeout."""
+    seconds *= TIMEOUT_FACTOR
     deadline = time.monotonic() + seconds
-    while not (state := look(check)).ready:
+    while not (state := run_check(check)).ready:
         if time.monotonic() > deadline:
-            raise NotInTime(f"Timed out after {seconds:g} s waiting for {what or 'a check'}; last state: {state.text}")
+            raise WaitTimeout(
+                f"Timed out after {seconds:g} s waiting for {what or 'a check'}; last state: {state.text}"
+            )
         time.sleep(POLL_SECONDS)
     return state

@@ -39,7 +39,7 @@ def pod_disruption_budget(observed: Observation) -> dict[str, Any]:
     masters = sum(g.count for g in observed.layout.groups if g.node_set.master)
     data_groups = sum(g.count for g in observed.layout.groups if g.node_set.data)
     redundant = green and not observed.missing and masters > 1 and data_groups > 1
-    evictable = (alone or redundant) and not observed.terminating_claims  # an eviction would delete the volume
+    evictable = (alone or redundant) and not observed.terminating_pvcs  # an eviction would delete the volume
     return disruption_budget(metadata(observed, observed.layout.budget), selector(observed), int(evictable))
 
 

@@ -134,7 +134,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
         return tuple(name for name in expected if name not in self.joined)
 
     @cached_property
-    def terminating_claims(self) -> tuple[Pvc, ...]:
+    def terminating_pvcs(self) -> tuple[Pvc, ...]:
         """PVCs that someone else deleted, and that exist only as long as their pods do."""
         deleted = (pvc for pvc in self.claims if pvc.terminating and not self._is_removed(pvc))
         return tuple(pvc for pvc in deleted if self.pod(pvc.node) is not None)
@@ -144,7 +144,7 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     def has_terminating_pvc(self, pod: Pod) -> bool:
         """Whether deleting this pod would delete its volume."""
-        return any(pvc.node == pod.name for pvc in self.terminating_claims)
+        return any(pvc.node == pod.name for pvc in self.terminating_pvcs)
 
     @cached_property
     def stale_pods(self) -> tuple[Pod, ...]:

@@ -103,7 +103,7 @@ def _node_set_status(observed: Observation, sizes: dict[str, int]) -> dict[str, 
 
 
 def _at_risk(observed: Observation) -> Condition | None:
-    return terminating_pvcs_condition(pvc.name for pvc in observed.terminating_claims)
+    return terminating_pvcs_condition(pvc.name for pvc in observed.terminating_pvcs)
 
 
 def pending_nodes(observed: Observation, plan: Plan) -> list[dict[str, str]]:

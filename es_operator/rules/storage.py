@@ -166,7 +166,7 @@ def terminating_pvc_blocker(observed: Observation) -> Reason | None:
     Its volume is deleted as soon as its pod stops, so it must not restart or receive the last copy of a shard or of the
     cluster state.
     """
-    names = [pvc.name for pvc in observed.terminating_claims if pvc.node not in observed.leaving]
+    names = [pvc.name for pvc in observed.terminating_pvcs if pvc.node not in observed.leaving]
     if not names:
         return None
     return Reason(

@@ -149,7 +149,7 @@ def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> Se
 
 def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
     """Raise Failure if a newer snapshot is truncated. A restore skips it, but a drill has to report it."""
-    for manifest in catalogue_under(bucket, query.prefix).spoiled():
+    for manifest in catalogue_under(bucket, query.prefix).corrupt():
         if manifest.time > selected.time:
             message = f"{bucket.name}/{manifest.key} does not have the recorded size of {manifest.size} bytes"
             raise Failure(failure.CHECKSUM_MISMATCH, f"{message}; the newest restorable snapshot is {selected.key}")

@@ -14,10 +14,10 @@ from typing import Any
 from rich.console import Console
 
 from deploy.demo.board import Board
-from deploy.demo.settle import settle
+from deploy.demo.waiting import wait_for_all
 from deploy.install.cluster import Cluster
 from deploy.install.kubeconfig import kubeconfig
-from deploy.install.waiting import NotInTime
+from deploy.install.waiting import WaitTimeout
 from tests.chaos.environment import Environment
 from tests.chaos.faults import FAULTS, Fault
 from tests.chaos.invariants import check_invariants, identity
@@ -46,9 +46,9 @@ def main() -> int:
         console.print(f"  skipped: {name}: {why}", highlight=False, markup=False)
     try:
         environment.set()
-        settle(Board(console), environment.health_checks(), READY_TIMEOUT_SECONDS)
+        wait_for_all(Board(console), environment.health_checks(), READY_TIMEOUT_SECONDS)
         summary = _run(environment, console, options, faults)
-    except NotInTime as problem:
+    except WaitTimeout as problem:
         print(f"chaos: {problem}", file=sys.stderr)
         for application in environment.applications:
             print(*(f"  {application.title}: {line}" for line in application.trouble()), sep="\n", file=sys.stderr)
@@ -115,7 +115,7 @@ def _run(
             storm.run(options.duration)
             say("fault injection finished; waiting for recovery")
             others.stop_monkey()
-            settled = settle(Board(console), environment.health_checks(), RECOVERY_TIMEOUT_SECONDS)
+            settled = wait_for_all(Board(console), environment.health_checks(), RECOVERY_TIMEOUT_SECONDS)
     except ConsistencyViolation as broken:
         violations = broken.found
     finally:

@@ -77,7 +77,7 @@ def _alarms(target: Target) -> str:
 def _leftovers(target: Target) -> str:
     """Check that the only pods and PVCs are those of the members."""
     etcd = target.etcd
-    wanted = {f"{etcd.name}-{i}" for i in range(etcd.wanted(etcd.resource()["spec"]))}
+    wanted = {f"{etcd.name}-{i}" for i in range(etcd.desired_pods(etcd.resource()["spec"]))}
     pods = {p["metadata"]["name"] for p in etcd.pods()}
     claims = target.cluster.list_("v1", "PersistentVolumeClaim", etcd.namespace, etcd.selector)
     of_claims = {c["metadata"]["name"].removeprefix("data-") for c in claims}

@@ -13,7 +13,7 @@ from typing import Any
 from kubernetes.client.exceptions import ApiException
 from urllib3.exceptions import HTTPError
 
-from deploy.install.waiting import State, look
+from deploy.install.waiting import State, run_check
 from tests.chaos.faults import Draw, Fault, InjectedFault
 from tests.chaos.target import NotApplicable, Target
 from tests.support.clients.metrics import ClientMetrics
@@ -181,7 +181,7 @@ class Storm:
             self.say(record.line().lstrip())
 
     def _health(self) -> State:
-        etcd, operator = look(self.target.healthy), look(self.target.operator.state)
+        etcd, operator = run_check(self.target.healthy), run_check(self.target.operator.state)
         return State(etcd.ready and operator.ready, f"{etcd.text}; {self.target.operator.name}: {operator.text}")
 
     def _note_clients(self, records: Sequence[Record]) -> None:

@@ -90,14 +90,14 @@ class Target:
 
     def healthy(self) -> State:
         """Check that exactly the desired members exist, and that each responds, votes and has a leader."""
-        wanted = self.etcd.wanted(self.etcd.resource()["spec"])
+        wanted = self.etcd.desired_pods(self.etcd.resource()["spec"])
         pods = self.etcd.pods()
         answers = [self.query(p, "/v3/maintenance/status") for p in pods if pod_is_ready(p)]
         led = [a for a in answers if a and a.get("leader", "0") != "0" and not a.get("isLearner")]
         text = f"{len(led)} of {wanted} members are healthy"
         if not (len(led) == len(pods) == wanted):
             return State(False, text)
-        response = self.etcd.itself([p["metadata"]["name"] for p in pods], wanted)
+        response = self.etcd.health_of([p["metadata"]["name"] for p in pods], wanted)
         return State(response.ready, f"{text}, {response.text}")
 
     def has_quorum_without(self, pod: dict[str, Any]) -> bool:

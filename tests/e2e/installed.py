@@ -14,12 +14,12 @@ class Installed:
         self._installation = installation
         self._cluster = cluster
 
-    def take_away(self) -> None:
+    def uninstall(self) -> None:
         """Delete the Deployment and wait until its pods are gone."""
         self._installation.delete_deployment(self._cluster)
         eventually(lambda: State(not self._installation.pods(self._cluster), "the operator is still running"), 120)
 
-    def bring_back(self) -> None:
+    def reinstall(self) -> None:
         """Install the operator and wait until it is available."""
         self._installation.apply(self._cluster)
         self._installation.wait(self._cluster)

@@ -62,7 +62,7 @@ class OutsideOperator:
             return State(False, str(error))
 
     def wait(self) -> None:
-        """Wait until the operator is ready. Raises NotInTime."""
+        """Wait until the operator is ready. Raises WaitTimeout."""
         eventually(self.state, READY_TIMEOUT_SECONDS, f"{self.module} being ready (see {self.log})")
 
     def stop(self, *, abruptly: bool = False) -> None:

@@ -6,14 +6,14 @@ import time
 from collections.abc import Callable
 from typing import Any
 
-from deploy.install.waiting import MARGIN, NotInTime
+from deploy.install.waiting import TIMEOUT_FACTOR, WaitTimeout
 
 
 def eventually(true: Callable[[], Any], otherwise: Callable[[], Any] = lambda: "", seconds: float = 20) -> Any:
-    """Return the first truthy result. Raises NotInTime with the last state on timeout."""
-    end = time.monotonic() + seconds * MARGIN
+    """Return the first truthy result. Raises WaitTimeout with the last state on timeout."""
+    end = time.monotonic() + seconds * TIMEOUT_FACTOR
     while not (answer := true()):
         if time.monotonic() > end:
-            raise NotInTime(f"condition not met after {seconds * MARGIN:g} s: {otherwise()}")
+            raise WaitTimeout(f"condition not met after {seconds * TIMEOUT_FACTOR:g} s: {otherwise()}")
         time.sleep(0.02)
     return answer

@@ -10,7 +10,7 @@ from functools import partial
 
 import yaml
 
-from deploy.demo import once
+from deploy.demo import on_demand
 from deploy.demo.tour import SNAPSHOT, TIMEOUT_SECONDS, tours
 from deploy.install.cluster import manifests_of
 from deploy.install.operators import operators
@@ -78,7 +78,7 @@ class Scenario:
         schedule = {"schedule": NEVER_DUE, "destination": self.bucket.destination(f"scheduled/{name}")}
         if name == "prometheus":
             tour.create()
-            once.ask(
+            on_demand.create(
                 tour.application, "PrometheusSnapshot", "yearly", schedule | {"prometheusName": tour.application.name}
             )
         else:
@@ -89,8 +89,8 @@ class Scenario:
         version = self.applications["etcd"].resource()["spec"]["version"]
         template = {"size": 3, "version": version, "storage": {"ephemeral": True}}
         spec = {"clusterName": etcd.name, "source": {"snapshotName": SNAPSHOT}, "template": template}
-        once.ask(etcd, "EtcdRestore", etcd.name, spec)
-        wait("the restore", once.done, etcd, "EtcdRestore", etcd.name)
+        on_demand.create(etcd, "EtcdRestore", etcd.name, spec)
+        wait("the restore", on_demand.succeeded, etcd, "EtcdRestore", etcd.name)
         self.tours["etcd"].verify(etcd)
 
     def workload(self, name):

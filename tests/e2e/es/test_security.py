@@ -130,7 +130,7 @@ def test_certificates_that_expired_while_the_operator_was_down_are_renewed(
     search.rest().ask("PUT", "/kept/_doc/1", {"kept": True}, timeout=120)
     search.settle()
     operator = Installed(next(o for o in operators if o.deployment == "es-operator"), search.cluster)
-    operator.take_away()
+    operator.uninstall()
     try:
         expire(search, "find-es-transport-tls")
         expired = expire(search, "find-es-http-tls")
@@ -143,7 +143,7 @@ def test_certificates_that_expired_while_the_operator_was_down_are_renewed(
             lambda: search.pods().get("find-es-all-1", {}).get("status", {}).get("phase") == "Running", "a new pod"
         )
     finally:
-        operator.bring_back()
+        operator.reinstall()
     search.settle()
     assert search.rest().ask("GET", "/kept/_doc/1")["found"]
 

@@ -124,11 +124,11 @@ class LocalOperator:
     def __init__(self, operator: OutsideOperator) -> None:
         self._operator = operator
 
-    def take_away(self) -> None:
+    def uninstall(self) -> None:
         """Stop the operator."""
         self._operator.stop()
 
-    def bring_back(self) -> None:
+    def reinstall(self) -> None:
         """Start the operator and wait until it is ready."""
         self._operator.start()
         self._operator.wait()
@@ -147,12 +147,12 @@ def operator(
     if operators:
         installed = Installed(next(o for o in operators if o.deployment == "etcd-operator"), cluster)
         yield installed
-        installed.bring_back()
+        installed.reinstall()
         return
     process = OutsideOperator("etcd_operator", kubeconfig, namespace)
     try:
         beside = LocalOperator(process)
-        beside.bring_back()
+        beside.reinstall()
         yield beside
     finally:
         process.stop()

@@ -124,9 +124,9 @@ def test_operator_restart(etcd_v1beta2: Etcd, operator: Installed | LocalOperato
         eventually(lambda: State(len(etcd.pods()) == 4, f"{len(etcd.pods())} pods"), 120)
         operator.kill()
         etcd.settle(5)
-        operator.take_away()
+        operator.uninstall()
         etcd.kill("db-4")
-        operator.bring_back()
+        operator.reinstall()
         etcd.settle(5, lambda: len(etcd.pods()) == 5)
     assert {name: etcd.member_ids()[name] for name in first} == first
 
@@ -141,7 +141,7 @@ def recorded(etcd: Etcd) -> list[dict[str, Any]]:
 @pytest.mark.long
 def test_healing_a_cluster_made_by_the_old_version(etcd_v1beta2: Etcd, operator: Installed | LocalOperator) -> None:
     etcd = etcd_v1beta2
-    operator.take_away()
+    operator.uninstall()
     metadata = {"name": etcd.name}
     spec = {"size": 3, "version": OLD, "pod": VOLUMES}
     manifest = {"apiVersion": etcd.api_version, "kind": etcd.kind, "metadata": metadata, "spec": spec}
@@ -154,7 +154,7 @@ def test_healing_a_cluster_made_by_the_old_version(etcd_v1beta2: Etcd, operator:
         )  # fmt: skip
     eventually(lambda: State(etcd.ready() == 3, f"{etcd.ready()} pods ready"), 120)
     with etcd.clients():
-        operator.bring_back()
+        operator.reinstall()
         etcd.settle(3)
         first = etcd.member_ids()
         etcd.lose_volume("db-1")

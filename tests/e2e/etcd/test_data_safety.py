@@ -85,11 +85,11 @@ def test_recreated_pvc_that_binds_slowly_keeps_its_data(etcd, bucket, operator):
     claim["metadata"]["annotations"] = {}
 
     with retained_volume(etcd) as release_volume:
-        operator.take_away()
+        operator.uninstall()
         delete(etcd, "apps/v1", "StatefulSet", etcd.name)
         delete(etcd, "v1", CLAIM, "data-db-0")
         cluster.apply(claim, namespace)
-        operator.bring_back()
+        operator.reinstall()
         time.sleep(BINDING_SECONDS)  # the PVC stays Pending while the volume refers to the previous one
         while_pending = etcd.read()["status"]
         release_volume()
@@ -147,9 +147,9 @@ def test_lost_member_is_replaced_while_an_edit_is_invalid(etcd, operator):
     container = {"name": "etcd", "env": [{"name": "ETCD_NAME", "value": "mine"}]}
     etcd.edit(podTemplate={"spec": {"containers": [container]}})
     eventually(lambda: State(etcd.condition("Accepted")["status"] == "False", "accepted"), WITHIN_SECONDS)
-    operator.take_away()
+    operator.uninstall()
     etcd.lose_volume("db-1")
-    operator.bring_back()
+    operator.reinstall()
 
     def replaced():
         reported, ready = etcd.read()["status"]["readyMembers"], etcd.ready()

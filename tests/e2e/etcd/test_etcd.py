@@ -91,7 +91,7 @@ def test_loss_of_all_empty_dir_data_is_reported_and_no_new_cluster_forms(etcd_v1
 
 def test_cluster_keeps_running_without_the_operator(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     etcd.create(size=3, version=NEW, storage=STORAGE)
-    operator.take_away()
+    operator.uninstall()
     with etcd.written_to():
         before = etcd.pods()["db-1"]["metadata"]["uid"]
         etcd.kill("db-1")

@@ -44,7 +44,7 @@ def test_snapshots_continue_without_the_operator(
 ) -> None:
     etcd.create(size=1, version=VERSION, snapshots=scheduled(bucket))
     await_reason(etcd, "Verified")
-    operator.take_away()
+    operator.uninstall()
     recorded, before = etcd.read()["status"], bucket.manifests()[-1]
     eventually(
         lambda: State(bucket.manifests()[-1]["time"] > before["time"] and len(bucket.manifests()) == 2, "none yet"),
@@ -52,7 +52,7 @@ def test_snapshots_continue_without_the_operator(
     )  # fmt: skip
     meanwhile = bucket.manifests()[-1]
     assert etcd.read()["status"] == recorded
-    operator.bring_back()
+    operator.reinstall()
 
     def caught_up() -> State:
         newest = [s["key"] for s in etcd.read()["status"]["snapshots"]]

@@ -5,7 +5,7 @@ import time
 from contextlib import contextmanager, suppress
 from datetime import datetime
 
-from deploy.install.waiting import NotInTime, State, eventually
+from deploy.install.waiting import State, WaitTimeout, eventually
 from tests.e2e.es.conftest import WriterThread
 from tests.e2e.recreation import backup
 from tests.e2e.recreation.application import SCHEDULE_NAME, ApplicationWriter
@@ -80,7 +80,7 @@ def recreate_crd(application):
     try:
         backup.await_gone(cluster, *CRD, None, name)
         # The garbage collector leaves the dependents if the type disappears before it has looked up their owner.
-        with suppress(NotInTime):
+        with suppress(WaitTimeout):
             eventually(lambda: State(not application.pod_uids(), "pods exist"), COLLECTED_WITHIN_SECONDS)
     finally:
         backup.create(cluster, definition)

@@ -13,7 +13,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.install.waiting import MARGIN
+from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.integration.snapshot.conftest import Snapshots
 from tests.support.ports import free_port
 from tests.support.relay import relayed_url
@@ -183,7 +183,7 @@ def test_last_complete_snapshot_is_kept_regardless_of_age(snapshots: Snapshots) 
 
 
 def wait_for_upload(s3: S3) -> None:
-    until = time.monotonic() + 30 * MARGIN
+    until = time.monotonic() + 30 * TIMEOUT_FACTOR
     while not s3.half_uploads():
         assert time.monotonic() < until, "no upload began"
         time.sleep(0.005)
@@ -199,7 +199,7 @@ def test_a_killed_s3_server_leaves_nothing_that_looks_like_a_snapshot(snapshots:
     assert (result["reason"], result["exit"]) == ("EndpointUnreachable", 1)
     s3.start()
     assert [k for k in s3.files() if not k.endswith(".owner.json")] == []
-    longest = 10 * MARGIN
+    longest = 10 * TIMEOUT_FACTOR
     time.sleep(longest + 1)
     good = snapshots.take(longest=longest)
     assert good["exit"] == 0

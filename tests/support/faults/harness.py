@@ -14,7 +14,7 @@ from typing import Self
 from common.kube.client import Client
 from common.kube.config import ClientConfig
 from common.kube.resource import NAMESPACE, Resource
-from deploy.install.waiting import MARGIN
+from deploy.install.waiting import TIMEOUT_FACTOR
 from tests.support.faults.audit import Audit, Count
 from tests.support.faults.process import OperatorProcess
 from tests.support.faults.proxy import Proxy, Write
@@ -94,7 +94,7 @@ class Harness:
 
     async def wait_until_settled(self, settled: Settled) -> None:
         """Wait until nothing is pending and the operator has run for QUIET_SECONDS without a write."""
-        end = time.monotonic() + self.patience * MARGIN
+        end = time.monotonic() + self.patience * TIMEOUT_FACTOR
         written, since = len(self.proxy.writes), time.monotonic()
         while True:
             why_not = self._why_busy() or await settled()

@@ -8,7 +8,7 @@ from kubernetes.client.exceptions import ApiException
 from deploy.demo.applications import Elasticsearch, Etcd, Prometheus
 from deploy.install.cluster import Cluster, manifests_of, pod_is_ready, why_not_ready
 from deploy.install.kubeconfig import ROOT
-from deploy.install.waiting import NotInTime, State, eventually
+from deploy.install.waiting import State, WaitTimeout, eventually
 
 NO_CLUSTER = cast(Cluster, None)
 
@@ -34,7 +34,7 @@ def test_kubelet_and_scheduler_messages_are_reported() -> None:
 
 
 def test_timeout_reports_the_last_state() -> None:
-    with pytest.raises(NotInTime, match="Timed out after 0 s waiting for three members; last state: 2 members"):
+    with pytest.raises(WaitTimeout, match="Timed out after 0 s waiting for three members; last state: 2 members"):
         eventually(lambda: State(False, "2 members"), 0, "three members")
 
 
@@ -67,7 +67,7 @@ def test_scale_up_patch_adds_pods(
 ) -> None:
     application = kind(NO_CLUSTER, "v1", "Kind", "default", "name")
     assert application.scale_up_patch(spec)[0] == edit
-    assert application.wanted(spec | edit) - application.wanted(spec) == grows_by
+    assert application.desired_pods(spec | edit) - application.desired_pods(spec) == grows_by
 
 
 def test_prometheus_operator_can_add_an_owner_to_the_shared_service() -> None:

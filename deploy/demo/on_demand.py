@@ -11,7 +11,7 @@ from deploy.install.waiting import State
 API = "data.triad.dev/v1"
 
 
-def ask(application: Application, kind: str, name: str, spec: dict[str, Any]) -> None:
+def create(application: Application, kind: str, name: str, spec: dict[str, Any]) -> None:
     """Create the resource. One from an earlier run is deleted first, because it would not run again."""
     application.cluster.delete(API, kind, application.namespace, name)
     # Without a unique annotation, the operator blocks a repeated restore.
@@ -20,7 +20,7 @@ def ask(application: Application, kind: str, name: str, spec: dict[str, Any]) ->
     application.cluster.apply(manifest, application.namespace)
 
 
-def done(application: Application, kind: str, name: str) -> State:
+def succeeded(application: Application, kind: str, name: str) -> State:
     """Check whether the resource has succeeded, and summarize its status."""
     status = (application.cluster.get(API, kind, application.namespace, name) or {}).get("status", {})
     text = " ".join(str(status[field]) for field in ("phase", "key", "progress", "message") if status.get(field))

@@ -159,14 +159,14 @@ class Storm:
     def _wait_until_healthy(self, records: Sequence[Record]) -> None:
         if not records:
             return
-        since, looks = time.monotonic(), 0
+        since, polls = time.monotonic(), 0
         first_well = since
         while True:
             state = self._health()
-            looks = looks + 1 if state.ready else 0
-            if looks == 1:
+            polls = polls + 1 if state.ready else 0
+            if polls == 1:
                 first_well = time.monotonic()
-            if looks == HEALTHY_POLLS:
+            if polls == HEALTHY_POLLS:
                 break
             if time.monotonic() - since > RECOVERY_TIMEOUT_SECONDS:
                 self.broken.append(

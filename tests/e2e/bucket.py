@@ -51,8 +51,8 @@ class Bucket:
         return State(True, "removed")
 
     def destination(self, prefix: str | None = None) -> dict[str, Any]:
-        wish = {"bucket": self.name, "endpoint": ENDPOINT, "pathStyle": True, "secretName": SECRET}
-        return wish if prefix is None else {**wish, "prefix": prefix}
+        spec = {"bucket": self.name, "endpoint": ENDPOINT, "pathStyle": True, "secretName": SECRET}
+        return spec if prefix is None else {**spec, "prefix": prefix}
 
     def in_thanos_words(self) -> str:
         """Return the destination in the format of a Thanos `objectStorageConfig`."""

@@ -102,7 +102,7 @@ def _row(action: argparse.Action) -> tuple[str, str, str]:
     required = action.required and action.nargs != "*"
     description = _sentence((action.help or "") % vars(action))
     if isinstance(action, argparse._AppendAction):
-        description = f"{description} Can be repeated.".strip()
+        description = f"{description.replace(' (repeatable)', '')} Can be repeated.".strip()
     usage = f"{', '.join(action.option_strings)} {value}".strip()
     return f"`{usage}`", "required" if required else default, description
 

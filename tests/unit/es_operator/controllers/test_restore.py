@@ -117,8 +117,8 @@ async def test_changed_credentials_are_written_to_the_keystore_first() -> None:
     key = env.add(v1_snapshot.KIND, "one", {"clusterName": "c", "destination": PLACE})
     assert [type(s.action) for s in (await env.plan(key)).steps] == [Apply]
     env.secret("s3", version="2")
-    for by_hand in (key, env.restore(source={"destination": PLACE})):
-        assert [s.action for s in (await env.plan(by_hand)).steps] == [KeepKeys(("s3",), ())]
+    for manual in (key, env.restore(source={"destination": PLACE})):
+        assert [s.action for s in (await env.plan(manual)).steps] == [KeepKeys(("s3",), ())]
 
 
 async def test_cluster_is_created_from_the_template_alone() -> None:

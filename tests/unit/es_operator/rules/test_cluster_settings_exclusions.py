@@ -18,8 +18,8 @@ from tests.unit.es_operator.rules.test_drain import DATA, FULL, MASTERS, shrinki
 
 def test_manual_exclusion_is_kept() -> None:
     """Otherwise shards would return to a node that the user drained by following Elastic's guide."""
-    by_hand = {EXCLUDE_SETTING: "c-es-d-0"}
-    observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=by_hand, copies=FULL)
+    manual = {EXCLUDE_SETTING: "c-es-d-0"}
+    observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=manual, copies=FULL)
     assert next_calls(observed) == []
     assert "c-es-d-0" in next(c.message for c in analyze(observed).conditions if c.reason == "ExcludedByHand")
     moving = with_cluster(observed, health=health("green", relocating_shards=1))
@@ -27,7 +27,7 @@ def test_manual_exclusion_is_kept() -> None:
     assert next_calls(with_cluster(outdated(observed, "c-es-d-0"), copies=()))[-1] == RestartNode(
         "c-es-d-0", "uid-c-es-d-0"
     )
-    both = with_cluster(shrinking(placed=FULL), settings=by_hand)
+    both = with_cluster(shrinking(placed=FULL), settings=manual)
     assert next_calls(both) == [ExcludeFromAllocation(("c-es-d-3",))]
     held = copies("wide", "c-es-d-3", "c-es-d-2", "c-es-d-1")
     assert waits_for(with_cluster(both, copies=held)) == "DrainImpossible", "the excluded node takes no shards"
@@ -44,8 +44,8 @@ def test_manual_exclusion_does_not_make_an_index_unavailable() -> None:
     """The replica cannot return to the excluded node, so restarting the other node would turn the index red."""
     held = copies("i", "c-es-d-1", "")
     yellow = health("yellow", unassigned_shards=1)
-    by_hand = {EXCLUDE_SETTING: "c-es-d-0,c-es-d-2,c-es-d-3"}
-    observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=by_hand, copies=held, health=yellow)
+    manual = {EXCLUDE_SETTING: "c-es-d-0,c-es-d-2,c-es-d-3"}
+    observed = with_cluster(running(spec_of(MASTERS, DATA)), settings=manual, copies=held, health=yellow)
     assert waits_for(outdated(observed, "c-es-d-1")) == "LastShardCopy"
 
 

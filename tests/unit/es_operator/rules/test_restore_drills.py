@@ -39,9 +39,9 @@ def test_drill_restores_the_newest_snapshot_into_a_node_of_the_same_version() ->
 
 
 def test_drill_node_has_the_opensearch_settings() -> None:
-    wish = spec_of(version="2.19.6", distribution="opensearch", snapshots=[schedule(drill="@daily")])
+    spec = spec_of(version="2.19.6", distribution="opensearch", snapshots=[schedule(drill="@daily")])
     here = cluster(schedule(drill="@daily"))
-    observed = running(wish, keystore=here.keystore, s3_secrets=here.s3_secrets, snapshots=here.snapshots)
+    observed = running(spec, keystore=here.keystore, s3_secrets=here.s3_secrets, snapshots=here.snapshots)
     node = drill(observed)["spec"]["jobTemplate"]["spec"]["template"]["spec"]["initContainers"][1]
     assert {"name": "DISABLE_SECURITY_PLUGIN", "value": "true"} in node["env"]
 

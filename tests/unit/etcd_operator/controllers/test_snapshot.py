@@ -188,9 +188,9 @@ class TestOnDemand:
         there = Cluster()
         cluster = there.add(v1.KIND, "db", {**CLUSTER, "tls": {"mode": "Own"}})
         key = there.add(v1_snapshot.KIND, "one", self.SPEC)
-        by_hand = made(await there.plan(key), "Job")["spec"]["template"]["spec"]
+        manual = made(await there.plan(key), "Job")["spec"]["template"]["spec"]
         scheduled = made(await there.plan(cluster), "CronJob")["spec"]["jobTemplate"]["spec"]["template"]["spec"]
-        for pod in (by_hand, scheduled):
+        for pod in (manual, scheduled):
             asked = {
                 "--endpoint=https://db-client.default.svc:2379",
                 "--tls=/var/run/triad/tls",

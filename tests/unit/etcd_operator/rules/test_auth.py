@@ -92,8 +92,8 @@ def test_removing_spec_auth_disables_it_only_if_the_operator_enabled_it() -> Non
     observed = with_auth({}, AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True)))
     spec = msgspec.structs.replace(observed.spec, auth=None)
     assert todo(msgspec.structs.replace(observed, spec=spec)) == [ChangeAuth(("Disable",))]
-    by_hand = AuthObservation(live=LiveAuth(enabled=True))
-    assert todo(msgspec.structs.replace(observed, spec=spec, auth=by_hand)) == []
+    manual = AuthObservation(live=LiveAuth(enabled=True))
+    assert todo(msgspec.structs.replace(observed, spec=spec, auth=manual)) == []
 
 
 def test_missing_password_is_reported() -> None:

@@ -22,7 +22,7 @@ class Replicas:
     def __init__(self, *, forgetful: bool) -> None:
         self.forgetful = forgetful
         self.stop = threading.Event()
-        self.looks = 0
+        self.polls = 0
 
     def query(self, expression: str, pod: str) -> list[dict[str, Any]]:
         second = pod.endswith("-1")
@@ -33,8 +33,8 @@ class Replicas:
             values = [[20.5, "1"]] if second else [[10.001, "1"], [11.001, "1"]]
             kept = [] if second and self.forgetful else [[12.0, "1"]] if second else []
             return [{"metric": {"__name__": "up", **TARGET}, "values": [*kept, *values]}]
-        self.looks += 1
-        if self.looks > 2:
+        self.polls += 1
+        if self.polls > 2:
             self.stop.set()
             raise ConnectionError("killed")
         return [{"metric": TARGET, "value": [99, "12" if second else "10.001"]}]

@@ -42,7 +42,7 @@ class World:
         }
         return answers[path]
 
-    def wanted(self, spec: object) -> int:
+    def desired_pods(self, spec: object) -> int:
         return 3
 
     def resource(self) -> dict[str, Any]:

@@ -27,8 +27,8 @@ from deploy.install.operators import Installation
 from deploy.install.waiting import State, eventually
 from tests.e2e.conftest import Kubectl
 from tests.e2e.dump import dump
+from tests.support.dashboards import panels
 from tests.support.writes import IGNORED_RESOURCES, write_requests
-from tests.unit.repository.dashboards import panels
 
 READY_TIMEOUT_SECONDS = 600
 IDLE_SECONDS = 60

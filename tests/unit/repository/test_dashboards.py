@@ -8,7 +8,7 @@ from pathlib import Path
 import promql_parser
 import pytest
 
-from tests.unit.repository.dashboards import FILES, Panel, panels, variables
+from tests.support.dashboards import FILES, Panel, panels, variables
 
 
 @pytest.mark.parametrize("panel", list(panels()), ids=str)

@@ -65,12 +65,12 @@ def test_frozen_list_survives_spec_changes() -> None:
 
 def test_removed_masters_that_never_ran_are_unlisted() -> None:
     """Correcting a zone renames the masters, which would otherwise wait forever for the listed ones."""
-    first, mended = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
+    first, corrected = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names = new(first).layout.masters
     never = tuple(pod(name, "c-es-all-eu-1", ready=False, started=False, trouble="Unschedulable: …") for name in names)
     claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, waits=True) for name in names)
     observed = replaced(
-        asks_for(running(first), mended), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
+        asks_for(running(first), corrected), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
     )
     noted, gone = (s.action for s in analyze(observed).steps)
     assert gone == GiveUpMasters("c-es-all-eu-1", "uid-c-es-all-eu-1", "7")
@@ -78,7 +78,7 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
     assert noted.object["data"][ABANDONED_MASTERS_KEY] == ",".join(names)
     ending = replaced(observed, workloads=())
     assert analyze(ending).steps == ()
-    assert initial_masters(replaced(ending, pods=())) == new(mended).layout.masters
+    assert initial_masters(replaced(ending, pods=())) == new(corrected).layout.masters
     for ran in (
         {"pods": (pod(names[0], "c-es-all-eu-1", ready=False), *never[1:])},
         {"claims": (Pvc(name="data", uid="u", node=names[0], capacity=1),)},
@@ -92,14 +92,14 @@ def test_removed_masters_that_never_ran_are_unlisted() -> None:
 @pytest.mark.parametrize("trouble", ["Unschedulable: …", ""])
 def test_immediately_bound_volume_does_not_prove_that_a_master_ran(trouble: str) -> None:
     """This includes pods stuck in ContainerCreating. Otherwise the cluster would have to be recreated."""
-    first, mended = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
+    first, corrected = (spec_of(node_set(zones=[zone])) for zone in ("eu-1", "eu-2"))
     names, created = new(first).layout.masters, NOW - 3600
     never = tuple(
         pod(name, "c-es-all-eu-1", created=created + 1, ready=False, started=False, trouble=trouble) for name in names
     )
     claims = tuple(Pvc(name=f"data-{name}", uid="u", node=name, capacity=1, created=created) for name in names)
     observed = replaced(
-        asks_for(running(first), mended), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
+        asks_for(running(first), corrected), pods=never, claims=claims, record=ClusterRecord(names), cluster=None
     )
     noted, gone = (s.action for s in analyze(observed).steps)
     assert isinstance(gone, GiveUpMasters)
@@ -108,7 +108,7 @@ def test_immediately_bound_volume_does_not_prove_that_a_master_ran(trouble: str)
     left = replaced(observed, workloads=(), pods=())
     assert initial_masters(left) == names, "a volume without a pod may hold data"
     known = replaced(left, record=ClusterRecord(names, given_up=names))
-    assert initial_masters(known) == new(mended).layout.masters
+    assert initial_masters(known) == new(corrected).layout.masters
     assert ABANDONED_MASTERS_KEY not in _data(known)
     later = tuple(msgspec.structs.replace(p, created=created + 60) for p in never)
     assert initial_masters(replaced(observed, pods=later)) == names

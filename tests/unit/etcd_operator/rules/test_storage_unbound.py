@@ -57,16 +57,18 @@ def without_stateful_set(observed: Observation) -> Observation:
 
 
 @pytest.mark.parametrize(
-    "mended", [{"storageClassName": "fast"}, {}, {"size": "4Gi", "storageClassName": "fats"}, {"ephemeral": True}]
+    "corrected", [{"storageClassName": "fast"}, {}, {"size": "4Gi", "storageClassName": "fats"}, {"ephemeral": True}]
 )
-def test_stateful_set_is_deleted_first(mended: dict[str, Any]) -> None:
-    confirm, gone = (s.action for s in non_apply_steps(analyze(waiting(mended))))
+def test_stateful_set_is_deleted_first(corrected: dict[str, Any]) -> None:
+    confirm, gone = (s.action for s in non_apply_steps(analyze(waiting(corrected))))
     assert confirm == ConfirmNoVolume("sts")
     assert isinstance(gone, Delete)
     assert (gone.kind, gone.uid, gone.resource_version, gone.propagation) == ("StatefulSet", "sts", "41", "Orphan")
     assert gone.successor is not None
     templates = gone.successor["spec"].get("volumeClaimTemplates") or []
-    assert [t["spec"] for t in templates] == ([] if "ephemeral" in mended else [pvc_spec(spec(storage=mended).storage)])
+    assert [t["spec"] for t in templates] == (
+        [] if "ephemeral" in corrected else [pvc_spec(spec(storage=corrected).storage)]
+    )
 
 
 def test_unchanged_pods_and_pvcs_are_deleted_and_then_recreated() -> None:

@@ -176,8 +176,8 @@ def test_member_that_just_started_is_not_stalled() -> None:
 
 def test_upgrade_can_be_rolled_back_while_one_member_has_the_older_minor() -> None:
     assert image(cluster("abc", version="3.5.35", outdated="ab", **STUCK)) == "3.5.35"
-    mended = cluster("abc", version="3.5.35", outdated="c", **{**STUCK, "made": "3.5.35"})
-    assert next_actions(mended) == ["RestartMember db-2"]
+    corrected = cluster("abc", version="3.5.35", outdated="c", **{**STUCK, "made": "3.5.35"})
+    assert next_actions(corrected) == ["RestartMember db-2"]
 
 
 def test_upgrade_can_be_rolled_back_if_the_last_member_fails() -> None:

@@ -20,8 +20,12 @@ KUBERNETES_VERSION = "1.34.4"
 PREBUILT_KUBERNETES_VERSION = "1.34.3"
 PROMETHEUS_VERSION = "3.5.0"
 OLDER_PROMETHEUSES = ("2.42.0", "2.53.3", "2.55.1")
+NEWEST_PROMETHEUS = "3.16.0"
 THANOS_VERSION = "0.39.2"
 ALERTMANAGER_VERSION = "0.28.1"
+NEWEST_ALERTMANAGER = "0.35.0"
+PROMETHEUS_OPERATOR_VERSION = "0.95.2"
+OLDER_PROMETHEUS_OPERATOR = "0.85.0"
 NODE_EXPORTER_VERSION = "1.9.1"
 KUBE_STATE_METRICS_VERSION = "2.16.0"
 CERT_MANAGER_VERSION = "1.21.3"
@@ -37,6 +41,13 @@ class Build:
     package: str = "tool"  # `tool` is every tool that go.mod names
     stamps: tuple[tuple[str, str], ...] = ()
     prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
+    toolchain: str = ""  # for a module that needs a newer Go than the rest; the go command downloads it
+
+    @property
+    def environment(self) -> dict[str, str]:
+        """The variables that every go command in `folder` needs."""
+        toolchain = {"GOTOOLCHAIN": self.toolchain} if self.toolchain else {}
+        return {"CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly", "GOWORK": "off", **toolchain}
 
     @property
     def folder(self) -> Path:
@@ -58,7 +69,7 @@ class Build:
 
     def key(self) -> str:
         """The cache key: a hash of the sources, pinned versions, flags and compiler version."""
-        digest = hashlib.sha256("\0".join((*self.flags, self.package, go_version())).encode())
+        digest = hashlib.sha256("\0".join((*self.flags, self.package, self.toolchain or go_version())).encode())
         for path in sorted(path for path in self.folder.iterdir() if path.is_file()):
             content = path.read_bytes()
             digest.update(f"{path.name} {len(content)}\n".encode() + content)
@@ -100,12 +111,15 @@ BUILDS = {
         Build("coredns", 85, prebuilt=("coredns=1.8.4",)),
         _stamped("prometheus", 130, PROMETHEUS_VERSION),
         *(_stamped(f"prometheus-{version}", 130, version) for version in OLDER_PROMETHEUSES),
+        _stamped(f"prometheus-{NEWEST_PROMETHEUS}", 300, NEWEST_PROMETHEUS),
         _stamped("alertmanager", 40, ALERTMANAGER_VERSION),
+        _stamped(f"alertmanager-{NEWEST_ALERTMANAGER}", 60, NEWEST_ALERTMANAGER),
         _stamped("thanos", 130, THANOS_VERSION),
         _stamped("node-exporter", 30, NODE_EXPORTER_VERSION),
         _stamped("kube-state-metrics", 100, KUBE_STATE_METRICS_VERSION),
         Build("config-reloader", 65),
-        Build("prometheus-operator", 60),
+        Build("prometheus-operator", 240, toolchain="go1.27.3"),
+        Build(f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", 60),
         Build("versitygw", 45),
         Build("cert-manager", 170, "."),
     )
@@ -114,7 +128,8 @@ BUILDS = {
 
 ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics", "cert-manager",
-    *(f"prometheus-{version}" for version in OLDER_PROMETHEUSES),
+    f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", f"alertmanager-{NEWEST_ALERTMANAGER}",
+    *(f"prometheus-{version}" for version in (*OLDER_PROMETHEUSES, NEWEST_PROMETHEUS)),
 )  # fmt: skip
 """Builds that only the parity and long-running tests need. They take minutes."""
 EVERYDAY = tuple(build for build in BUILDS.values() if build.module not in ON_REQUEST)
@@ -176,7 +191,7 @@ def _build(build: Build) -> None:
         run(
             ["go", "build", *build.flags, "-o", f"{scratch}/", build.package],
             cwd=build.folder,
-            env={"CGO_ENABLED": "0", "GOFLAGS": "-mod=readonly", "GOWORK": "off", **_GARBAGE},
+            env={**build.environment, **_GARBAGE},
         )
         scratch.chmod(0o755)
         os.rename(scratch, build.output)

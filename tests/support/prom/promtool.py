@@ -1,0 +1,53 @@
+"""Ask a real promtool for its verdict on each of many rules."""
+
+from __future__ import annotations
+
+import os
+import re
+import subprocess
+import tempfile
+from collections.abc import Iterable, Mapping, Sequence
+from pathlib import Path
+from typing import Any
+
+from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
+from prom_operator.config.yaml_text import dump_yaml
+
+FILES_PER_CALL = 5000
+_ACCEPTED = re.compile(r"^Checking (\d+)\n  SUCCESS", re.MULTILINE)
+
+
+def promtool(version: str = PROMETHEUS_VERSION) -> Path:
+    """Return the promtool of a Prometheus release. Without a cache, building it takes minutes."""
+    build = BUILDS.get(f"prometheus-{version}") or {PROMETHEUS_VERSION: BUILDS["prometheus"]}[version]
+    build_all([build])
+    return build.output / "promtool"
+
+
+def rule_errors(program: Path, rules: Iterable[Mapping[str, Any]], features: Iterable[str] = ()) -> list[str | None]:
+    """Return promtool's error for each rule, such as `{"alert": "A", "expr": "up"}`, or None if it is valid."""
+    texts = [dump_yaml({"groups": [{"name": "g", "rules": [dict(rule)]}]}) for rule in rules]
+    return file_errors(program, texts, features)
+
+
+def file_errors(program: Path, texts: Sequence[str], features: Iterable[str] = ()) -> list[str | None]:
+    """Return promtool's error for each rule file, or None if it is valid."""
+    command = [str(program), *(f"--enable-feature={name}" for name in features), "check", "rules", "--lint=none"]
+    batches = (texts[start : start + FILES_PER_CALL] for start in range(0, len(texts), FILES_PER_CALL))
+    return [error for batch in batches for error in _check(command, batch)]
+
+
+def _check(command: list[str], texts: Sequence[str]) -> list[str | None]:
+    names = [str(i) for i in range(len(texts))]
+    with tempfile.TemporaryDirectory() as folder:
+        for name, text in zip(names, texts, strict=True):
+            Path(folder, name).write_bytes(text.encode())
+        environment = {**os.environ, "AWS_EC2_METADATA_DISABLED": "true"}
+        done = subprocess.run([*command, *names], cwd=folder, env=environment, capture_output=True, check=False)
+    output, log = done.stdout.decode(errors="replace"), done.stderr.decode(errors="replace")
+    accepted = set(_ACCEPTED.findall(output))
+    rejected = [name for name in names if name not in accepted]
+    errors = log.split("  FAILED:\n")[1:]
+    assert len(errors) == len(rejected), f"promtool did not check every file:\n{output[-200:]}\n{log[-2000:]}"
+    by_name = dict(zip(rejected, map(str.strip, errors), strict=True))
+    return [by_name.get(name) for name in names]

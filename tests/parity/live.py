@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import base64
 import gzip
+import json
 import os
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import contextmanager, suppress
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -20,7 +21,7 @@ from kubernetes import config as official_config
 from kubernetes.dynamic import DynamicClient
 from kubernetes.dynamic.exceptions import ConflictError
 
-from deploy.local.builds import BUILDS, build_all
+from deploy.local.builds import BUILDS, OLDER_PROMETHEUS_OPERATOR, Build, build_all
 from deploy.local.shell import run
 from tests.parity.cases import API, Case, Manifest
 from tests.parity.credentials import credentials
@@ -28,8 +29,10 @@ from tests.parity.outputs import Output, rule_file
 from tests.support.ports import free_port
 
 ORACLE = BUILDS["prometheus-operator"]
+OLDER_ORACLE = BUILDS[f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}"]
 MODULE = "github.com/prometheus-operator/prometheus-operator"
 CONCURRENCY = 16  # requests
+SCHEMA_SECONDS = 2.0  # no condition tells when the API server starts to use a changed schema
 TIMEOUT_SECONDS = 300.0  # seconds for one operator and all cases
 
 
@@ -43,14 +46,24 @@ class Server:
         self._core = official.CoreV1Api(self._api)
         self._custom = official.CustomObjectsApi(self._api)
 
-    def install_types(self) -> None:
-        """Install the CRDs of prometheus-operator."""
+    def install_types(self, build: Build = ORACLE) -> None:
+        """Install the CRDs of a release of prometheus-operator, in place of any others."""
         dynamic = DynamicClient(self._api)
         crds = dynamic.resources.get(api_version="apiextensions.k8s.io/v1", kind="CustomResourceDefinition")
-        for crd in types():
-            with suppress(ConflictError):  # left by an earlier run
+        replaced = False
+        for crd in types(build):
+            try:
                 crds.create(crd)
+            except ConflictError:  # left by an earlier run
+                name = crd["metadata"]["name"]
+                parts = [("/spec", crd["spec"]), ("/metadata/annotations", crd["metadata"]["annotations"])]
+                patch = [{"op": "add", "path": path, "value": value} for path, value in parts]
+                before = crds.get(name=name).metadata.generation
+                after = crds.patch(patch, name=name, content_type="application/json-patch+json").metadata.generation
+                replaced |= after != before
         self._until(self._types_are_served, "the types are not served")
+        if replaced:
+            time.sleep(SCHEMA_SECONDS)
 
     def _types_are_served(self) -> bool:
         try:
@@ -150,28 +163,29 @@ class Server:
             time.sleep(0.5)
 
 
-def types() -> list[dict[str, Any]]:
-    """Return the CRDs of prometheus-operator, from its Go module."""
-    folder = run(["go", "list", "-m", "-f", "{{.Dir}}", MODULE], cwd=ORACLE.folder).strip()
+def types(build: Build = ORACLE) -> list[dict[str, Any]]:
+    """Return the CRDs of a release of prometheus-operator, from its Go module."""
+    module = run(["go", "mod", "download", "-json", MODULE], cwd=build.folder, env=build.environment)
+    folder = json.loads(module)["Dir"]
     paths = sorted(Path(folder, "example", "prometheus-operator-crd").glob("*.yaml"))
     return [yaml.load(path.read_text(), _Loader) for path in paths]
 
 
 @contextmanager
-def prometheus_operator(kubeconfig: str, log: Path) -> Iterator[None]:
-    """Run prometheus-operator for all namespaces."""
-    build_all([ORACLE])
-    command = [str(ORACLE.output / "operator"), "--web.listen-address", f"127.0.0.1:{free_port()}"]
-    with _running(command, {"KUBECONFIG": kubeconfig}, log):
+def prometheus_operator(kubeconfig: str, log: Path, *flags: str, build: Build = ORACLE) -> Iterator[None]:
+    """Run a release of prometheus-operator for all namespaces."""
+    build_all([build])
+    command = [str(build.output / "operator"), "--web.listen-address", f"127.0.0.1:{free_port()}", *flags]
+    with _running(command, {"KUBECONFIG": kubeconfig, "AWS_EC2_METADATA_DISABLED": "true"}, log):
         yield
 
 
 @contextmanager
-def our_operator(kubeconfig: str, log: Path) -> Iterator[None]:
+def our_operator(kubeconfig: str, log: Path, *flags: str) -> Iterator[None]:
     """Run our operator for all namespaces."""
     command = [
         sys.executable, "-m", "prom_operator", "run", "--all-namespaces", "--kubeconfig", kubeconfig,
-        "--metrics-bind-address", f"127.0.0.1:{free_port()}",
+        "--metrics-bind-address", f"127.0.0.1:{free_port()}", *flags,
     ]  # fmt: skip
     with _running(command, {}, log):
         yield

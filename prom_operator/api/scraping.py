@@ -200,3 +200,30 @@ class Runtime(SpecStruct, frozen=True):
     """Go runtime settings (Prometheus 2.53+)."""
 
     go_gc: int | None = field(default=None, name="goGC")
+
+
+class ChunkEncoding(SpecStruct, frozen=True):
+    """Encoding of the chunks in the time series database (Prometheus 3.13+)."""
+
+    floats: Annotated[str | None, doc("Encoding of float samples: Xor or Xor2.")] = None
+
+
+class Topology(SpecStruct, frozen=True):
+    """The zones that the shards are assigned to."""
+
+    external_label_name: Annotated[
+        str | None, doc("External label with the zone of the shard. Defaults to zone. An empty name omits it.")
+    ] = None
+    values: Annotated[tuple[str, ...], doc("Names of the zones. There must be at least as many shards.")] = ()
+
+
+class ShardingStrategy(SpecStruct, frozen=True):
+    """How targets are distributed across the shards."""
+
+    mode: Annotated[str | None, doc("Address, the default, or Topology, in which a shard scrapes one zone.")] = None
+    topology: Topology | None = None
+
+    @property
+    def zones(self) -> tuple[str, ...]:
+        """The zones, or nothing if targets are sharded by address. Shard `n` is in zone `n % len(zones)`."""
+        return self.topology.values if self.mode == "Topology" and self.topology is not None else ()

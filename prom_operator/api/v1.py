@@ -14,6 +14,7 @@ from common.resources.fields import (
     EmbeddedList,
     IntOrText,
     ObservedGeneration,
+    Quantity,
     check_pvc,
     doc,
 )
@@ -21,11 +22,13 @@ from common.resources.kind import Column, Kind, Scale
 from prom_operator.api.scraping import (
     AlertingSpec,
     ApiServer,
+    ChunkEncoding,
     Otlp,
     RemoteRead,
     RemoteWrite,
     Runtime,
     ScrapeClass,
+    ShardingStrategy,
     Tracing,
 )
 from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
@@ -63,6 +66,10 @@ class Tsdb(SpecStruct, frozen=True):
     """Settings of the time series database."""
 
     out_of_order_time_window: Duration | None = None
+    stale_series_compaction_threshold: Annotated[
+        Quantity | None, doc("Share of stale series, from 0 to 1, that triggers a compaction (Prometheus 3.10+).")
+    ] = None
+    chunk_encoding: ChunkEncoding | None = None
 
 
 class Exemplars(SpecStruct, frozen=True):
@@ -132,7 +139,17 @@ class SelectorSpec(SpecStruct, frozen=True):
     scrape_config_namespace_selector: LabelSelector | None = None
 
 
-class ScrapingSpec(SelectorSpec, frozen=True):
+class _KeywordScrapingSpec(SelectorSpec, kw_only=True, frozen=True):
+    """Fields of ScrapingSpec that are keyword-only, so that the positional fields of its subclasses stay in place."""
+
+    scrape_native_histograms: Annotated[bool | None, doc("Scrape native histograms (Prometheus 3.8+).")] = None
+    extra_scrape_metrics: Annotated[
+        bool | None, doc("Store the timeout, sample limit and body size of each scrape (Prometheus 2.32+).")
+    ] = None
+    sharding_strategy: ShardingStrategy | None = None
+
+
+class ScrapingSpec(_KeywordScrapingSpec, frozen=True):
     """Configuration file settings shared by Prometheus and PrometheusAgent."""
 
     scrape_interval: Duration = "30s"

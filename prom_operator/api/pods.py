@@ -11,7 +11,15 @@ from prom_operator.api.shared import SpecStruct
 from prom_operator.api.v1 import PodMeta
 
 
-class PodSettings(SpecStruct, frozen=True):
+class _KeywordPodSettings(SpecStruct, kw_only=True, frozen=True):
+    """Fields of PodSettings that are keyword-only, so that the positional fields of its subclasses stay in place."""
+
+    scheduler_name: str = ""
+    pod_management_policy: Annotated[str | None, doc("OrderedReady or Parallel, the default.")] = None
+    update_strategy: Annotated[Embedded | None, doc("Update strategy of the StatefulSet.")] = None
+
+
+class PodSettings(_KeywordPodSettings, frozen=True):
     """Fields that prom_operator/server/objects/pod.py copies to the pod template."""
 
     image_pull_policy: str | None = None

@@ -195,7 +195,13 @@ class ScrapingSpec(_KeywordScrapingSpec, frozen=True):
     runtime: Runtime | None = None
 
 
-class CommonSpec(ScrapingSpec, frozen=True):
+class _KeywordCommonSpec(ScrapingSpec, kw_only=True, frozen=True):
+    """Fields of CommonSpec that are keyword-only, for the same reason."""
+
+    scheduler_name: str = ""
+
+
+class CommonSpec(_KeywordCommonSpec, frozen=True):
     """Workload settings shared by Prometheus and PrometheusAgent."""
 
     paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False

@@ -71,7 +71,7 @@ def render_stateful_set(
         replicas=spec.replicas,
         service_name=observed.governing_service,
         pod_management=observed.pod_management,
-        update_strategy=getattr(spec, "update_strategy", None) or {"type": "RollingUpdate"},
+        update_strategy=spec.update_strategy or {"type": "RollingUpdate"},
         min_ready_seconds=spec.min_ready_seconds or 0,
         selector=selector,
         template=template,

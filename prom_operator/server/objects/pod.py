@@ -74,6 +74,7 @@ def pod_overrides(spec: Any) -> dict[str, Any]:
         "tolerations": spec.tolerations,
         "topologySpreadConstraints": spec.topology_spread_constraints,
         "priorityClassName": spec.priority_class_name,
+        "schedulerName": spec.scheduler_name,
         "hostAliases": spec.host_aliases,
         "imagePullSecrets": spec.image_pull_secrets,
         "volumes": spec.volumes,

@@ -4,10 +4,15 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping
+from contextlib import AbstractContextManager, nullcontext
 
 from prometheus_client import CollectorRegistry, Counter, Gauge, Histogram, ProcessCollector
 from prometheus_client.core import GaugeMetricFamily
 from prometheus_client.registry import Collector
+
+from common.control.key import Key
+from common.control.plan import Plan
+from common.kube.resource import Resource
 
 REGISTRY = CollectorRegistry()
 ProcessCollector(registry=REGISTRY)
@@ -76,3 +81,28 @@ class ClusterMetrics(Collector):
 
 CLUSTER_METRICS = ClusterMetrics()
 REGISTRY.register(CLUSTER_METRICS)
+
+
+class Instrumentation:
+    """Hooks for an operator that exports metrics of its own about the core. These defaults do nothing.
+
+    Each context manager surrounds one operation, and sees the exception with which it fails.
+    """
+
+    def request(self, verb: str, *resources: Resource) -> AbstractContextManager[None]:
+        """Surround a `list` or a `watch` of these resources."""
+        return nullcontext()
+
+    def reconcile(self, key: Key) -> AbstractContextManager[None]:
+        """Surround a reconcile."""
+        return nullcontext()
+
+    def status_update(self, key: Key) -> AbstractContextManager[None]:
+        """Surround a write of a resource's status."""
+        return nullcontext()
+
+    def planned(self, key: Key, plan: Plan | None) -> None:
+        """Receive the plan of a reconcile, or None if the resource is gone."""
+
+    def synced(self) -> None:
+        """Note that the caches are filled. A standby replica fills them too."""

@@ -6,7 +6,7 @@ import asyncio
 import logging
 import random
 from collections.abc import Awaitable, Callable, Hashable, Sequence
-from contextlib import aclosing
+from contextlib import AbstractContextManager, aclosing, nullcontext
 from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
@@ -66,6 +66,8 @@ class Informer(Generic[T]):
         self.synced = asyncio.Event()
         """Set after the initial list of every namespace."""
         self.watch = watch
+        self.around_request: Callable[[str, Resource], AbstractContextManager[None]] = lambda *_: nullcontext()
+        """Surrounds each `list` and `watch`, for metrics. A list that the fallback replaces does not fail."""
         self._client = client
         self._codec: Codec[T] = Codec(watch.view, watch.decode) if watch.decode else codec_for(watch.view)
         self.store.decode = self._codec.decode
@@ -108,9 +110,11 @@ class Informer(Generic[T]):
             since = clock()
             try:
                 if not self._position[namespace]:
-                    await self._list_or_fall_back(namespace)
+                    with self.around_request("list", self.watch.resource):
+                        await self._list_or_fall_back(namespace)
                 if not self._polling:
-                    await self._watch_changes(namespace)
+                    with self.around_request("watch", self.watch.resource):
+                        await self._watch_changes(namespace)
                 if clock() - since >= BACKOFF_RESET_SECONDS:
                     backoff.reset()
                     continue

@@ -30,6 +30,8 @@ from prom_operator.controllers.snapshot import observe as snapshot
 from prom_operator.controllers.snapshot.analyze import analyze_snapshot
 from prom_operator.controllers.thanos_ruler.analyze import analyze as analyze_ruler
 from prom_operator.controllers.thanos_ruler.observe import observe as observe_ruler
+from prom_operator.flags import FLAGS
+from prom_operator.scope import why_unmanaged
 from prom_operator.server import names
 from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
@@ -97,6 +99,8 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         affected=affected,
         dependents=(*SELECTABLE_KINDS, V1ALPHA1, V1BETA1),
         state=stateful_objects,
+        flags=FLAGS,
+        why_unmanaged=why_unmanaged,
     )
 
 

@@ -19,11 +19,18 @@ from common.version import VERSION
 RECURSION_LIMIT = 12_000
 """The API server accepts resources that are nested 10,000 levels deep."""
 _STACK_BYTES = 64 << 20
+_RECONCILING_COMMANDS = ("run", "plan", "why")
 
 
 def main(operator: Operator, arguments: Sequence[str] | None = None, programs: Sequence[JobCommand] = ()) -> int:
     """Run one command and return its exit code."""
-    options = build_parser(operator, programs).parse_args(arguments)
+    parser = build_parser(operator, programs)
+    options = parser.parse_args(arguments)
+    if options.command in _RECONCILING_COMMANDS:
+        try:
+            options.settings = operator.flags.read(options)
+        except ValueError as error:
+            parser.error(str(error))
     if options.command == "run":
         raise_recursion_limit()
         from common.control.logs import configure_logging
@@ -50,7 +57,7 @@ def _run_print_command(operator: Operator, options: argparse.Namespace) -> int:
     if options.command == "plan":
         from common.control.plan_command import show_plan
 
-        return asyncio.run(show_plan(operator, options.files, options.output))
+        return asyncio.run(show_plan(operator, options.files, options.output, options.settings))
     raise_recursion_limit()
     from common.control.why_command import show_why
 
@@ -78,6 +85,8 @@ def build_parser(operator: Operator, programs: Sequence[JobCommand] = ()) -> arg
     _add_run(add("run", "run the operator: watch its resources and reconcile them"))
     _add_plan(add("plan", "print the plan for the resources in manifest files, without a cluster"))
     _add_why(add("why", "show the conditions, wait reasons and next steps of live resources"))
+    for name in _RECONCILING_COMMANDS:
+        operator.flags.add(commands.choices[name])
     add("crds", "print the CustomResourceDefinitions as YAML")
     for program in programs:
         commands.add_parser(program.command, help=program.help, add_help=False)

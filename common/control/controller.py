@@ -35,6 +35,7 @@ MAX_CONCURRENT_PLANS = 64  # twice the limit on concurrent API requests; each pl
 MAX_CONCURRENT_NEW_PLANS = 32  # for resources without a status; each plan sends several requests at once
 REQUEUE_AFTER_CALL_SECONDS = 1.0  # no watch reports the effect of a call
 REQUEUE_AFTER_DENIAL_SECONDS = 60.0  # no watch reports that a rejected request would now succeed
+REQUEUE_UNMANAGED_SECONDS = 60.0  # the assignment may depend on another resource
 RECONCILE_TIMEOUT_SECONDS = 300.0
 STALE_SECONDS = 60.0  # how long a status is kept while its cluster cannot be observed
 
@@ -98,13 +99,21 @@ class Controller:
     async def _reconcile(self, key: Key) -> str:
         resource = self._world.custom[key.kind].get(key.namespace, key.name)
         if resource is None or resource.metadata.deletion_timestamp is not None:
-            self._world.rejections.pop(key, None)
-            self._unobserved_since.pop(key, None)
-            self._set_blocked(key, ())
-            metrics.CLUSTER_METRICS.update(key, {})
+            self._forget(key)
+            return "success"
+        if why := self._operator.why_unmanaged(resource, self._world):
+            log.debug("Skipping a resource", extra={"key": str(key), "why": why})
+            self._forget(key)
+            self.queue.add_after(key, REQUEUE_UNMANAGED_SECONDS)
             return "success"
         async with AsyncExitStack() as slot:
             return await self._plan_and_act(key, resource, slot)
+
+    def _forget(self, key: Key) -> None:
+        self._world.rejections.pop(key, None)
+        self._unobserved_since.pop(key, None)
+        self._set_blocked(key, ())
+        metrics.CLUSTER_METRICS.update(key, {})
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
         plan = await self._compute_plan(key, resource, slot)

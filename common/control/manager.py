@@ -55,11 +55,14 @@ async def run(operator: Operator, options: argparse.Namespace) -> int:
 async def _run(operator: Operator, options: argparse.Namespace) -> int:
     access = load_client_config(options.kubeconfig, getattr(options, "context", None))
     own_namespace = operator_namespace(access.namespace)
-    namespaces: list[str | None] = [None] if options.all_namespaces else list(options.namespace or [own_namespace])
+    settings = getattr(options, "settings", None)
+    named: Sequence[str | None] = options.namespace or operator.flags.namespaces(settings) or [own_namespace]
+    namespaces = [None] if options.all_namespaces else list(named)
     async with AsyncExitStack() as stack:
         client = await stack.enter_async_context(Client(access, on_request=_count_request))
         await register(client, build_crds((*operator.kinds, *operator.dependents)), operator.name)
         world = live_world(operator, client)
+        world.settings = settings
         world.assigns_uids = await platform_assigns_uids(client)
         recorder = EventRecorder(client, operator.name)
         stack.push_async_callback(recorder.close)
@@ -201,7 +204,10 @@ class _Manager:
 
     async def _work(self) -> None:
         await self._is_leader.wait()
-        await self._controller.run()
+        async with asyncio.TaskGroup() as work:
+            if self._operator.background is not None:
+                work.create_task(self._operator.background(self._world, self._client))
+            await self._controller.run()
 
     async def _lead(self, election: LeaderElection, reconciles: asyncio.Task[None]) -> None:
         """Allow reconciles while this process holds the Lease, and exit if it is lost."""

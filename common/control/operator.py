@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Sequence
+import argparse
+from collections.abc import Awaitable, Callable, Coroutine, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -39,6 +40,8 @@ class World:
         """The registry mirror and pull secrets that the operator is configured with."""
         self.assigns_uids = False
         """Whether the platform assigns user IDs, so that new workloads must not request any."""
+        self.settings: Any = None
+        """What `Operator.flags` read from the command line; None for the defaults."""
         self.rejections: dict[Key, accepted_spec.Rejection] = {}
         """Rejected edits, which the status reports only after the reconcile."""
         self._clock = clock
@@ -127,6 +130,22 @@ def standard_status(resource: CustomResource, status: dict[str, Any]) -> dict[st
     return status
 
 
+def always_managed(resource: CustomResource, world: World) -> str:
+    """The default `Operator.why_unmanaged`, for operators that reconcile every resource that they watch."""
+    return ""
+
+
+@dataclass(frozen=True)
+class Flags:
+    """An operator's own flags for `run`, `plan` and `why`."""
+
+    add: Callable[[argparse.ArgumentParser], None] = lambda parser: None
+    read: Callable[[argparse.Namespace], Any] = lambda options: None
+    """Returns the value of `World.settings`. Raises ValueError for flags that contradict each other."""
+    namespaces: Callable[[Any], Sequence[str | None]] = lambda settings: ()
+    """The namespaces that the settings need, which are watched unless the command line names others. None is all."""
+
+
 @dataclass(frozen=True)
 class Operator:
     """Everything that the core needs to run an operator."""
@@ -151,6 +170,12 @@ class Operator:
     on_shutdown: Callable[[World], Awaitable[None]] | None = None
     """Undoes temporary changes to the applications, since no operator may follow. The leader calls it after a signal,
     between its last reconcile and the release of the Lease. An uninstall may already have revoked its API access."""
+    flags: Flags = Flags()
+    why_unmanaged: Callable[[CustomResource, World], str] = field(default=always_managed)
+    """Says why a resource is left to another operator instance, or returns an empty string. Nothing is written to such
+    a resource or its objects."""
+    background: Callable[[World, Client], Coroutine[Any, Any, None]] | None = None
+    """Work that belongs to no resource. The leader runs it beside the reconciles, and exits if it raises."""
 
 
 async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:

@@ -14,17 +14,20 @@ from common.control.executor import needed_steps
 from common.control.key import Key
 from common.control.offline import load_world
 from common.control.operator import Operator, World
-from common.control.plan import Apply, Call, Delete, Plan, Refused, Step
+from common.control.plan import Apply, Call, Delete, Plan, Reason, Refused, Step
 from common.control.planner import compute_plan
 from common.control.status import build_status
 from common.kube.apply import Applier
 from common.kube.compare import with_applied_hash
 
 
-async def show_plan(operator: Operator, paths: Sequence[str], form: Literal["yaml", "json"]) -> int:
+async def show_plan(
+    operator: Operator, paths: Sequence[str], form: Literal["yaml", "json"], settings: Any = None
+) -> int:
     """Print the plans for all resources in the files. Return exit code 1 if a file or a spec is rejected, or else 0."""
     try:
         world, keys = load_world(operator, paths)
+        world.settings = settings
         if not keys:
             kinds = ", ".join(sorted({f"{k.resource.api_version} {k.resource.kind}" for k in operator.kinds}))
             raise Refused("NothingToPlan", f"The files contain no resource that {operator.name} serves: {kinds}")
@@ -53,6 +56,8 @@ async def plan_for(operator: Operator, key: Key, world: World) -> Plan:
     """Return the plan for a resource that exists in the World."""
     resource = world.resource(key)
     assert resource is not None  # noqa: S101 - the key comes from this World
+    if why := operator.why_unmanaged(resource, world):
+        return Plan(reasons=(Reason("NotManaged", why),))
     return await compute_plan(operator, key, resource, world)
 
 
@@ -68,7 +73,9 @@ def describe_plans(operator: Operator, plans: Mapping[Key, Plan], world: World) 
 
 def _status(operator: Operator, key: Key, plan: Plan, world: World) -> dict[str, Any]:
     resource = world.resource(key)
-    return build_status(operator, resource, plan, world.now) if resource is not None else {}
+    if resource is None or operator.why_unmanaged(resource, world):
+        return {}
+    return build_status(operator, resource, plan, world.now)
 
 
 def _describe_step(step: Step) -> dict[str, Any]:

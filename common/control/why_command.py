@@ -32,6 +32,7 @@ async def show_why(operator: Operator, options: argparse.Namespace) -> int:
         access = load_client_config(options.kubeconfig, getattr(options, "context", None))
         namespace = None if options.all_namespaces else options.namespace or operator_namespace(access.namespace)
         async with Client(access) as client, _synced_world(operator, client, namespace) as world:
+            world.settings = getattr(options, "settings", None)
             plans = {key: await plan_for(operator, key, world) for key in _keys(world, options.names)}
     except (ConfigError, ApiError, OSError, TimeoutError) as error:
         print_error(operator, "Unreadable", str(error) or type(error).__name__)

@@ -8,6 +8,7 @@ from typing import Any
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.resource import NAMESPACE, Resource
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.shared import LabelSelector
 from prom_operator.config.errors import ConfigError, ResourceRef
@@ -24,6 +25,7 @@ from prom_operator.server.observation.selectors import (
 )
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import SelectableView
+from prom_operator.settings import settings_of
 
 
 def namespace_labels(spec: Any, world: World) -> Mapping[str, Labels]:
@@ -46,8 +48,9 @@ def select(resource: Resource, selector: LabelSelector | None, within: Iterable[
     """Yield the matching objects, sorted by namespace and name."""
     if selector is None:
         return
-    store = world.store(resource)
-    for namespace in sorted(within):
+    store, settings = world.store(resource), settings_of(world)
+    own = settings.alertmanager_config_namespaces if resource == V1ALPHA1.resource else frozenset()
+    for namespace in sorted(name for name in within if settings.includes(name, own)):
         for item in store.of(namespace):
             if item.metadata.deletion_timestamp is None and matches(selector, item.metadata.labels):
                 yield item

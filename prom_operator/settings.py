@@ -1,0 +1,58 @@
+"""The settings of an operator instance, which apply to all its resources. `flags` reads them."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Protocol
+
+from msgspec import Struct
+
+from prom_operator.api.shared import LabelSelector
+
+
+class KindSettings(Struct, frozen=True, kw_only=True):
+    """The settings for one kind of server."""
+
+    namespaces: frozenset[str] = frozenset()
+    """The namespaces of its resources. If there are any, they replace `Settings.namespaces` and the denied ones."""
+    selector: LabelSelector = LabelSelector()
+    base_image: str = ""
+    """The image for a spec that names none. With a tag or a digest, it is used for every version."""
+
+
+class Settings(Struct, frozen=True, kw_only=True):
+    """Each empty value leaves the default in place."""
+
+    controller_id: str = ""
+    namespaces: frozenset[str] = frozenset()
+    deny_namespaces: frozenset[str] = frozenset()
+    alertmanager_config_namespaces: frozenset[str] = frozenset()
+    prometheus: KindSettings = KindSettings()
+    """Also for agents, snapshots and restores."""
+    alertmanager: KindSettings = KindSettings()
+    thanos_ruler: KindSettings = KindSettings()
+    """Its base image is also that of Thanos sidecars."""
+    reloader_image: str = ""
+    reloader_resources: Mapping[str, Mapping[str, str | None]] = {}
+    """A patch of the reloader's requests and limits, in which None removes a value."""
+    always_generate_config: bool = False
+    """Generate the configuration of a Prometheus without monitor selectors too."""
+    cluster_domain: str = ""
+
+    def includes(self, namespace: str, own: frozenset[str]) -> bool:
+        """Whether resources in a namespace are used. `own` holds the namespaces that are set for their kind."""
+        if allowed := own or self.namespaces:
+            return namespace in allowed
+        return namespace not in self.deny_namespaces
+
+
+DEFAULTS = Settings()
+
+
+class _World(Protocol):
+    settings: Settings | None
+
+
+def settings_of(world: _World) -> Settings:
+    """Return the settings of the operator that a World belongs to."""
+    return world.settings or DEFAULTS

@@ -6,6 +6,7 @@ Source: Prometheus, CHANGELOG.md and promql/parser.
 from __future__ import annotations
 
 import re
+from collections.abc import Mapping
 from functools import lru_cache
 from itertools import pairwise
 
@@ -13,6 +14,8 @@ import promql_parser
 
 from common.workload.version import Version
 from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.rule_files.enforcement import EnforcementError, enforce_label
 from prom_operator.config.rule_files.parser import parse, tokenize, walk
 from prom_operator.config.syntax import regex_error
 
@@ -128,3 +131,25 @@ def _unsupported_function(name: str, version: Version, features: frozenset[str])
     if name in _EXPERIMENTAL and EXPERIMENTAL_FEATURE not in features:
         return f"function {name} is experimental; add {EXPERIMENTAL_FEATURE} to enableFeatures"
     return None
+
+
+def enabled_features(context: PrometheusContext) -> frozenset[str]:
+    """Return the feature flags that the server runs with."""
+    return frozenset(",".join(context.spec.enable_features).split(","))
+
+
+def checked_expression(
+    text: str, path: str, version: Version, features: frozenset[str], enforced: Mapping[str, str]
+) -> str:
+    """Return the expression of the rule at `path`, restricted to the `enforced` labels, or raise ConfigError."""
+    problem = expression_error(text, version >= (3, 0)) or unsupported_syntax(text, version, features)
+    if problem is not None:
+        raise ConfigError("InvalidExpression", f"{path}.expr: {problem}")
+    for label, value in enforced.items():
+        try:
+            text = enforce_label(text, label, value)
+        except EnforcementError:
+            raise ConfigError(
+                "NotConfined", f"{path}.expr: cannot enforce the namespace label; simplify the expression"
+            ) from None
+    return text

@@ -1,0 +1,1 @@
+"""Check the syntax of Go templates (text/template) without executing them."""

@@ -88,8 +88,3 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     def is_agent(self) -> bool:
         """Whether this is a PrometheusAgent, which has no rules and no queryable storage."""
         return self.names is AGENT
-
-    @property
-    def pod_management(self) -> str:
-        """The desired podManagementPolicy. Replicas are independent, so they start in parallel by default."""
-        return self.spec.pod_management_policy or "Parallel"

@@ -196,8 +196,8 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
 
     @property
     def pod_management(self) -> str:
-        """The desired podManagementPolicy."""
-        return "Parallel"
+        """The desired podManagementPolicy. Replicas are independent, so they start in parallel by default."""
+        return self.spec.pod_management_policy or "Parallel"
 
     @property
     def pvc_template(self) -> Mapping[str, Any] | None:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import traceback
 from pathlib import Path
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from msgspec import Struct
 
@@ -18,6 +18,18 @@ class ResourceRef(NamedTuple):
 
     def __str__(self) -> str:
         return f"{self.kind} {self.namespace}/{self.name}"
+
+
+class Selected(Protocol):
+    """A decoded monitor, PrometheusRule or AlertmanagerConfig."""
+
+    @property
+    def ref(self) -> ResourceRef:
+        """The kind, namespace and name of the resource."""
+
+    @property
+    def ignored_fields(self) -> tuple[str, ...]:
+        """The paths of the fields that are set but have no effect."""
 
 
 class ConfigError(Exception):

@@ -60,7 +60,6 @@ def add_flags(parser: argparse.ArgumentParser) -> None:
         add_flag(group, f"config-reloader-{resource}-{bound}", "QUANTITY", summary, _quantity)
     generate = "generate the configuration of a Prometheus without monitor selectors too"
     add_switch(group, "disable-unmanaged-prometheus-configuration", generate)
-    add_flag(group, "cluster-domain", "DOMAIN", "DNS domain of the cluster, for the peers of Alertmanagers", _domain)
 
 
 def read_flags(options: argparse.Namespace) -> Settings:
@@ -91,7 +90,6 @@ def read_flags(options: argparse.Namespace) -> Settings:
         reloader_image=options.prometheus_config_reloader,
         reloader_resources=resources,
         always_generate_config=options.disable_unmanaged_prometheus_configuration,
-        cluster_domain=options.cluster_domain,
     )
 
 
@@ -146,12 +144,6 @@ def _quantity(text: str) -> str:
         if parse_quantity(text or 0) >= 0:
             return text
     raise argparse.ArgumentTypeError(f"{text!r} is not a quantity such as 100m or 50Mi")
-
-
-def _domain(text: str) -> str:
-    if text and not re.match(SUBDOMAIN_PATTERN, text.removesuffix(".")):
-        raise argparse.ArgumentTypeError(f"{text!r} is not a domain such as cluster.local")
-    return text.removesuffix(".")
 
 
 FLAGS = Flags(add_flags, read_flags, watched_namespaces)

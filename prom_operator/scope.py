@@ -6,9 +6,7 @@ from common.control.operator import World
 from common.resources.kind import CustomResource
 from prom_operator.api import alertmanager, thanos_ruler, v1
 from prom_operator.server.observation.selectors import matches
-from prom_operator.settings import settings_of
-
-CONTROLLER_ID = "operator.prometheus.io/controller-id"
+from prom_operator.settings import CONTROLLER_ID, settings_of
 
 
 def why_unmanaged(resource: CustomResource, world: World) -> str:

@@ -9,6 +9,9 @@ from msgspec import Struct
 
 from prom_operator.api.shared import LabelSelector
 
+CONTROLLER_ID = "operator.prometheus.io/controller-id"
+"""The annotation that assigns a resource to the operator with that --controller-id."""
+
 
 class KindSettings(Struct, frozen=True, kw_only=True):
     """The settings for one kind of server."""
@@ -37,7 +40,6 @@ class Settings(Struct, frozen=True, kw_only=True):
     """A patch of the reloader's requests and limits, in which None removes a value."""
     always_generate_config: bool = False
     """Generate the configuration of a Prometheus without monitor selectors too."""
-    cluster_domain: str = ""
 
     def includes(self, namespace: str, own: frozenset[str]) -> bool:
         """Whether resources in a namespace are used. `own` holds the namespaces that are set for their kind."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Mapping
 from typing import Any
 
 from common.control.plan import Call
@@ -21,12 +22,21 @@ class CreateCluster(Call, frozen=True):
     """Encoded as JSON."""
 
 
-def create_cluster_call(resource: Resource, namespace: str, name: str, restore_uid: str, spec: Any) -> CreateCluster:
+def create_cluster_call(
+    resource: Resource,
+    namespace: str,
+    name: str,
+    restore_uid: str,
+    spec: Any,
+    metadata: Mapping[str, Any] | None = None,
+) -> CreateCluster:
     """Return the call that creates a cluster with this spec, given as Structs or plain values."""
+    metadata = metadata or {}
+    annotations = {**metadata.get("annotations", {}), CREATED_BY_RESTORE: restore_uid}
     manifest = {
         "apiVersion": resource.api_version,
         "kind": resource.kind,
-        "metadata": {"name": name, "namespace": namespace, "annotations": {CREATED_BY_RESTORE: restore_uid}},
+        "metadata": {**metadata, "name": name, "namespace": namespace, "annotations": annotations},
         "spec": without_nulls(to_unstructured(spec)),
     }
     return CreateCluster(name, json.dumps(manifest, sort_keys=True))

@@ -16,16 +16,19 @@ from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.names import BY_KIND, PrometheusNames
+from prom_operator.server.observation.defaults import prometheus_defaults
 from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import effective_resources, find_referenced
+from prom_operator.settings import settings_of
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one Prometheus or PrometheusAgent."""
     names, desired = BY_KIND[key.kind], resource.hub.spec
     spec: PrometheusSpec = as_server(desired) if isinstance(desired, PrometheusAgentSpec) else desired
+    spec = prometheus_defaults(spec, settings_of(world))
     known = selection.namespace_labels(spec, world)
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
     monitors = selection.selected_monitors(key, spec, world, known, unreadable)
@@ -76,6 +79,8 @@ def stateful_objects(key: Key, world: World) -> Iterator[tuple[Resource, Object]
     for pvc in world.owned(key, PVC):
         yield PVC, pvc
     resource = world.resource(key)
+    if settings_of(world).always_generate_config:
+        return
     if resource is not None and isinstance(resource.spec, CommonSpec) and is_config_unmanaged(resource.spec):
         secret = world.store(SECRET).get(key.namespace, BY_KIND[key.kind].config_secret(key.name))
         if secret is not None:

@@ -87,7 +87,8 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
     if pending:
         return _in_progress(observed, _waiting_for(pending))
     name = observed.spec.prometheus_name
-    call = create_cluster_call(PROMETHEUS, observed.key.namespace, name, observed.meta.uid, observed.spec.template)
+    meta = observed.meta
+    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, observed.spec.template, observed.assignment)
     step = Step(call, f"Creating Prometheus {name} on the restored volumes")
     return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
 

@@ -49,6 +49,8 @@ class RestoreObservation(OnDemandObservation, frozen=True, kw_only=True):
     """The names of the PVCs that exist."""
     runs: tuple[RestoreRun, ...] = ()
     image: str = ""
+    assignment: Mapping[str, Any] = {}
+    """The metadata that assigns the new Prometheus to the operator instance of the restore."""
 
 
 class CreateClaim(Call, frozen=True):

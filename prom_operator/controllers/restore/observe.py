@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from common.control.key import Key
 from common.control.operator import World
+from common.kube.objects import ObjectMeta
 from common.kube.resource import PVC
 from common.resources.decode import decode
 from common.resources.kind import CustomResource
@@ -20,6 +21,7 @@ from prom_operator.controllers.restore.observation import MAX_VOLUMES, RestoreOb
 from prom_operator.controllers.snapshot.observe import secret_missing
 from prom_operator.controllers.snapshot.replica import Replica, volume_blocker
 from prom_operator.server.observation.job_results import RestoreResult
+from prom_operator.settings import CONTROLLER_ID, Settings, settings_of
 
 
 async def observe(key: Key, resource: CustomResource, world: World) -> RestoreObservation:
@@ -45,7 +47,17 @@ async def observe(key: Key, resource: CustomResource, world: World) -> RestoreOb
         claims=frozenset(r.pvc_name for r in replicas if world.store(PVC).get(namespace, r.pvc_name) is not None),
         runs=tuple(observe_job(job, pods, RestoreResult) for job, pods in jobs_with_pods(key, world, APPLICATION)),
         image=job_image(),
+        assignment=_assignment(resource.metadata, settings_of(world)),
     )
+
+
+def _assignment(restore: ObjectMeta, settings: Settings) -> dict[str, dict[str, str]]:
+    selected = {requirement.key for requirement in settings.prometheus.selector.match_expressions}
+    metadata = {
+        "labels": {name: value for name, value in restore.labels.items() if name in selected},
+        "annotations": {CONTROLLER_ID: settings.controller_id} if settings.controller_id else {},
+    }
+    return {field: values for field, values in metadata.items() if values}
 
 
 def _replicas(name: str, spec: PrometheusSpec, world: World) -> tuple[Replica, ...]:

@@ -5,19 +5,20 @@ from __future__ import annotations
 from common.control.key import Key
 from common.control.operator import World
 from common.resources.kind import CustomResource
-from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import references_in
 from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.names import RULER
+from prom_operator.server.observation.defaults import ruler_defaults
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.settings import settings_of
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one ThanosRuler."""
-    spec: ThanosRulerSpec = resource.hub.spec
+    spec = ruler_defaults(resource.hub.spec, settings_of(world))
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
     known = selection.namespace_labels(spec, world)
     rule_sets = selection.selected_rules(key, spec, world, known, unreadable)

@@ -49,6 +49,7 @@ class Controller:
         self.queue: WorkQueue[Key] = WorkQueue(operator.name)
         self._operator = operator
         self._world = world
+        world.enqueue = self.queue.add
         self._client = client
         self._applier = applier
         self._recorder = recorder

@@ -42,6 +42,8 @@ class World:
         """Whether the platform assigns user IDs, so that new workloads must not request any."""
         self.settings: Any = None
         """What `Operator.flags` read from the command line; None for the defaults."""
+        self.enqueue: Callable[[Key], None] | None = None
+        """Requests a reconcile, for work that finishes in the background; None under `plan` and `why`."""
         self.rejections: dict[Key, accepted_spec.Rejection] = {}
         """Rejected edits, which the status reports only after the reconcile."""
         self._clock = clock

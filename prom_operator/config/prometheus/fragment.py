@@ -33,6 +33,7 @@ class Monitor(Struct, frozen=True, eq=False, dict=True):
     namespace: str
     name: str
     spec: Any
+    ignored_fields: tuple[str, ...] = ()
 
     @cached_property
     def references(self) -> tuple[Reference, ...]:

@@ -14,17 +14,19 @@ from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
 from prom_operator.server.names import ALERTMANAGER
+from prom_operator.server.observation.defaults import alertmanager_defaults
 from prom_operator.server.observation.selectors import select_namespaces
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import AlertmanagerConfigView, find_referenced
+from prom_operator.settings import settings_of
 
 ALERTMANAGER_CONFIG = V1ALPHA1.resource
 
 
 async def observe(key: Key, resource: CustomResource, world: World, cache: ReferenceCache) -> Observation:
     """Observe one Alertmanager."""
-    spec: AlertmanagerSpec = resource.hub.spec
+    spec = alertmanager_defaults(resource.hub.spec, settings_of(world))
     am_configs: list[SelectedConfig] = []
     unreadable: list[tuple[ResourceRef, ConfigError]] = []
     for item in _selected(key, spec, world):

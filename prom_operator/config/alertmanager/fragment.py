@@ -36,6 +36,7 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
     namespace: str
     name: str
     spec: AlertmanagerConfigSpec
+    ignored_fields: tuple[str, ...] = ()
 
     @cached_property
     def references(self) -> tuple[Reference, ...]:

@@ -8,7 +8,7 @@ from prom_operator.api.alertmanager import DEFAULT_VERSION, AlertmanagerSpec
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig
-from prom_operator.config.errors import ConfigError
+from prom_operator.config.errors import ConfigError, Selected
 from prom_operator.config.references import references_in, reloader_variables
 from prom_operator.server.names import ALERTMANAGER, ServerNames
 from prom_operator.server.observation.workload import Workload
@@ -29,6 +29,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """The AlertmanagerConfig that spec.alertmanagerConfiguration names, if any."""
     mounted: str = ""
     """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
+
+    @property
+    def selected(self) -> tuple[Selected, ...]:
+        """The AlertmanagerConfigs, including the base configuration."""
+        return (self.base, *self.am_configs) if isinstance(self.base, SelectedConfig) else self.am_configs
 
     @property
     def configuration(self) -> SecretKey:

@@ -23,6 +23,20 @@ class KindSettings(Struct, frozen=True, kw_only=True):
     """The image for a spec that names none. With a tag or a digest, it is used for every version."""
 
 
+class KubeletSettings(Struct, frozen=True, kw_only=True):
+    """The Service through which Prometheus discovers the kubelets."""
+
+    namespace: str
+    name: str
+    node_selector: str = ""
+    prefer_external: bool = False
+    endpoints: bool = True
+    endpoint_slices: bool = False
+    http_metrics: bool = True
+    """Whether the Service has the kubelet's read-only port."""
+    resync_seconds: float = 180.0
+
+
 class Settings(Struct, frozen=True, kw_only=True):
     """Each empty value leaves the default in place."""
 

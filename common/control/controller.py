@@ -73,8 +73,9 @@ class Controller:
     async def _reconcile_with_backoff(self, key: Key) -> None:
         started_at = time.perf_counter()
         try:
-            async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
-                result = await self._reconcile(key)
+            with self._operator.instrumentation.reconcile(key):
+                async with asyncio.timeout(RECONCILE_TIMEOUT_SECONDS):
+                    result = await self._reconcile(key)
             self.queue.reset_backoff(key)
         except asyncio.CancelledError:
             self.queue.add(key)  # on exit, kopf also cancels tasks that it did not start
@@ -115,6 +116,7 @@ class Controller:
         self._unobserved_since.pop(key, None)
         self._set_blocked(key, ())
         metrics.CLUSTER_METRICS.update(key, {})
+        self._operator.instrumentation.planned(key, None)
 
     async def _plan_and_act(self, key: Key, resource: CustomResource, slot: AsyncExitStack) -> str:
         plan = await self._compute_plan(key, resource, slot)
@@ -134,6 +136,7 @@ class Controller:
         self._set_blocked(key, tuple(reason.code for reason in plan.reasons))
         if not plan.refused:
             metrics.CLUSTER_METRICS.update(key, plan.metrics)
+        self._operator.instrumentation.planned(key, plan)
         record_plan_events(self._recorder, resource, plan)
         applied = called = completed = False
         try:
@@ -276,10 +279,10 @@ class Controller:
         if not patch:
             return
         meta, kind = resource.metadata, resource.kind
+        key, body = Key(kind.key, meta.namespace, meta.name), {"metadata": {"uid": meta.uid}, "status": patch}
         try:
-            written = await self._client.merge_patch(
-                kind.resource, meta.namespace, meta.name, {"metadata": {"uid": meta.uid}, "status": patch}, "status"
-            )
+            with self._operator.instrumentation.status_update(key):
+                written = await self._client.merge_patch(kind.resource, meta.namespace, meta.name, body, "status")
         except NotFound:
             await self._cache_status(resource, status)
             return
@@ -287,7 +290,7 @@ class Controller:
         self._world.custom[kind.key].put(response)
         if not same_input(resource, response):
             # The response includes an edit, whose watch event will be ignored as already cached.
-            self.queue.add(Key(kind.key, meta.namespace, meta.name))
+            self.queue.add(key)
 
     async def _cache_status(self, resource: CustomResource, status: dict[str, Any]) -> None:
         """Handle a 404 on a status write: the resource is gone, or its CRD has no status subresource.

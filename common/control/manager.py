@@ -100,7 +100,10 @@ class _Manager:
     async def run(self, access: ClientConfig, election: LeaderElection | None) -> int:
         """Sync the caches, then reconcile until a signal arrives or a task fails."""
         informers = create_informers(self._operator, self._client, self._world, self._namespaces)
+        instrumentation = self._operator.instrumentation
+        self._source.around_request = instrumentation.request
         for informer in informers:
+            informer.around_request = instrumentation.request
             self._start(informer.run(), f"informer of {informer.watch.resource.plural}")
         try:
             await asyncio.gather(
@@ -110,6 +113,7 @@ class _Manager:
                 informer.on_change.append(partial(self._on_change, informer.watch))
             gc.freeze()  # startup objects are long-lived, so the garbage collector can skip them
             self.ready = True
+            instrumentation.synced()
             log.info("Caches are filled", extra={"operator": self._operator.name, "namespaces": self._namespaces})
             self._start(self._source.resync_forever(self._client, self._namespaces), "resync")
             # Start before kopf, which on exit cancels every task that was created after it started.
@@ -165,7 +169,8 @@ class _Manager:
             served = [kind for kind in self._operator.kinds if kind not in self._unserved]
             restart = self._until_crd_returns if self._unserved else None
             try:
-                await run_kopf(self._source, served, self._namespaces, access, self._stop, self._shut_down, restart)
+                with self._operator.instrumentation.request("watch", *(kind.resource for kind in served)):
+                    await run_kopf(self._source, served, self._namespaces, access, self._stop, self._shut_down, restart)
                 if self._stop.is_set() or restart is None:
                     return
             except Exception as error:

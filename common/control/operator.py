@@ -9,6 +9,7 @@ from typing import Any
 
 from common.control import accepted_spec, legacy
 from common.control.key import Key
+from common.control.metrics import Instrumentation
 from common.control.plan import Call, Plan
 from common.kube.client import Client
 from common.kube.informer import Watch
@@ -178,6 +179,7 @@ class Operator:
     a resource or its objects."""
     background: Callable[[World, Client], Coroutine[Any, Any, None]] | None = None
     """Work that belongs to no resource. The leader runs it beside the reconciles, and exits if it raises."""
+    instrumentation: Instrumentation = field(default_factory=Instrumentation)
 
 
 async def no_calls(call: Call, key: Key, world: World, client: Client) -> None:

@@ -52,6 +52,7 @@ class ResourceSource:
         self._world = world
         self._kinds = kinds
         self._enqueue = enqueue
+        self.around_request = metrics.Instrumentation().request
 
     def event(self, kind: Kind, type_: str | None, body: Mapping[str, Any]) -> None:
         """Cache a watch event. One that the cache already reflects, such as the operator's own write, is ignored."""
@@ -84,7 +85,8 @@ class ResourceSource:
         present: set[tuple[str, str, str]] = set()
         before = {(r.metadata.namespace, r.metadata.name, r.metadata.uid) for r in store.all()}
         for namespace in namespaces:
-            items, _ = await client.list_(kind.resource, namespace, Object)
+            with self.around_request("list", kind.resource):
+                items, _ = await client.list_(kind.resource, namespace, Object)
             for meta in (item.metadata for item in items):
                 present.add((meta.namespace, meta.name, meta.uid))
                 cached = store.get(meta.namespace, meta.name)

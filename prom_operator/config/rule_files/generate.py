@@ -5,9 +5,10 @@ Source: prometheus/prometheus, model/rulefmt/rulefmt.go, Validate.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+import re
+from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
-from typing import Any
+from typing import Any, NamedTuple
 
 from msgspec import Struct
 
@@ -17,11 +18,29 @@ from prom_operator.config.errors import ConfigError, ResourceRef, Skipped, as_co
 from prom_operator.config.packing import CHUNK_BYTES, pack_files
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.relabeling import LABEL_NAME, UTF8_NAMES_SINCE
-from prom_operator.config.rule_files import expression, template
-from prom_operator.config.rule_files.enforcement import EnforcementError, enforce_label
-from prom_operator.config.rule_files.expression import unsupported_syntax
+from prom_operator.config.rule_files.expression import checked_expression, enabled_features
+from prom_operator.config.rule_files.template import template_error
 from prom_operator.config.syntax import duration_ms
 from prom_operator.config.yaml_text import dump_yaml
+
+MAX_FILE_BYTES = 2 * CHUNK_BYTES - 64 * 1024  # the ConfigMap limit, less room for metadata
+MAX_KEY_CHARS = 253  # of a ConfigMap
+_LEGACY_SCHEME_SINCE = (3, 6)  # before, nameValidationScheme applies only to scrapes
+_METRIC_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
+
+
+class _Reader(NamedTuple):
+    """Everything but the PrometheusRule itself that a rule file depends on."""
+
+    version: Version
+    namespace_label: str
+    thanos: bool
+    features: frozenset[str]
+    legacy_names: bool
+
+    @property
+    def utf8_names(self) -> bool:
+        return self.version >= UTF8_NAMES_SINCE and not (self.legacy_names and self.version >= _LEGACY_SCHEME_SINCE)
 
 
 class SelectedRule(Struct, frozen=True, eq=False, dict=True):
@@ -39,8 +58,9 @@ class SelectedRule(Struct, frozen=True, eq=False, dict=True):
 
     @property
     def file(self) -> str:
-        """The name of the rule file. The UID distinguishes `a-b/c` from `a/b-c`."""
-        return f"{self.namespace}-{self.name}-{self.uid}.yaml"
+        """The name of the rule file. The UID distinguishes `a-b/c` from `a/b-c`, and names that were shortened."""
+        suffix = f"-{self.uid}.yaml"
+        return f"{self.namespace}-{self.name}"[: MAX_KEY_CHARS - len(suffix)] + suffix
 
     @property
     def ref(self) -> ResourceRef:
@@ -54,147 +74,123 @@ def rule_file(
     namespace_label: str,
     thanos: bool = False,
     features: frozenset[str] = frozenset(),
+    legacy_names: bool = False,
 ) -> str | ConfigError:
     """Return the text of the rule file, or the error that excludes it.
 
     A non-empty `namespace_label` is enforced on every rule. `thanos` enables `partial_response_strategy`.
+    `legacy_names` says that the server's name validation scheme is Legacy.
     """
-    reader = version, namespace_label, thanos, features
+    reader = _Reader(version, namespace_label, thanos, features, legacy_names)
     if reader not in rules.rendered:
-        rules.rendered[reader] = _render(rules, *reader)
+        rules.rendered[reader] = _render(rules, reader)
     return rules.rendered[reader]
 
 
-def _render(
-    rules: SelectedRule, version: Version, namespace_label: str, thanos: bool, features: frozenset[str]
-) -> str | ConfigError:
-    enforced = {namespace_label: rules.namespace} if namespace_label else {}
+def _render(rules: SelectedRule, reader: _Reader) -> str | ConfigError:
+    enforced = {reader.namespace_label: rules.namespace} if reader.namespace_label else {}
     try:
-        groups = _groups(rules.spec, version, enforced)
-        _check_dialect(rules.spec, version, features)
-        if thanos:
-            groups = [
-                result | _partial_response_strategy(spec)
-                for result, spec in zip(groups, rules.spec.groups, strict=True)
-            ]
-        return dump_yaml({"groups": groups}) if groups else "{}\n"
+        _check_group_names(rules.spec)
+        groups = [_group(group, f"groups[{i}]", reader, enforced) for i, group in enumerate(rules.spec.groups)]
+        text = dump_yaml({"groups": groups}) if groups else "{}\n"
     except Exception as error:
-        return as_config_error(error)
-
-
-def _check_dialect(spec: PrometheusRuleSpec, version: Version, features: frozenset[str]) -> None:
-    for i, group in enumerate(spec.groups):
-        for j, rule in enumerate(group.rules):
-            result = unsupported_syntax(str(rule.expr), version, features)
-            if result is not None:
-                raise ConfigError("InvalidExpression", f"groups[{i}].rules[{j}].expr: {result}")
-
-
-def _groups(spec: PrometheusRuleSpec, version: Version, enforced: Mapping[str, str]) -> list[dict[str, Any]]:
-    names = [group.name for group in spec.groups]
-    for i, name in enumerate(names):
-        if not name:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: must not be empty")
-        if name in names[:i]:
-            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: duplicate group name {name!r}")
-    return [_group(group, f"groups[{i}]", version, enforced) for i, group in enumerate(spec.groups)]
-
-
-def _group(group: RuleGroup, path: str, version: Version, enforced: Mapping[str, str]) -> dict[str, Any]:
-    result: dict[str, Any] = {"name": group.name}
-    if group.interval:
-        result["interval"] = _duration(group.interval, f"{path}.interval")
-    if group.query_offset and version >= (2, 53):
-        result["query_offset"] = _duration(group.query_offset, f"{path}.query_offset")
-    if group.limit is not None and version >= (2, 31):
-        if not 0 <= group.limit < 2**31:
-            raise ConfigError("InvalidRuleGroup", f"{path}.limit: {group.limit} is out of range")
-        result["limit"] = group.limit
-    if group.labels and version >= (3, 0):
-        result["labels"] = _labels(group.labels, f"{path}.labels", version)
-    if group.rules:
-        result["rules"] = [_rule(rule, f"{path}.rules[{i}]", version, enforced) for i, rule in enumerate(group.rules)]
-    return result
-
-
-def _partial_response_strategy(group: RuleGroup) -> dict[str, str]:
-    """Return whether Thanos evaluates rules when some stores do not respond. Its default is to abort."""
-    strategy = group.partial_response_strategy
-    if strategy and strategy.lower() not in ("abort", "warn"):
-        path = f"group {group.name!r}: partial_response_strategy"
-        raise ConfigError("InvalidRuleGroup", f"{path}: {strategy!r} must be abort or warn")
-    return {"partial_response_strategy": strategy} if strategy else {}
-
-
-def _rule(rule: Rule, path: str, version: Version, enforced: Mapping[str, str]) -> dict[str, Any]:
-    if bool(rule.record) == bool(rule.alert):
-        raise ConfigError("InvalidRule", f"{path}: exactly one of record and alert must be set")
-    text = _expression(rule, path, version, enforced)
-    result: dict[str, Any] = (
-        {"record": rule.record, "expr": text} if rule.record else {"alert": rule.alert, "expr": text}
-    )
-    if rule.record:
-        _check_record(rule, path, version)
-    if rule.for_:
-        result["for"] = _duration(rule.for_, f"{path}.for")
-    if rule.keep_firing_for and version >= (2, 42):
-        result["keep_firing_for"] = _duration(rule.keep_firing_for, f"{path}.keep_firing_for")
-    if rule.labels or enforced:
-        result["labels"] = _labels({**rule.labels, **enforced}, f"{path}.labels", version)
-    if rule.annotations:
-        result["annotations"] = _annotations(rule.annotations, f"{path}.annotations", version)
-    if rule.alert:
-        _check_templates(rule, path, version)
-    return result
-
-
-def _expression(rule: Rule, path: str, version: Version, enforced: Mapping[str, str]) -> str:
-    """Return the validated expression, restricted to the namespace if one is enforced."""
-    text = str(rule.expr)
-    expression.check_expression(text, path, version >= UTF8_NAMES_SINCE)
-    for label, namespace in enforced.items():
-        try:
-            text = enforce_label(text, label, namespace)
-        except EnforcementError:
-            raise ConfigError(
-                "NotConfined", f"{path}.expr: cannot enforce the namespace label; simplify the expression"
-            ) from None
+        problem = as_config_error(error)
+        return ConfigError(problem.code, problem.message)  # without the traceback, whose frames the cache would keep
+    if len(text.encode()) > MAX_FILE_BYTES:
+        return ConfigError("TooLarge", "the rules exceed the ConfigMap size limit; split them")
     return text
 
 
-def _check_record(rule: Rule, path: str, version: Version) -> None:
-    if rule.annotations or rule.for_ or rule.keep_firing_for:
+def _check_group_names(spec: PrometheusRuleSpec) -> None:
+    names: set[str] = set()
+    for i, group in enumerate(spec.groups):
+        if not group.name:
+            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: must not be empty")
+        if group.name in names:
+            raise ConfigError("InvalidRuleGroup", f"groups[{i}].name: duplicate group name {group.name!r}")
+        names.add(group.name)
+
+
+def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, Any]:
+    result: dict[str, Any] = {"name": group.name}
+    if group.interval:
+        result["interval"] = _duration(group.interval, f"{path}.interval")
+    if group.query_offset and reader.version >= (2, 53):
+        result["query_offset"] = _duration(group.query_offset, f"{path}.query_offset")
+    if group.limit is not None and reader.version >= (2, 31):
+        if not -(2**63) <= group.limit < 2**63:
+            raise ConfigError("InvalidRuleGroup", f"{path}.limit: {group.limit} is out of range")
+        result["limit"] = group.limit
+    if group.labels and reader.version >= (3, 0):
+        result["labels"] = _labels(group.labels, f"{path}.labels", reader)
+    if group.rules:
+        result["rules"] = [_rule(rule, f"{path}.rules[{i}]", reader, enforced) for i, rule in enumerate(group.rules)]
+    if group.partial_response_strategy and reader.thanos:
+        result["partial_response_strategy"] = _partial_response_strategy(group.partial_response_strategy, path)
+    return result
+
+
+def _partial_response_strategy(strategy: str, path: str) -> str:
+    """Return whether Thanos evaluates rules when some stores do not respond. Its default is to abort."""
+    if strategy.lower() not in ("abort", "warn"):
+        raise ConfigError("InvalidRuleGroup", f"{path}.partial_response_strategy: {strategy!r} must be abort or warn")
+    return strategy
+
+
+def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -> dict[str, Any]:
+    if bool(rule.record) == bool(rule.alert):
+        raise ConfigError("InvalidRule", f"{path}: exactly one of record and alert must be set")
+    result: dict[str, Any] = {"record": rule.record} if rule.record else {"alert": rule.alert}
+    result["expr"] = checked_expression(str(rule.expr), path, reader.version, reader.features, enforced)
+    if rule.for_:
+        result["for"] = _duration(rule.for_, f"{path}.for")
+    if rule.keep_firing_for and reader.version >= (2, 42):
+        result["keep_firing_for"] = _duration(rule.keep_firing_for, f"{path}.keep_firing_for")
+    if rule.labels or enforced:
+        result["labels"] = _labels({**rule.labels, **enforced}, f"{path}.labels", reader)
+    if rule.annotations:
+        result["annotations"] = _annotations(rule.annotations, f"{path}.annotations", reader)
+    (_check_record if rule.record else _check_templates)(result, path, reader)
+    return result
+
+
+def _check_record(rule: Mapping[str, Any], path: str, reader: _Reader) -> None:
+    # Prometheus cannot tell a duration of zero from none, and some generators write `for: 0s` in every rule.
+    if "annotations" in rule or any(duration_ms(rule.get(field, "0")) for field in ("for", "keep_firing_for")):
         raise ConfigError("InvalidRule", f"{path}: a recording rule cannot have annotations, for or keep_firing_for")
-    plain = all(LABEL_NAME.fullmatch(part or "_") for part in rule.record.split(":")) and not rule.record[0].isdigit()
+    name = rule["record"]
     # Prometheus 3 accepts UTF-8 names, except with braces, which suggest a misplaced expression.
-    if not plain and (version < UTF8_NAMES_SINCE or "{" in rule.record or "}" in rule.record):
-        raise ConfigError("InvalidRule", f"{path}.record: {rule.record!r} is not a valid metric name")
+    if "{" in name or "}" in name or not (reader.utf8_names or _METRIC_NAME.fullmatch(name)):
+        raise ConfigError("InvalidRule", f"{path}.record: {name!r} is not a valid metric name, such as job:up:sum")
 
 
-def _check_templates(rule: Rule, path: str, version: Version) -> None:
-    for kind, texts in (("labels", rule.labels), ("annotations", rule.annotations)):
-        for name, text in texts.items():
-            result = template.template_error(text, version)
-            if result is not None:
-                raise ConfigError("InvalidTemplate", f"{path}.{kind}.{name}: {result}")
+def _check_templates(rule: Mapping[str, Any], path: str, reader: _Reader) -> None:
+    """Check the templates of an alert. Prometheus does not parse those in the labels of a group when it loads them."""
+    for kind in ("labels", "annotations"):
+        for name, text in rule.get(kind, {}).items():
+            problem = template_error(text, reader.version, rule["alert"])
+            if problem is not None:
+                raise ConfigError("InvalidTemplate", f"{path}.{kind}.{name}: {problem}")
 
 
-def _labels(spec: Mapping[str, str], path: str, version: Version) -> dict[str, str]:
+def _labels(spec: Mapping[str, str], path: str, reader: _Reader) -> dict[str, str]:
     for name in spec:
-        if name == "__name__" or not _is_label_name(name, version):
-            raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not an allowed label name")
+        if name == "__name__" or not _is_label_name(name, reader):
+            raise ConfigError("InvalidLabelName", f"{path}: {name!r} is not an allowed label name, such as team_name")
     return dict(sorted(spec.items()))
 
 
-def _annotations(spec: Mapping[str, str], path: str, version: Version) -> dict[str, str]:
+def _annotations(spec: Mapping[str, str], path: str, reader: _Reader) -> dict[str, str]:
     for name in spec:
-        if not _is_label_name(name, version):
-            raise ConfigError("InvalidAnnotation", f"{path}: {name!r} is not a valid annotation name")
+        if not _is_label_name(name, reader):
+            raise ConfigError(
+                "InvalidAnnotation", f"{path}: {name!r} is not a valid annotation name, such as runbook_url"
+            )
     return dict(sorted(spec.items()))
 
 
-def _is_label_name(name: str, version: Version) -> bool:
-    return bool(name) if version >= UTF8_NAMES_SINCE else LABEL_NAME.fullmatch(name) is not None
+def _is_label_name(name: str, reader: _Reader) -> bool:
+    return bool(name) if reader.utf8_names else LABEL_NAME.fullmatch(name) is not None
 
 
 def _duration(text: str, path: str) -> str:
@@ -208,14 +204,26 @@ def rule_files(
 ) -> tuple[dict[str, str], ...]:
     """Return the data of each rule ConfigMap. Invalid PrometheusRules are appended to `skipped`."""
     files: list[tuple[str, str]] = []
-    features = frozenset(",".join(getattr(context.spec, "enable_features", ())).split(","))
-    for rules in selected_rules:
-        label = context.enforced_namespace("prometheusrules", rules.namespace, rules.name)
-        outcome = rule_file(rules, context.version, label, thanos, features)
+    for rules, reader in _with_readers(selected_rules, context, thanos):
+        outcome = rule_file(rules, *reader)
         if isinstance(outcome, ConfigError):
             skipped.append(Skipped(rules.ref, outcome.code, outcome.message))
-        elif len(outcome.encode()) > 2 * CHUNK_BYTES - 64 * 1024:
-            skipped.append(Skipped(rules.ref, "TooLarge", "the rules exceed the ConfigMap size limit; split them"))
         else:
             files.append((rules.file, outcome))
     return tuple(pack_files(files))
+
+
+def pending_rules(
+    selected_rules: Iterable[SelectedRule], context: PrometheusContext, *, thanos: bool = False
+) -> list[SelectedRule]:
+    """Return the PrometheusRules that `rule_files` would have to validate, because no result is cached."""
+    return [rules for rules, reader in _with_readers(selected_rules, context, thanos) if reader not in rules.rendered]
+
+
+def _with_readers(
+    selected_rules: Iterable[SelectedRule], context: PrometheusContext, thanos: bool
+) -> Iterator[tuple[SelectedRule, _Reader]]:
+    features, legacy_names = enabled_features(context), context.spec.name_validation_scheme == "Legacy"
+    for rules in selected_rules:
+        label = context.enforced_namespace("prometheusrules", rules.namespace, rules.name)
+        yield rules, _Reader(context.version, label, thanos, features, legacy_names)

@@ -6,8 +6,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.workload.version import Version
+from prom_operator.api.rules import PrometheusRuleSpec
+from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.packing import CHUNK_BYTES, pack_files
-from prom_operator.config.rule_files import template
+from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.rule_files.generate import SelectedRule, pending_rules, rule_files
 from tests.support.prom.observations import (
     EVERYTHING,
     Cluster,
@@ -19,7 +22,6 @@ from tests.support.prom.observations import (
     skipped_message,
 )
 
-LATEST = Version(9, 0, 0)
 ALERT = {
     "alert": "Down",
     "expr": "up == 0",
@@ -69,12 +71,7 @@ def test_enforced_namespace_label_is_set() -> None:
 @pytest.mark.parametrize(
     ("rule", "expected"),
     [
-        ({"record": "a", "expr": "foo{"}, "groups[0].rules[0].expr: unexpected end of input"),
-        ({"record": "a", "expr": "sum(rate(x))"}, "expected type matrix"),
-        ({"record": "a", "expr": ""}, "must not be empty"),
-        ({"record": "a", "expr": "nosuch(x)"}, "unknown function"),
-        ({"record": "a", "expr": 'rate(x{a=~".*+"}[5m])'}, "bad repetition operator"),
-        ({"record": "a", "expr": r'x{a!~"\\u002F"}'}, "invalid escape sequence"),
+        ({"record": "a", "expr": "foo{"}, "groups[0].rules[0].expr: "),
         ({"expr": "up"}, "exactly one of record and alert"),
         ({"record": "a", "alert": "b", "expr": "up"}, "exactly one of record and alert"),
         ({"record": "a", "expr": "up", "for": "5m"}, "a recording rule cannot have"),
@@ -93,134 +90,54 @@ def test_invalid_rule_is_skipped_and_reported(rule: dict[str, Any], expected: st
     assert list(files_of(rules("wrong", rule), rules("right", ALERT))) == ["default-right-uid-right.yaml"]
 
 
-@pytest.mark.parametrize(
-    ("expression", "takes", "refuses"),
-    [
-        ("holt_winters(x[1h], 0.5, 0.5)", {"version": "v2.55.1"}, {"version": "v3.5.0"}),
-        ("x > 1_000_000", {"version": "v2.54.0"}, {"version": "v2.53.0"}),
-        ("0x_1F + 1_0.5_5e1_0 + .5_5", {}, {"version": "v2.53.0"}),
-        ("present_over_time(x[1h])", {"version": "v2.29.0"}, {"version": "v2.28.0"}),
-        ("limitk by (a) (1, x)", {"enableFeatures": ["a,promql-experimental-functions"]}, {}),
-        ("info(x)", {"enableFeatures": ["promql-experimental-functions"]}, {"version": "v2.53.0"}),
-    ],
-)
-def test_syntax_depends_on_version_and_features(
-    expression: str, takes: dict[str, Any], refuses: dict[str, Any]
-) -> None:
-    """One unknown or disabled function makes Prometheus reject all rules."""
-    rule = rules("r", {"record": "a", "expr": expression})
-    assert skipped_message(rule, **takes) == ""
-    assert "rules[0].expr: " in skipped_message(rule, **refuses)
-
-
-@pytest.mark.parametrize("expression", ["sum by (info) (x @ start())", "info{start='1'}", 'x{a="holt_winters(1_000"}'])
-def test_function_names_in_other_positions_are_accepted(expression: str) -> None:
-    assert skipped_message(rules("r", {"record": "a", "expr": expression}), version="v2.53.0") == ""
-
-
-@pytest.mark.parametrize(
-    "expression",
-    [
-        r"x{name=~`.+\.service`}",
-        r'x{a=~"[\\w-.]+"}',
-        'x{a=~"[^[]+"}',
-        r"x{a!~'[\\w-.]*', b='c\''}",
-        'x{a=`"`} == 1_0',
-        "x offset 0s",
-    ],
-)
-def test_valid_promql_that_the_parser_rejects_is_accepted(expression: str) -> None:
-    """For example, the parser interprets escapes in raw strings and uses a different regex library."""
-    rule = rules("r", {"record": "a", "expr": expression})
-    assert skipped_message(rule) == ""
-    assert skipped_message(rule, enforcedNamespaceLabel="namespace") == ""
-
-
-@pytest.mark.parametrize("expression", [r'x{a=~"\d-[^[]+"}', '{a=~"[^[]*"}', 'x{a=~"[^[]+", b=~"("}'])
-def test_invalid_regex_matcher_is_rejected(expression: str) -> None:
-    assert "rules[0].expr: " in skipped_message(rules("r", {"record": "a", "expr": expression}))
-
-
-@pytest.mark.parametrize("number", ["1__0", "1_", "1_ + 1", "1_.5", "1_e5", "1_000m", "x[1_0m]"])
-def test_misplaced_underscore_in_number_is_rejected(number: str) -> None:
-    assert "bad number" in skipped_message(rules("r", {"record": "a", "expr": number}))
-
-
 def test_duplicate_group_name_is_rejected() -> None:
     twice = resource("PrometheusRule", "r", {"groups": [{"name": "g", "rules": []}, {"name": "g", "rules": []}]})
     assert "duplicate group name 'g'" in skipped_message(twice)
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        "plain",
-        "{{ $labels.job }}",
-        "{{ $value | humanizePercentage }}",
-        '{{ printf "%.2f" $value }}',
-        "{{- /* c */ -}}",
-        "{{ with query \"up{job='x'}\" }}{{ . | first | value }}{{ end }}",
-        "{{ if gt $value 1.5 }}a{{ else }}b{{ end }}",
-        "{{ range $i, $e := query `up` }}{{ $e.Labels.job }}{{ end }}",
-        '{{ (index $labels "a.b") }}',
-        "{ {x} }",
-        '{{ reReplaceAll "(.*):.*" "$1" $labels.instance }}',
-        "{{ $x := 1 }}{{ $x }}",
-        "{{.Labels.job}}",
-        "{{ $externalURL }}",
-        '{{ define "a" }}x{{ end }}{{ template "a" . }}',
-        "{{ len $labels.SortedPairs }}",
-        "{{ 1.0e3 }}",
-        "{{ -1 }}",
-        "{{ $value\n-}}",
-        "{{ with $x := $labels.job }}{{ $x }}{{ else if gt $value 1.0 }}b{{ else }}{{ $x = `c` }}{{ end }}",
-        "{{ if eq (printf `%c` 'a') `a` }}{{ end }}",
-        "{{`{{ $labels.job }}`}}",
-        '{{ "{{" }} $value {{ "}}" }}',
-        "{{ 1.5e+3 }}",
-        "{{/* don't */}}{{ $value }}",
-    ],
-)
-def test_valid_templates(text: str) -> None:
-    assert template.template_error(text, LATEST) is None
+@pytest.mark.parametrize("zero", ["0", "0s", "0h0m"])
+def test_recording_rule_may_have_durations_of_zero(zero: str) -> None:
+    assert skipped_message(rules("r", {"record": "a", "expr": "up", "for": zero, "keep_firing_for": zero})) == ""
+
+
+@pytest.mark.parametrize("limit", [-1, 0, 2**31, 2**63 - 1])
+def test_limit_is_any_64_bit_integer(limit: int) -> None:
+    groups = [{"name": "g", "limit": limit}]
+    assert list(files_of(resource("PrometheusRule", "r", {"groups": groups})).values()) == [{"groups": groups}]
 
 
 @pytest.mark.parametrize(
-    "text",
+    "group",
     [
-        "{{ x",
-        "{{ }}",
-        "{{ end }}",
-        "{{ if $value }}x",
-        "{{ else }}",
-        "{{ nosuch $value }}",
-        "{{ (1 }}",
-        "{{ if }}x{{ end }}",
-        '{{ "open }}',
-        "{{ $value | nosuch }}",
-        "{{ $label.job }}",
-        "{{ if eq $labels.severity 'critical' }}x{{ end }}",
-        "{{ if $value == 1.0 }}x{{ end }}",
-        "{{ /* c */ }}",
-        "{{ if $value }}a{{ else }}b{{ else }}c{{ end }}",
-        "{{ range $i, $e := query `up` }}{{ end }}{{ $e }}",
-        "{{ $value+1 }}",
-        "{{ $value | | humanize }}",
-        "{{ $value if }}",
-        "{{ printf () }}",
+        {"rules": [{"record": "a.b", "expr": "up"}]},
+        {"rules": [{"alert": "A", "expr": "up", "labels": {"a.b": "c"}}]},
+        {"rules": [{"alert": "A", "expr": "up", "annotations": {"a.b": "c"}}]},
+        {"labels": {"a.b": "c"}},
     ],
 )
-def test_invalid_templates(text: str) -> None:
-    assert template.template_error(text, LATEST) is not None
+def test_names_follow_the_validation_scheme(group: dict[str, Any]) -> None:
+    rule = resource("PrometheusRule", "r", {"groups": [{"name": "g", **group}]})
+    assert skipped_message(rule, version="v3.16.0") == ""
+    assert skipped_message(rule, version="v3.5.0", nameValidationScheme="Legacy") == ""
+    assert "'a.b' is not" in skipped_message(rule, version="v3.16.0", nameValidationScheme="Legacy")
 
 
-def test_template_functions_depend_on_version() -> None:
-    assert (
-        template.template_error("{{ toTime $value }}", Version(2, 37, 0))
-        == "function toTime requires Prometheus 2.38 or later"
-    )
-    assert template.template_error("{{ now }}", Version(3, 5, 0)) == "function now requires Prometheus 3.6 or later"
-    assert template.template_error("{{ now }}", LATEST) is None
+def test_template_that_the_enforced_label_replaces_is_not_checked() -> None:
+    rule = rules("r", {"alert": "A", "expr": "up", "labels": {"tenant": "{{ .Release.Namespace"}})
+    assert skipped_message(rule, enforcedNamespaceLabel="tenant") == ""
+
+
+def test_longest_name_fits_in_a_config_map_key() -> None:
+    """With a longer key, the API server would reject the ConfigMap of all rules."""
+    first, second = (SelectedRule("n" * 63, "r" * 253, uid * 36, PrometheusRuleSpec()).file for uid in "12")
+    assert len(first) == 253
+    assert first.endswith(".yaml")
+    assert first != second
+
+
+def test_rules_that_exceed_a_config_map_are_skipped() -> None:
+    rule = rules("r", {"alert": "A", "expr": "up", "annotations": {"x": "é" * CHUNK_BYTES}})
+    assert "exceed the ConfigMap size limit" in skipped_message(rule)
 
 
 @given(st.lists(st.integers(1, CHUNK_BYTES // 3), max_size=12))
@@ -240,14 +157,9 @@ def test_large_rules_use_several_config_maps() -> None:
     assert names == ["prometheus-p-rulefiles-0", "prometheus-p-rulefiles-1", "prometheus-p-rulefiles-2"]
 
 
-def test_an_expression_may_be_long() -> None:
-    """Many alerts of kube-prometheus have more than 255 characters."""
-    text = " or ".join(['sum(rate(x{a="b"}[5m])) > 1'] * 50)
-    assert skipped_message(rules("long", {"alert": "A", "expr": text})) == ""
-
-
-def test_an_expression_of_hundreds_of_operators() -> None:
-    """Generated expressions can be this large. With the library's own `walk`, this test would not finish."""
-    text = " or ".join(f'sum(rate(x{{a=~"{i}"}}[5m]))' for i in range(400))
-    rule = rules("long", {"alert": "A", "expr": text})
-    assert skipped_message(rule, enforcedNamespaceLabel="namespace") == ""
+def test_rules_are_pending_until_they_are_rendered_for_the_same_settings() -> None:
+    first, second = (SelectedRule("default", name, name, PrometheusRuleSpec()) for name in "ab")
+    context = PrometheusContext("default", Version(3, 5, 0), 1, PrometheusSpec())
+    rule_files([first], context, [])
+    assert pending_rules([first, second], context) == [second]
+    assert pending_rules([first], context, thanos=True) == [first]

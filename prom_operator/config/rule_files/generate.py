@@ -50,6 +50,7 @@ class SelectedRule(Struct, frozen=True, eq=False, dict=True):
     name: str
     uid: str
     spec: PrometheusRuleSpec
+    ignored_fields: tuple[str, ...] = ()
 
     @cached_property
     def rendered(self) -> dict[tuple[object, ...], str | ConfigError]:

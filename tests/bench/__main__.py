@@ -25,11 +25,12 @@ from tests.bench.many import ManyRun
 from tests.bench.monitors import MonitorsRun
 from tests.bench.process import OperatorProcess
 from tests.bench.rules import RulesRun
+from tests.bench.stall import StallRun
 from tests.bench.upstream import PrometheusOperator
 
 LOGS = Path(".out/bench")
 PROMETHEUS = "prom_operator"
-AnyRun = Run | ManyRun | MonitorsRun | RulesRun
+AnyRun = Run | ManyRun | MonitorsRun | RulesRun | StallRun
 
 
 def main() -> int:
@@ -84,12 +85,14 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
         ),
         "prometheus": (OperatorProcess, PROMETHEUS, monitors),
         "prometheus-operator": (PrometheusOperator, "prometheus-operator", monitors),
+        "prometheus-tenfold": (OperatorProcess, PROMETHEUS, partial(monitors, monitors=10 * options.monitors)),
         "prometheus-one": (
             OperatorProcess,
             PROMETHEUS,
             partial(MonitorsRun, prometheuses=1, monitors=2 * options.monitors),
         ),
         "prometheus-rules": (OperatorProcess, PROMETHEUS, partial(RulesRun, rules=options.rules)),
+        "prometheus-stall": (OperatorProcess, PROMETHEUS, StallRun),
     }
 
 

@@ -41,9 +41,9 @@ class MonitorsRun:
 
     async def measure(self) -> dict[str, Any]:
         """Run the benchmark and return its results."""
+        throttled = await self.operator.throttled_seconds()
         cpu, began = self.operator.cpu_seconds(), time.perf_counter()
-        await asyncio.gather(*(self._create_monitor(i) for i in range(self.monitors)))
-        await asyncio.gather(*(self._create_prometheus(i) for i in range(self.prometheuses)))
+        await self.create()
         created = time.perf_counter() - began
         while not await self._all_configured():
             if time.perf_counter() - began > TOTAL_TIMEOUT_SECONDS:
@@ -57,8 +57,14 @@ class MonitorsRun:
             "all_configured_s": round(time.perf_counter() - began, 2),
             "burst_cpu_s": round(self.operator.cpu_seconds() - cpu, 2),
             "rss_burst_mb": self.operator.rss_mb(),
+            "burst_throttled_s": round(await self.operator.throttled_seconds() - throttled, 2),
         }
         return figures | await self._edits() | await idle(self.operator, self.cluster, self.namespace)
+
+    async def create(self) -> None:
+        """Create the monitors, and then the Prometheus resources."""
+        await asyncio.gather(*(self._create_monitor(i) for i in range(self.monitors)))
+        await asyncio.gather(*(self._create_prometheus(i) for i in range(self.prometheuses)))
 
     async def _create_monitor(self, number: int) -> None:
         manifest = {
@@ -98,23 +104,26 @@ class MonitorsRun:
         )  # fmt: skip
 
     async def _edits(self) -> dict[str, Any]:
-        latencies = []
+        latencies, throttled = [], await self.operator.throttled_seconds()
         for i in range(EDITS):
-            number, interval = i % self.prometheuses, f"{31 + i}s"
-            spec = {"spec": {"endpoints": [{"port": "web", "interval": interval}]}}
-            await self.client.merge_patch(SERVICE_MONITOR, self.namespace, f"m{number}", spec)
-            began = time.perf_counter()
-            while f"scrape_interval: {interval}" not in await self._configuration(number):
-                if time.perf_counter() - began > EDIT_TIMEOUT_SECONDS:
-                    raise RuntimeError(
-                        f"the edit of m{number} did not reach the configuration in {EDIT_TIMEOUT_SECONDS} s"
-                    )
-                await asyncio.sleep(POLL_SECONDS)
-            latencies.append(time.perf_counter() - began)
+            latencies.append(await self.edit(i % self.prometheuses, f"{31 + i}s", EDIT_TIMEOUT_SECONDS))
         return {
             "touch_p50_ms": round(statistics.median(latencies) * 1000),
             "touch_max_ms": round(max(latencies) * 1000),
+            "edits_s": round(sum(latencies), 2),
+            "edits_throttled_s": round(await self.operator.throttled_seconds() - throttled, 2),
         }
+
+    async def edit(self, number: int, interval: str, timeout_seconds: float) -> float:
+        """Change the interval of a monitor, and return the seconds until it is in the configuration."""
+        spec = {"spec": {"endpoints": [{"port": "web", "interval": interval}]}}
+        await self.client.merge_patch(SERVICE_MONITOR, self.namespace, f"m{number}", spec)
+        began = time.perf_counter()
+        while f"scrape_interval: {interval}" not in await self._configuration(number):
+            if time.perf_counter() - began > timeout_seconds:
+                raise RuntimeError(f"the edit of m{number} did not reach the configuration in {timeout_seconds} s")
+            await asyncio.sleep(POLL_SECONDS)
+        return time.perf_counter() - began
 
     async def _configuration(self, number: int) -> str:
         secret = await self.client.get_as(SECRET, self.namespace, f"prometheus-p{number}", RawObject)

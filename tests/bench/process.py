@@ -52,14 +52,14 @@ class OperatorProcess:
         await self._start()
 
     async def _start(self) -> None:
-        port = free_port()
+        self.address = f"127.0.0.1:{free_port()}"
         self._log.parent.mkdir(parents=True, exist_ok=True)
         began = time.perf_counter()
         with self._log.open("wb") as log:
-            command = self.command(f"127.0.0.1:{port}")
+            command = self.command(self.address)
             self._process = await asyncio.create_subprocess_exec(*command, stdout=log, stderr=log)
         try:
-            await self._until_ready(f"http://127.0.0.1:{port}{self.ready_path}")
+            await self._until_ready(f"http://{self.address}{self.ready_path}")
         except BaseException:
             await self._end()
             raise
@@ -98,6 +98,10 @@ class OperatorProcess:
         """Return the user and system CPU time used so far."""
         fields = Path(f"/proc/{self._process.pid}/stat").read_text().rpartition(")")[2].split()
         return (int(fields[11]) + int(fields[12])) / TICKS
+
+    async def throttled_seconds(self) -> float:
+        """Return the time that requests have waited for a client-side rate limit. Our operators have none."""
+        return 0.0
 
     def rss_mb(self) -> int:
         """Return the resident memory in MiB."""

@@ -47,13 +47,13 @@ class RulesRun:
 
     async def _create(self) -> None:
         spec = {"replicas": 0, "ruleSelector": {}}
-        await self.client.create(_manifest(PROMETHEUS, "p", self.namespace, spec), PROMETHEUS)
+        await self.client.create(manifest(PROMETHEUS, "p", self.namespace, spec), PROMETHEUS)
         places = asyncio.Semaphore(CONCURRENCY)
 
         async def rule(number: int) -> None:
-            manifest = _manifest(PROMETHEUS_RULE, f"r{number}", self.namespace, {"groups": [_group(f"A{number}")]})
+            body = manifest(PROMETHEUS_RULE, f"r{number}", self.namespace, {"groups": [_group(f"A{number}")]})
             async with places:
-                await self.client.create(manifest, PROMETHEUS_RULE)
+                await self.client.create(body, PROMETHEUS_RULE)
 
         await asyncio.gather(*map(rule, range(self.rules)))
 
@@ -72,7 +72,8 @@ class RulesRun:
         return "\n".join(text for data in texts for text in data.values())
 
 
-def _manifest(kind: Resource, name: str, namespace: str, spec: dict[str, Any]) -> dict[str, Any]:
+def manifest(kind: Resource, name: str, namespace: str, spec: dict[str, Any]) -> dict[str, Any]:
+    """Return a resource with this spec."""
     metadata = {"name": name, "namespace": namespace}
     return {"apiVersion": kind.api_version, "kind": kind.kind, "metadata": metadata, "spec": spec}
 

@@ -20,6 +20,7 @@ CLUSTERS = ("create_p50_ms", "burst_s", "burst_cpu_s", "touch_p50_ms", "rss_end_
 MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_s")
 MANY = ("bare_s", "all_objects_s", "ratio", "burst_cpu_s", "rss_peak_mb", "rss_end_mb", "idle_cpu_s", "idle_writes")
 RULES = ("rules", "all_configured_s", "start_s", "start_cpu_s", "rss_mb")
+STALL = ("expression_kb", "rules_configured_s", "quiet_p50_ms", "busy_p50_ms", "busy_max_ms")
 READY = ("by_hand_s", "by_operator_s", "times")
 CLIENTS = (
     "took_s", "writes_per_s", "requests", "lost", "retried", "failed_after_retry", "longest_gap_s", "outage_s",
@@ -48,7 +49,9 @@ ROWS = {
     "etcd-many": Row("## Many clusters", "**triad: 1,000 etcd clusters**", MANY),
     "elasticsearch-many": Row("## Many clusters", "**triad: 500 Elasticsearch clusters**", MANY),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),
-    "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.85.0**", MONITORS),
+    "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.95.2**", MONITORS),
+    "prometheus-tenfold": Row("## Prometheus", "**triad: ten times the monitors**", MONITORS),
+    "prometheus-stall": Row("## Large expressions", "**triad: Prometheus**", STALL),
     "prometheus-rules": Row("## Many PrometheusRules", "**triad: Prometheus**", RULES),
     "prometheus-one": Row("## Prometheus", "**triad: one server with 1,000 monitors**", MONITORS),
     "prometheus-loaded": Row("## Prometheus reload latency", "**triad: Prometheus**", ("p50_s", "max_s")),

@@ -2,13 +2,18 @@
 
 from __future__ import annotations
 
+import re
 from typing import Self
+
+import aiohttp
 
 from deploy.local.builds import BUILDS, build_all
 from tests.bench.process import OperatorProcess
 from tests.parity.live import Server
 
 PROGRAM = BUILDS["prometheus-operator"]
+
+_THROTTLED = re.compile(r"^prometheus_operator_kubernetes_client_rate_limiter_duration_seconds_sum\S* (\S+)$", re.M)
 
 
 class PrometheusOperator(OperatorProcess):
@@ -25,6 +30,14 @@ class PrometheusOperator(OperatorProcess):
             "--web.listen-address",
             address,
         ]
+
+    async def throttled_seconds(self) -> float:
+        """Return the time that requests have waited for its rate limiters, from its own metrics."""
+        async with aiohttp.ClientSession() as session, session.get(f"http://{self.address}/metrics") as answer:
+            waits = _THROTTLED.findall(await answer.text())
+        if not waits:
+            raise RuntimeError("prometheus-operator exports no metric for its rate limiter")
+        return sum(map(float, waits))
 
     async def __aenter__(self) -> Self:
         build_all([PROGRAM])

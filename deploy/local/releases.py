@@ -11,7 +11,7 @@ from .settings import cache_folder, locked
 from .shell import Trouble, run
 
 OLDEST = {"prometheus": "2.42.0", "alertmanager": "0.25.0"}
-"""The oldest tested releases. Debian built them with the Go of their time, which decides what a template may contain."""
+"""The oldest tested releases. Debian built them with the Go of their time, which affects the template syntax."""
 NEWEST = {"prometheus": NEWEST_PROMETHEUS, "alertmanager": NEWEST_ALERTMANAGER}
 DEBIAN_RELEASE = "bookworm"
 _DEBIAN_PACKAGES = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmanager"}

@@ -8,7 +8,7 @@ from typing import Any
 
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
-from prom_operator.config.errors import ResourceRef
+from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE, retention_section
@@ -42,6 +42,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """A Prometheus in this namespace has a Thanos sidecar, so the shared Service must expose its port."""
     configured: bool = False
     """The configuration Secret exists."""
+
+    @property
+    def selected(self) -> tuple[Selected, ...]:
+        """The monitors and rules."""
+        return (*self.monitors, *self.rule_sets)
 
     @cached_property
     def shard_count(self) -> int:

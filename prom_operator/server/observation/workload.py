@@ -18,10 +18,11 @@ from common.workload.registry import Registry
 from common.workload.version import Version
 from common.workload.volume_refresh import VolumeRefresh
 from prom_operator.api.v1 import Storage
-from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.errors import ConfigError, ResourceRef, Selected
 from prom_operator.config.references import Reference, Value
 from prom_operator.config.version import parse
 from prom_operator.server.names import SERVER, ServerNames
+from prom_operator.server.observation.reloads import PodReload
 
 INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
@@ -151,6 +152,15 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The status, written by either operator, reports the current generation as reconciled."""
     reported: tuple[Condition, ...] = ()
     """The current conditions, which a reconcile repeats if it has no new information."""
+    ignored_fields: tuple[str, ...] = ()
+    """The paths of the fields of `spec` that are set but have no effect."""
+    reloads: tuple[PodReload, ...] | None = None
+    """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
+
+    @property
+    def selected(self) -> tuple[Selected, ...]:
+        """The monitors, rules or AlertmanagerConfigs that the configuration is generated from."""
+        return ()
 
     @property
     def name(self) -> str:

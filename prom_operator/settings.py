@@ -54,6 +54,7 @@ class Settings(Struct, frozen=True, kw_only=True):
     """A patch of the reloader's requests and limits, in which None removes a value."""
     always_generate_config: bool = False
     """Generate the configuration of a Prometheus without monitor selectors too."""
+    kubelet: KubeletSettings | None = None
 
     def includes(self, namespace: str, own: frozenset[str]) -> bool:
         """Whether resources in a namespace are used. `own` holds the namespaces that are set for their kind."""

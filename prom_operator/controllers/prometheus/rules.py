@@ -21,10 +21,12 @@ from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observa
 from prom_operator.server import names
 from prom_operator.server.objects.manifests import web_secret
 from prom_operator.server.observation.calls import CreateConfiguration
+from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.rules import status
 from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
+from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_headers, refuse_name
@@ -222,6 +224,7 @@ def apply(observed: Observation) -> Plan:
         steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
         conditions=tuple(prometheus_conditions(observed, rendered)),
         reasons=(*([waiting] if waiting else []), *plan.reasons),
+        metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
     )
 
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, Refused
 from common.workload.version import Version
+from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.config.syntax import duration_ms
 from prom_operator.controllers.thanos_ruler.objects import manifests
 from prom_operator.controllers.thanos_ruler.objects.files import build_files
@@ -14,6 +15,7 @@ from prom_operator.server.names import RULER
 from prom_operator.server.objects.manifests import governing_service, web_secret
 from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
 from prom_operator.server.rules.apply import apply_objects
+from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_name
@@ -79,4 +81,5 @@ def apply(observed: Observation) -> Plan:
     bindings = update_bindings(observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets))
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
-    return replace(plan, steps=(*plan.steps, *bindings), conditions=conditions)
+    counts = selection_counts([PROMETHEUS_RULE_KIND], (rules.ref for rules in observed.rule_sets), rendered.skipped)
+    return replace(plan, steps=(*plan.steps, *bindings), conditions=conditions, metrics=counts)

@@ -39,6 +39,8 @@ class Resource(msgspec.Struct, frozen=True):
 
 POD = Resource("", "v1", "Pod", "pods")
 SERVICE = Resource("", "v1", "Service", "services")
+ENDPOINTS = Resource("", "v1", "Endpoints", "endpoints")
+ENDPOINT_SLICE = Resource("discovery.k8s.io", "v1", "EndpointSlice", "endpointslices")
 CONFIG_MAP = Resource("", "v1", "ConfigMap", "configmaps")
 SECRET = Resource("", "v1", "Secret", "secrets")
 PVC = Resource("", "v1", "PersistentVolumeClaim", "persistentvolumeclaims")

@@ -1,0 +1,1 @@
+"""The Service through which Prometheus discovers the kubelets, as prometheus-operator maintains it."""

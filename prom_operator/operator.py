@@ -38,6 +38,7 @@ from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.observe import views
 from prom_operator.server.observe.references import ReferenceCache
+from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -84,9 +85,16 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
 
     server_act = partial(act, cache=cache)
     roles = Reconcilers(
-        Reconciler((names.SERVER.kind, names.AGENT.kind), partial(observe, cache=cache), analyze, server_act),
+        Reconciler(
+            (names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze, server_act
+        ),
         Reconciler((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager, server_act),
-        Reconciler((thanos_ruler.KIND,), partial(observe_ruler, cache=cache), analyze_ruler, server_act),
+        Reconciler(
+            (thanos_ruler.KIND,),
+            validating_rules(partial(observe_ruler, cache=cache), thanos=True),
+            analyze_ruler,
+            server_act,
+        ),
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
     )

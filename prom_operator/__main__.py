@@ -1,10 +1,13 @@
-"""`python -m prom_operator run | plan | crds`, and the Job commands."""
+"""`python -m prom_operator run | plan | why | crds | crd-diff`, and the Job commands."""
 
 from __future__ import annotations
 
 from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
+    JobCommand(
+        "crd-diff", "compare prometheus-operator's CRDs with the types of this release", "prom_operator.crd_diff"
+    ),
     JobCommand("snapshot", "take a snapshot and store it in S3 (run by Jobs)", "prom_operator.jobs.backup"),
     JobCommand("restore", "restore a snapshot to an empty volume (run by Jobs)", "prom_operator.jobs.restore"),
 )

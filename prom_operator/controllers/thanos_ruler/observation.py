@@ -9,7 +9,7 @@ from common.workload.version import Version
 from prom_operator.api.thanos import DEFAULT_VERSION
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.config.errors import ResourceRef
+from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.names import RULER, ServerNames
@@ -36,6 +36,11 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """Sorted by namespace and name."""
     told: Mapping[ResourceRef, BindingState] = {}
     """The bindings that this ruler has reported on rules."""
+
+    @property
+    def selected(self) -> tuple[Selected, ...]:
+        """The rules."""
+        return self.rule_sets
 
     @cached_property
     def context(self) -> PrometheusContext:

@@ -2,9 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
-from functools import cached_property
-from typing import Any, ClassVar, cast
+from collections.abc import Callable, Iterator, Mapping
+from functools import cached_property, partial
+from typing import Any, ClassVar, TypeVar, cast
 
 import msgspec
 from msgspec import Raw
@@ -16,6 +16,7 @@ from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.api.ignored import ignored_fields
 from prom_operator.api.monitors import POD_MONITOR_KIND, PROBE_KIND, SERVICE_MONITOR_KIND
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG_KIND
@@ -25,6 +26,8 @@ from prom_operator.config.prometheus.fragment import Monitor, MonitorKind
 from prom_operator.config.references import ReferenceKind
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.observation.bindings import Binding, decode_bindings
+
+Decoded = TypeVar("Decoded")
 
 # Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the metadata of others.
 REFERENCED_SECRET = Resource("", "v1", "ReferredSecret", "secrets")
@@ -78,8 +81,8 @@ class SelectableView(Object, kw_only=True, dict=True, eq=False):
         """The bindings in its status."""
         return decode_bindings(self.status) if len(bytes(self.status)) > 2 else ()
 
-    def _spec(self, kind: Kind) -> Any:
-        """Return the decoded spec, or a ConfigError."""
+    def _decoded(self, kind: Kind, build: Callable[[Any, tuple[str, ...]], Decoded]) -> Decoded | ConfigError:
+        """Return what `build` makes of the decoded spec and its ignored fields, or why there is no such spec."""
         meta = {"name": self.metadata.name, "namespace": self.metadata.namespace}
         try:
             spec = msgspec.json.decode(self.spec)
@@ -88,7 +91,7 @@ class SelectableView(Object, kw_only=True, dict=True, eq=False):
         decoded = decode(kind, {"metadata": meta, "spec": spec})
         if decoded.problem is not None:
             return ConfigError(decoded.problem.code, decoded.problem.message)
-        return decoded.spec
+        return build(decoded.spec, ignored_fields(spec, kind.spec))
 
     def has_same_inputs(self, other: SelectableView) -> bool:
         """Whether both states produce the same configuration."""
@@ -105,8 +108,8 @@ class _MonitorView(SelectableView, kw_only=True, dict=True, eq=False):
     @cached_property
     def monitor(self) -> Monitor | ConfigError:
         """The decoded monitor, or why it cannot be decoded."""
-        spec, meta, kind = self._spec(self.KIND), self.metadata, cast(MonitorKind, self.KIND.resource.kind)
-        return spec if isinstance(spec, ConfigError) else Monitor(kind, meta.namespace, meta.name, spec)
+        meta, kind = self.metadata, cast(MonitorKind, self.KIND.resource.kind)
+        return self._decoded(self.KIND, partial(Monitor, kind, meta.namespace, meta.name))
 
 
 class ServiceMonitorView(_MonitorView, kw_only=True, dict=True, eq=False):
@@ -139,9 +142,8 @@ class PrometheusRuleView(SelectableView, kw_only=True, dict=True, eq=False):
     @cached_property
     def rules(self) -> SelectedRule | ConfigError:
         """The decoded rules, or why they cannot be decoded."""
-        spec = self._spec(PROMETHEUS_RULE_KIND)
         meta = self.metadata
-        return spec if isinstance(spec, ConfigError) else SelectedRule(meta.namespace, meta.name, meta.uid, spec)
+        return self._decoded(PROMETHEUS_RULE_KIND, partial(SelectedRule, meta.namespace, meta.name, meta.uid))
 
 
 class AlertmanagerConfigView(SelectableView, kw_only=True, dict=True, eq=False):
@@ -150,6 +152,4 @@ class AlertmanagerConfigView(SelectableView, kw_only=True, dict=True, eq=False):
     @cached_property
     def am_config(self) -> SelectedConfig | ConfigError:
         """The decoded AlertmanagerConfig, or why it cannot be decoded."""
-        spec = self._spec(V1ALPHA1)
-        meta = self.metadata
-        return spec if isinstance(spec, ConfigError) else SelectedConfig(meta.namespace, meta.name, spec)
+        return self._decoded(V1ALPHA1, partial(SelectedConfig, self.metadata.namespace, self.metadata.name))

@@ -1,0 +1,111 @@
+"""Read the metrics of a pod's config reloader.
+
+Certificates are not verified: they rarely name the pod's address, and no secret is sent.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import re
+from typing import NamedTuple
+
+import aiohttp
+import msgspec
+from msgspec import Raw, Struct
+
+from common.kube.objects import StatefulSet
+from prom_operator.server.observation.reloads import Reading
+
+CONTAINER = "config-reloader"
+TIMEOUT_SECONDS = 3.0
+MAX_RESPONSE_BYTES = 1 << 20  # a reloader sends about 10 KiB
+_LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
+_METRICS = (
+    b"last_reload_successful",
+    b"reloads_failed_total",
+    b"config_apply_operations_total",
+    b"config_apply_operations_failed_total",
+)
+_SAMPLE = re.compile(rb"^reloader_([a-z_]+) ([0-9]+(?:\.[0-9]+)?(?:e\+[0-9]+)?)$", re.MULTILINE)
+
+
+class Unreachable(Exception):
+    """A reloader gave no usable answer. The message never quotes the response."""
+
+
+class Listener(NamedTuple):
+    """How the reloaders of a StatefulSet serve their metrics."""
+
+    port: int
+    tls: bool
+    """Whether to try HTTPS first. The web configuration file may or may not enable it."""
+
+
+class _Container(Struct):
+    name: str = ""
+    args: tuple[str, ...] = ()
+
+
+class _PodSpec(Struct):
+    containers: tuple[_Container, ...] = ()
+
+
+class _Template(Struct):
+    spec: _PodSpec
+
+
+class _StatefulSetSpec(Struct):
+    template: _Template
+
+
+def find_listener(stateful_set: StatefulSet, *, tls: bool) -> Listener | None:
+    """Return None if the reloader does not listen on the pod's address. `tls` is whether the server uses HTTPS.
+
+    The pod template decides, because it may be prometheus-operator's or have the user's own arguments.
+    """
+    assert isinstance(stateful_set.spec, Raw)  # noqa: S101 - required by the API server
+    containers = msgspec.json.decode(stateful_set.spec, type=_StatefulSetSpec).template.spec.containers
+    arguments = " ".join(argument for c in containers if c.name == CONTAINER for argument in c.args)
+    address = re.search(r"--listen-address[= ](\S*):([0-9]{1,5})\b", arguments)
+    if address is None or address[1] in _LOOPBACK:
+        return None
+    return Listener(int(address[2]), tls and "--web-config-file" in arguments)
+
+
+async def read_reloader(address: str, listener: Listener) -> Reading:
+    """Return the metrics of the reloader at a pod's IP address, or raise Unreachable.
+
+    During a rollout, a pod may still use the other scheme.
+    """
+    host = f"[{address}]:{listener.port}" if ":" in address else f"{address}:{listener.port}"
+    first, second = ("https", "http") if listener.tls else ("http", "https")
+    try:
+        async with asyncio.timeout(TIMEOUT_SECONDS):
+            body = await _get(f"{first}://{host}/metrics") or await _get(f"{second}://{host}/metrics")
+    except TimeoutError:
+        raise Unreachable(f"no answer on port {listener.port}") from None
+    except (aiohttp.ClientError, OSError):
+        raise Unreachable(f"cannot connect to port {listener.port}") from None
+    samples = dict(_SAMPLE.findall(body))
+    if not samples.keys() >= set(_METRICS):
+        raise Unreachable(f"no reloader metrics on port {listener.port}")
+    succeeded, *counters = (float(samples[name]) for name in _METRICS)
+    return Reading(succeeded == 1, *counters)
+
+
+async def _get(url: str) -> bytes:
+    """Return the start of the response, or nothing if the scheme may be wrong."""
+    try:
+        async with (
+            aiohttp.ClientSession(headers={"Accept-Encoding": "identity"}, auto_decompress=False) as session,
+            session.get(url, ssl=False, allow_redirects=False) as response,
+        ):
+            if response.status == 400:  # Go's answer to plain HTTP on an HTTPS port
+                return b""
+            if response.status != 200:
+                raise Unreachable(f"HTTP status {response.status}")
+            return await response.content.readexactly(MAX_RESPONSE_BYTES)
+    except asyncio.IncompleteReadError as shorter:
+        return shorter.partial
+    except aiohttp.ClientSSLError:
+        return b""

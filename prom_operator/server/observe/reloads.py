@@ -1,0 +1,129 @@
+"""Check the reloads of running pods in the background, so that no reconcile waits for a pod.
+
+Every change that can cause a reload also causes a reconcile. Checks are frequent after one and then become rare. They
+request a reconcile only if a result has changed.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import logging
+from collections.abc import Callable
+
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import Pod
+from common.kube.resource import POD, STATEFUL_SET
+from prom_operator.server.observation.reloads import Outcome, PodReload, ReloadHistory
+from prom_operator.server.observe.reloader import Unreachable, find_listener, read_reloader
+
+log = logging.getLogger(__name__)
+
+MIN_INTERVAL_SECONDS = 2.0
+MAX_INTERVAL_SECONDS = 300.0
+UNDECIDED_INTERVAL_SECONDS = 5.0  # the reloaders of adopted pods retry this often
+FAILED_INTERVAL_SECONDS = 30.0  # the fix may be a file that no watch reports
+MAX_CONCURRENT_CHECKS = 16  # for each resource, so that its pods cannot hold up those of another
+_FAILED = (Outcome.REJECTED, Outcome.UNREADABLE)
+
+
+class ReloadChecks:
+    """The checks of all resources that have running pods."""
+
+    def __init__(self) -> None:
+        self._checkers: dict[Key, _Checker] = {}
+
+    def observe(self, key: Key, world: World, *, tls: bool) -> tuple[PodReload, ...] | None:
+        """Return the latest results, and check again soon. Returns None outside a running operator."""
+        if world.enqueue is None:
+            return None
+        if not _running_pods(key, world):
+            return ()
+        if (checker := self._checkers.get(key)) is None:
+            checker = self._checkers[key] = _Checker(key, world, lambda: self._checkers.pop(key))
+        checker.changed(tls=tls)
+        return checker.results()
+
+
+class _Checker:
+    """Checks the pods of one resource until it has none. It uses timers, because a restart of kopf cancels tasks."""
+
+    def __init__(self, key: Key, world: World, on_end: Callable[[], object]) -> None:
+        self._key, self._world, self._on_end = key, world, on_end
+        self._loop = asyncio.get_running_loop()
+        self._histories: dict[str, ReloadHistory] = {}
+        """By the UID of the pod."""
+        self._tls = False
+        self._changed_at = 0.0
+        self._timer: asyncio.TimerHandle | None = None
+        self._task: asyncio.Task[None] | None = None
+
+    def results(self) -> tuple[PodReload, ...]:
+        pods = _running_pods(self._key, self._world)
+        return tuple(self._history(pod).result for pod in pods if pod.ready or pod.metadata.uid in self._histories)
+
+    def changed(self, *, tls: bool) -> None:
+        self._tls, self._changed_at = tls, self._loop.time()
+        if self._task is None:
+            self._check_within(MIN_INTERVAL_SECONDS)
+
+    def _history(self, pod: Pod) -> ReloadHistory:
+        return self._histories.get(pod.metadata.uid) or ReloadHistory(PodReload(pod.metadata.name))
+
+    def _check_within(self, seconds: float) -> None:
+        due = self._loop.time() + seconds
+        if self._timer is not None:
+            if self._timer.when() <= due:
+                return
+            self._timer.cancel()
+        self._timer = self._loop.call_at(due, self._start)
+
+    def _start(self) -> None:
+        self._timer = None
+        pods = _running_pods(self._key, self._world)
+        if not pods or self._world.resource(self._key) is None:
+            self._on_end()
+            return
+        self._task = self._loop.create_task(self._check_all(pods))
+        self._task.add_done_callback(self._finish)
+
+    def _finish(self, task: asyncio.Task[None]) -> None:
+        self._task = None
+        if not task.cancelled() and (error := task.exception()) is not None:
+            log.warning("Cannot check the reloads", extra={"key": str(self._key)}, exc_info=error)
+        longest = min(map(_longest_interval, self._histories.values()), default=MAX_INTERVAL_SECONDS)
+        self._check_within(max(MIN_INTERVAL_SECONDS, min(self._loop.time() - self._changed_at, longest)))
+
+    async def _check_all(self, pods: list[Pod]) -> None:
+        slots = asyncio.Semaphore(MAX_CONCURRENT_CHECKS)
+        checked = await asyncio.gather(*(self._check(pod, slots) for pod in pods))
+        before = self.results()
+        self._histories = {pod.metadata.uid: new for pod, new in zip(pods, checked, strict=True) if new is not None}
+        if self.results() != before and self._world.enqueue is not None:
+            self._world.enqueue(self._key)
+
+    async def _check(self, pod: Pod, slots: asyncio.Semaphore) -> ReloadHistory | None:
+        meta = pod.metadata
+        stateful_set = self._world.store(STATEFUL_SET).get(meta.namespace, meta.name.rpartition("-")[0])
+        if not pod.ready or not pod.status.pod_ip or stateful_set is None:
+            # Reloads fail while a server starts, so the next reading must not be compared with an earlier one.
+            known = self._histories.get(meta.uid)
+            return None if known is None or known.result.outcome is Outcome.PENDING else ReloadHistory(known.result)
+        if (listener := find_listener(stateful_set, tls=self._tls)) is None:
+            return ReloadHistory(PodReload(meta.name, Outcome.NOT_EXPOSED))
+        try:
+            async with slots:
+                return self._history(pod).answered(await read_reloader(pod.status.pod_ip, listener))
+        except Unreachable as error:
+            return self._history(pod).missed(str(error))
+
+
+def _running_pods(key: Key, world: World) -> list[Pod]:
+    pods: list[Pod] = world.owned(key, POD)
+    return [pod for pod in pods if pod.status.phase == "Running" and pod.metadata.deletion_timestamp is None]
+
+
+def _longest_interval(history: ReloadHistory) -> float:
+    if history.undecided:
+        return UNDECIDED_INTERVAL_SECONDS
+    return FAILED_INTERVAL_SECONDS if history.result.outcome in _FAILED else MAX_INTERVAL_SECONDS

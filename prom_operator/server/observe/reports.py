@@ -1,0 +1,42 @@
+"""Add what only the status needs to the observation of any kind of server."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable
+from functools import lru_cache
+
+import msgspec
+from msgspec.structs import replace
+
+from common.control import accepted_spec
+from common.control.key import Key
+from common.control.operator import World
+from common.resources.kind import CustomResource
+from prom_operator.api.ignored import ignored_fields
+from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.reloads import ReloadChecks
+
+SPEC_CACHE_SIZE = 1024
+
+Observe = Callable[[Key, CustomResource, World], Awaitable[Workload]]
+
+
+def with_reports(observe: Observe) -> Observe:
+    """Extend `observe` with the ignored fields of the spec in effect, and the reloads of the pods."""
+    checks = ReloadChecks()
+
+    async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
+        observed = await observe(key, resource, world)
+        web = observed.spec.web
+        return replace(
+            observed,
+            ignored_fields=_ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec),
+            reloads=checks.observe(key, world, tls=web is not None and web.tls_config is not None),
+        )
+
+    return observe_all
+
+
+@lru_cache(SPEC_CACHE_SIZE)
+def _ignored_fields(spec: bytes, type_: type) -> tuple[str, ...]:
+    return ignored_fields(msgspec.json.decode(spec or b"{}"), type_)

@@ -63,9 +63,9 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
     """Download the blocks unless that is already done. On Failure, the directory is empty or unchanged."""
     done = request.data / DONE_FILE
     if done.is_file() and not (request.data / "wal").exists():
-        key = msgspec.json.decode(done.read_bytes(), type=Manifest).key
-        if request.key in ("", key):
-            return RestoreResult(key=key)  # an earlier pod of this Job finished but could not report
+        restored = msgspec.json.decode(done.read_bytes(), type=Manifest)
+        if request.key in ("", restored.key):  # an earlier pod of this Job finished but could not report
+            return RestoreResult(key=restored.key, version=restored.version)
     _require_empty(request.data)
     _clear(request.data)  # the leftovers of an interrupted run would reduce the free space
     bucket = Bucket(request.place)
@@ -87,7 +87,7 @@ def restore_snapshot(request: RestoreRequest) -> RestoreResult:
         raise
     done.write_bytes(msgspec.json.encode(chosen))
     flag.unlink()
-    return RestoreResult(key=chosen.key)
+    return RestoreResult(key=chosen.key, version=chosen.version)
 
 
 def choose_snapshot(bucket: Bucket, request: RestoreRequest) -> Manifest:

@@ -18,6 +18,7 @@ from common.snapshot.on_demand import (
 from common.snapshot.restore import create_cluster_call
 from common.workload.names import MAX_NAME_LENGTH
 from prom_operator.api.v1 import PROMETHEUS
+from prom_operator.config.version import parse
 from prom_operator.controllers.restore.objects import restore_pvc, restore_task
 from prom_operator.controllers.restore.observation import (
     MAX_VOLUMES,
@@ -88,9 +89,18 @@ def _restore(observed: RestoreObservation, location: SnapshotLocation) -> Plan:
         return _in_progress(observed, _waiting_for(pending))
     name = observed.spec.prometheus_name
     meta = observed.meta
-    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, observed.spec.template, observed.assignment)
+    call = create_cluster_call(PROMETHEUS, meta.namespace, name, meta.uid, _server_spec(observed), observed.assignment)
     step = Step(call, f"Creating Prometheus {name} on the restored volumes")
     return _in_progress(observed, Reason("Restoring", f"Creating Prometheus {name}"), step)
+
+
+def _server_spec(observed: RestoreObservation) -> dict[str, Any]:
+    """Return the template. Unless it chooses a version or an image, the version is the one that took the snapshot."""
+    template = dict(observed.spec.template)
+    taken_by = max(filter(None, (parse(run.result.version) for run in observed.runs)), default=None)
+    if taken_by is None or any(template.get(field) for field in ("version", "image", "tag", "sha")):
+        return template
+    return {**template, "version": f"v{taken_by}"}
 
 
 def _waiting_for(pending: list[RestoreRun]) -> Reason:

@@ -45,3 +45,5 @@ class RestoreResult(BaseResult, frozen=True, kw_only=True):
 
     key: str = ""
     """The snapshot that was restored."""
+    version: str = ""
+    """The version of the server that took it."""

@@ -28,6 +28,7 @@ INPUT_HASH = "prometheus-operator-input-hash"
 """prometheus-operator's annotation: a digest of its inputs. It rewrites the pod template when the digest changes."""
 ADOPTION_ANNOTATION = "triad.dev/inherited"
 """Our annotation: the same digest, followed by `AdoptedTemplate.valid_for`."""
+VERSION_LABEL = "app.kubernetes.io/version"
 
 
 class Shard(Struct, frozen=True, kw_only=True):
@@ -156,6 +157,10 @@ class Workload(Struct, frozen=True, kw_only=True, dict=True):
     """The paths of the fields of `spec` that are set but have no effect."""
     reloads: tuple[PodReload, ...] | None = None
     """The last reload of each pod that has been ready; None if pods are not checked, as under `plan`."""
+    versions_record: str | None = None
+    """The desired value of VERSIONS_ANNOTATION; None if the submitted spec names all versions."""
+    status_of_0_1_0: bool = False
+    """Release 0.1.0 was the last to apply the spec."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -258,7 +263,7 @@ def _mounted_objects(volumes: Iterable[Any]) -> Iterator[tuple[str, str]]:
 
 def pod_version(labels: Mapping[str, str]) -> str:
     """Return the application version in the labels of a pod."""
-    return str(labels.get("app.kubernetes.io/version", ""))
+    return str(labels.get(VERSION_LABEL, ""))
 
 
 def version_label(template: Mapping[str, Any]) -> str:

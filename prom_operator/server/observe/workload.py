@@ -62,6 +62,12 @@ def is_reconciled(resource: CustomResource) -> bool:
     )
 
 
+def has_status_of_0_1_0(resource: CustomResource) -> bool:
+    """Whether 0.1.0 was the last to apply the spec. Later releases record a spec when they apply it."""
+    types = {item.get("type") for item in resource.status.get("conditions") or ()}
+    return "ConfigurationComplete" in types and accepted_spec.CONDITION not in types
+
+
 def observe_workload(
     key: Key,
     resource: CustomResource,
@@ -95,6 +101,7 @@ def observe_workload(
         "terminating_claims": tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
         "edit_rejected": resource.submitted is not None,
         "carried_out": is_reconciled(resource),
+        "status_of_0_1_0": has_status_of_0_1_0(resource),
         "reported": tuple(current_conditions(resource)),
     }
 

@@ -84,13 +84,21 @@ def plan_adoption(
             kept.append(shard.name)
             continue
         digest = json_digest({"spec": {**manifest["spec"], "replicas": None}, "beside": extra})
-        if written <= adopted.mounts and adopted.valid_for in (digest, str(observed.meta.generation)):
+        unchanged = adopted.valid_for in (digest, str(observed.meta.generation)) or _kept_by_0_1_0(observed, adopted)
+        if unchanged and written <= adopted.mounts:
             kept.append(shard.name)
             steps += _keep_pods(shard, adopted, digest if complete else adopted.valid_for, manifest["spec"]["replicas"])
     replaced = tuple(
         m["metadata"]["name"] for m in desired if m["metadata"]["name"] in adopted_shards.keys() - set(kept)
     )
     return Adoption(tuple(kept), replaced, tuple(steps))
+
+
+def _kept_by_0_1_0(observed: Workload, adopted: AdoptedTemplate) -> bool:
+    """Whether 0.1.0 kept the pods for the current spec. Its digest is of no use: it had other default versions."""
+    kept = observed.carried_out and any(condition.reason == PODS_KEPT for condition in observed.reported)
+    defaulted = observed.versions_record is not None
+    return observed.status_of_0_1_0 and kept and defaulted and len(adopted.valid_for) == DIGEST_LENGTH
 
 
 def _keep_pods(shard: Shard, adopted: AdoptedTemplate, valid_for: str, replicas: int) -> Iterator[Step]:

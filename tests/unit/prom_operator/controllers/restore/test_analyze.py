@@ -104,6 +104,20 @@ def test_existing_unlabeled_pvc_is_restored_to() -> None:
     assert isinstance(step.action, CreateCluster)
 
 
+@pytest.mark.parametrize(
+    ("template", "version"),
+    [({}, "v2.53.3"), ({"version": "v3.5.0"}, "v3.5.0"), ({"image": "registry.example.com/mine:1"}, None)],
+)
+def test_restored_server_runs_the_version_of_the_snapshot_by_default(template: Any, version: str | None) -> None:
+    cluster = world(restore(replicas=1, **template))
+    (item,) = applied(reconcile(cluster))
+    for manifest in job(item, msgspec.json.encode(RestoreResult(key="default/p/shard-0/x.tar", version="2.53.3"))):
+        cluster.put(manifest)
+    (step,) = reconcile(cluster).steps
+    assert isinstance(step.action, CreateCluster)
+    assert json.loads(step.action.manifest)["spec"].get("version") == version
+
+
 def test_restore_from_a_schedule_ignores_later_snapshots() -> None:
     """Otherwise the replicas could restore different snapshots."""
     args = pod_of(applied(reconcile(world(snapshot("t", schedule="@daily"), restore(source={"snapshotName": "t"}))))[0])

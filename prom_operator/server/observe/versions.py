@@ -1,0 +1,132 @@
+"""Fill in the versions that a spec leaves out, before anything is generated from it."""
+
+from __future__ import annotations
+
+from collections.abc import Awaitable, Callable, Iterator
+from typing import Any
+
+import msgspec
+from msgspec import Raw, Struct
+from msgspec.structs import replace
+
+from common.control import accepted_spec
+from common.control.key import Key
+from common.control.operator import World
+from common.kube.objects import PodSpec
+from common.kube.resource import POD, STATEFUL_SET
+from common.resources.kind import CustomResource
+from common.workload.names import KIND
+from prom_operator.api import alertmanager, thanos, thanos_ruler, v1
+from prom_operator.server import names
+from prom_operator.server.observation import versions
+from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
+from prom_operator.server.observation.workload import VERSION_LABEL, Workload
+from prom_operator.server.observe.workload import has_status_of_0_1_0
+
+Observe = Callable[[Key, CustomResource, World], Awaitable[Workload]]
+
+_DEFAULTS = {
+    "prometheus": v1.DEFAULT_VERSION,
+    "alertmanager": alertmanager.DEFAULT_VERSION,
+    "thanos-ruler": thanos.DEFAULT_VERSION,
+    SIDECAR: thanos.DEFAULT_VERSION,
+}
+_SERVER_CONTAINERS = {
+    **dict.fromkeys(names.BY_KIND, "prometheus"),
+    alertmanager.KIND.key: "alertmanager",
+    thanos_ruler.KIND.key: "thanos-ruler",
+}
+
+
+class _Metadata(Struct):
+    labels: dict[str, str] = {}
+
+
+class _Template(Struct):
+    metadata: _Metadata = msgspec.field(default_factory=_Metadata)
+    spec: PodSpec = PodSpec()
+
+
+class _StatefulSetSpec(Struct):
+    template: _Template = msgspec.field(default_factory=_Template)
+
+
+def with_versions(observe: Observe) -> Observe:
+    """Make `observe` see a spec that names every version."""
+
+    async def observe_versioned(key: Key, resource: CustomResource, world: World) -> Workload:
+        spec, server = resource.spec, _SERVER_CONTAINERS[key.kind]
+        unset = [name for name in (server, SIDECAR) if _spec_version(spec, name) == ""]
+        if not unset:
+            return await observe(key, resource, world)
+        kept = {name: versions.choose(_evidence(name, key, resource, world), _DEFAULTS[name]) for name in unset}
+        if server in kept:
+            spec = replace(spec, version=kept[server])
+        if SIDECAR in kept:
+            spec = replace(spec, thanos=replace(spec.thanos, version=kept[SIDECAR]))
+        observed = await observe(key, replace(resource, spec=spec), world)
+        return replace(observed, versions_record=versions.write_record(kept))
+
+    return observe_versioned
+
+
+def _spec_version(spec: Any, container: str) -> str | None:
+    """Return the version in a spec, or None if its pods have no such container."""
+    part = getattr(spec, "thanos", None) if container == SIDECAR else spec
+    return None if part is None else part.version or ""
+
+
+def _evidence(container: str, key: Key, resource: CustomResource, world: World) -> versions.Evidence:
+    running = [
+        version
+        for pod, declared in _pod_specs(key, resource.spec, world)
+        for item in pod.containers
+        if item.name == container and (version := _version(container, item.image, declared))
+    ]
+    return versions.Evidence(
+        running=running,
+        recorded=versions.read_record(resource.metadata.annotations.get(VERSIONS_ANNOTATION, "")).get(container, ""),
+        previous="" if running else _previous_version(container, resource),
+        overridden=container == SIDECAR and _overrides_sidecar_image(resource.spec),
+    )
+
+
+def _version(container: str, image: str, declared: str) -> str:
+    if container != SIDECAR:
+        return versions.container_version(image, declared)
+    # Nothing declares a sidecar's version. If its tag is none either, newer flags might keep it from starting.
+    return versions.container_version(image, "") or versions.DEFAULTS_OF_0_1_0[SIDECAR]
+
+
+def _pod_specs(key: Key, spec: Any, world: World) -> Iterator[tuple[PodSpec, str]]:
+    """Yield the pod spec and declared version of each StatefulSet, and of each pod whose StatefulSet is gone.
+
+    Retained shards are left out, because they keep their version when the others change.
+    """
+    labeled = VERSION_LABEL not in spec.pod_metadata.labels  # otherwise the label is the user's
+    shards = max(1, getattr(spec, "shards", 1))
+    stateful_sets = world.owned(key, STATEFUL_SET)
+    for item in stateful_sets:
+        number = item.metadata.labels.get(names.SHARD, "0")
+        if isinstance(item.spec, Raw) and number.isdecimal() and int(number) < shards:
+            template = msgspec.json.decode(item.spec, type=_StatefulSetSpec).template
+            labels = template.metadata.labels
+            annotated = item.metadata.annotations.get(names.VERSION_ANNOTATION) if KIND in labels else ""
+            yield template.spec, annotated or (labels.get(VERSION_LABEL, "") if labeled else "")
+    existing = {item.metadata.name for item in stateful_sets}
+    for pod in world.owned(key, POD):
+        if pod.metadata.name.rpartition("-")[0] not in existing:
+            yield pod.spec, pod.metadata.labels.get(VERSION_LABEL, "") if labeled else ""
+
+
+def _previous_version(container: str, resource: CustomResource) -> str:
+    """Return the version of a container that has neither a pod, a StatefulSet nor a record; "" if it never ran."""
+    if has_status_of_0_1_0(resource):
+        return versions.DEFAULTS_OF_0_1_0[container]
+    accepted = None if resource.submitted is not None else accepted_spec.fallback(resource)
+    return "" if accepted is None else _spec_version(accepted.spec, container) or ""
+
+
+def _overrides_sidecar_image(spec: Any) -> bool:
+    patched = any(item.get("name") == SIDECAR and item.get("image") for item in spec.containers)
+    return bool(patched or spec.thanos.image or spec.thanos.tag or spec.thanos.sha)

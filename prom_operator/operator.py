@@ -2,17 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Any
 
 from common.control.key import Key, owner_key
 from common.control.operator import Operator, Reconciler, Reconcilers, World
+from common.control.plan import Plan
 from common.kube import informer
 from common.kube import resource as kinds
 from common.kube.informer import Watch
 from common.kube.objects import Job, Object, PersistentVolumeClaim, Pod, RawObject, StatefulSet
 from common.kube.resource import Resource
+from common.resources.kind import Kind
 from common.workload.names import MANAGED_BY
 from prom_operator.api import alertmanager, thanos_ruler, v1_restore, v1_snapshot
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
@@ -38,7 +40,8 @@ from prom_operator.server.act import act
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.observe import views
 from prom_operator.server.observe.references import ReferenceCache
-from prom_operator.server.observe.rule_validation import validating_rules
+from prom_operator.server.observe.reports import with_reports
+from prom_operator.server.observe.rule_validation import Observe, validating_rules
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -83,18 +86,13 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         yield from affected_alertmanagers(resource, old, new, world)
         yield from affected_rulers(resource, old, new, world)
 
-    server_act = partial(act, cache=cache)
+    def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Any], Plan]) -> Reconciler:
+        return Reconciler(kinds_, with_reports(observe_), analyze_, partial(act, cache=cache))
+
     roles = Reconcilers(
-        Reconciler(
-            (names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze, server_act
-        ),
-        Reconciler((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager, server_act),
-        Reconciler(
-            (thanos_ruler.KIND,),
-            validating_rules(partial(observe_ruler, cache=cache), thanos=True),
-            analyze_ruler,
-            server_act,
-        ),
+        server((names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze),
+        server((alertmanager.KIND,), partial(observe_alertmanager, cache=cache), analyze_alertmanager),
+        server((thanos_ruler.KIND,), validating_rules(partial(observe_ruler, cache=cache), thanos=True), analyze_ruler),
         Reconciler((v1_snapshot.KIND,), snapshot.observe, analyze_snapshot),
         Reconciler((v1_restore.KIND,), restore.observe, analyze_restore, act_on_restore),
     )

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from common.control.plan import Condition, Plan, Refused
 from common.resources.fields import duration_seconds
 from common.workload.version import Version
+from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.controllers.alertmanager.objects import manifests
 from prom_operator.controllers.alertmanager.objects.files import build_files
 from prom_operator.controllers.alertmanager.observation import Observation
@@ -16,6 +17,7 @@ from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.manifests import Manifest, governing_service
 from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
 from prom_operator.server.rules.apply import apply_objects
+from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_headers, refuse_name
@@ -102,7 +104,8 @@ def apply(observed: Observation) -> Plan:
         config_complete(rendered.skipped, "AlertmanagerConfig"),
         configured_condition(observed),
     )
-    return replace(plan, conditions=conditions)
+    counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)
+    return replace(plan, conditions=conditions, metrics=counts)
 
 
 def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) -> Iterator[str]:

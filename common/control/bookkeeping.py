@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from typing import Any
 
 import msgspec
@@ -31,19 +31,19 @@ ANNOTATIONS = frozenset({accepted_spec.ANNOTATION, inventory.ANNOTATION, one_sho
 REJECTION_TTL_SECONDS = 60.0  # an admission policy may change
 
 
-def same_input(one: CustomResource, other: CustomResource) -> bool:
-    """Whether two states of a resource differ only in what the operator writes."""
+def same_input(one: CustomResource, other: CustomResource, written: Collection[str] = ()) -> bool:
+    """Whether two states of a resource differ only in what the operator writes, such as the annotations `written`."""
     before, after = one.metadata, other.metadata
     return (
         before.generation == after.generation
         and before.labels == after.labels
-        and _user_annotations(one) == _user_annotations(other)
+        and _user_annotations(one, written) == _user_annotations(other, written)
         and before.deletion_timestamp == after.deletion_timestamp
     )
 
 
-def _user_annotations(resource: CustomResource) -> dict[str, str]:
-    return {name: value for name, value in resource.metadata.annotations.items() if name not in ANNOTATIONS}
+def _user_annotations(resource: CustomResource, written: Collection[str]) -> dict[str, str]:
+    return {k: v for k, v in resource.metadata.annotations.items() if k not in ANNOTATIONS and k not in written}
 
 
 class Bookkeeper:
@@ -72,8 +72,10 @@ class Bookkeeper:
 
     async def before_steps(self, resource: CustomResource, plan: Plan) -> CustomResource:
         """Record what is about to take effect, so that no later fallback undoes it and no copy repeats it."""
+        if resource.status:  # a new resource gets them together with its first spec, which saves a request
+            resource = await self._annotate_all(resource, plan.annotations)
         if _replaces_accepted_spec(resource, plan):
-            resource, status = await self._record_spec(resource, resource.status)
+            resource, status = await self._record_spec(resource, plan, resource.status)
             return await self._patch(resource, {"status": merge_patch(resource.status, status)}, "status")
         kind = resource.kind.one_shot
         if kind is not None and kind.overwrites and not plan.rejects_spec and one_shot.may_run(resource, self._world):
@@ -85,7 +87,7 @@ class Bookkeeper:
     ) -> tuple[CustomResource, dict[str, Any]]:
         """Record the outcome first: a user who sees the status may export or delete the resource at once."""
         if resource.kind.accepted_spec and _accepts(plan):
-            resource, status = await self._record_spec(resource, status)
+            resource, status = await self._record_spec(resource, plan, status)
         if resource.spec is not None and one_shot.is_final(resource.kind, status):
             resource = await self._record_result(resource, status)
         if any((c.type, c.status) == ("Available", "True") for c in plan.conditions):
@@ -119,13 +121,13 @@ class Bookkeeper:
                 await self._client.apply(action.object, self._operator.name, dry_run=True)
 
     async def _record_spec(
-        self, resource: CustomResource, status: dict[str, Any]
+        self, resource: CustomResource, plan: Plan, status: dict[str, Any]
     ) -> tuple[CustomResource, dict[str, Any]]:
         encoded = accepted_spec.spec_to_store(resource)
         if encoded is None:
             return resource, status
         if resource.kind.accepted_spec == "annotation":
-            resource = await self._annotate(resource, accepted_spec.ANNOTATION, encoded)
+            resource = await self._annotate_all(resource, {**plan.annotations, accepted_spec.ANNOTATION: encoded})
             if resource.metadata.annotations.get(accepted_spec.ANNOTATION) != encoded:
                 return resource, status
         return resource, accepted_spec.status_with_spec(resource, status, encoded, self._world.now)
@@ -160,10 +162,14 @@ class Bookkeeper:
         self._world.store(CONFIG_MAP).put(msgspec.json.decode(response, type=RawObject))
 
     async def _annotate(self, resource: CustomResource, name: str, value: str | None) -> CustomResource:
-        if value is None or resource.metadata.annotations.get(name) == value:
+        return resource if value is None else await self._annotate_all(resource, {name: value})
+
+    async def _annotate_all(self, resource: CustomResource, desired: Mapping[str, str | None]) -> CustomResource:
+        changed = {name: value for name, value in desired.items() if resource.metadata.annotations.get(name) != value}
+        if not changed:
             return resource
         try:
-            return await self._patch(resource, {"metadata": {"annotations": {name: value}}})
+            return await self._patch(resource, {"metadata": {"annotations": changed}})
         except (Forbidden, Invalid) as error:  # the RBAC of 0.1.0, or an admission policy
             log.warning("Cannot annotate the resource", extra={"key": str(_key(resource)), "error": str(error)})
             return resource
@@ -182,7 +188,7 @@ class Bookkeeper:
         self._world.custom[kind.key].put(written)
         if written.metadata.generation != meta.generation:
             raise Conflict(409, "Changed", f"{kind.resource.kind} {meta.name} has changed")
-        if not same_input(resource, written):
+        if not same_input(resource, written, patch["metadata"].get("annotations", ())):
             self._requeue(_key(resource))  # the watch event of that edit will be ignored as already cached
         return written
 

@@ -108,6 +108,8 @@ class Plan(msgspec.Struct, frozen=True, repr_omit_defaults=True):
     look_again: Any = msgspec.UNSET
     news: Any = msgspec.UNSET
     figures: Any = msgspec.UNSET
+    annotations: Mapping[str, str | None] = msgspec.field(default_factory=dict)
+    """Annotations of the resource itself, recorded before the steps unless it is new. None removes one."""
 
     def __post_init__(self) -> None:
         for slot, name in _LEGACY_FIELDS:

@@ -42,6 +42,7 @@ from prom_operator.server.observe import views
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.reports import with_reports
 from prom_operator.server.observe.rule_validation import Observe, validating_rules
+from prom_operator.server.observe.versions import with_versions
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"
@@ -87,7 +88,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         yield from affected_rulers(resource, old, new, world)
 
     def server(kinds_: tuple[Kind, ...], observe_: Observe, analyze_: Callable[[Any], Plan]) -> Reconciler:
-        return Reconciler(kinds_, with_reports(observe_), analyze_, partial(act, cache=cache))
+        return Reconciler(kinds_, with_versions(with_reports(observe_)), analyze_, partial(act, cache=cache))
 
     roles = Reconcilers(
         server((names.SERVER.kind, names.AGENT.kind), validating_rules(partial(observe, cache=cache)), analyze),

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any, TypeVar
 
 from msgspec.structs import replace
@@ -11,6 +11,7 @@ from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
+from prom_operator.server.rules.reports import report_conditions
 from prom_operator.server.rules.rollout import recreate
 from prom_operator.server.rules.status import at_risk_conditions, available_condition, combine_plans, with_status
 from prom_operator.server.rules.storage import expand_pvcs, protect_terminating_pvcs
@@ -24,11 +25,10 @@ def analyze_workload(
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
     status_of: Callable[[Observed], Mapping[str, Any]],
-    conditions: Iterable[Condition] = (),
 ) -> Plan:
     """Run the rules. A refusal becomes a refused plan that still reports the pods and protects their PVCs."""
     try:
-        plan = run_rules(observed, refuse_invalid, apply, conditions)
+        plan = run_rules(observed, refuse_invalid, apply)
     except Refused as refused:
         return _refused_plan(_as_deployed(observed), refused, status_of)
     return with_status(observed, plan, status_of(observed))
@@ -40,7 +40,12 @@ def _refused_plan(observed: Observed, refused: Refused, status_of: Callable[[Obs
     protection = protect_terminating_pvcs(observed, Plan())
     return Plan(
         steps=protection.steps,
-        conditions=(*rejected, available_condition(observed), *at_risk_conditions(observed)),
+        conditions=(
+            *rejected,
+            available_condition(observed),
+            *at_risk_conditions(observed),
+            *report_conditions(observed, refused=True),
+        ),
         status=status_of(observed),
         reasons=(reason, *protection.reasons),
         requeue_after=refused.requeue_after,
@@ -62,13 +67,12 @@ def run_rules(
     observed: Observed,
     refuse_invalid: Callable[[Observed], None],
     apply: Callable[[Observed], Plan],
-    conditions: Iterable[Condition] = (),
 ) -> Plan:
-    """Return the next plan, or raise Refused. `conditions` are reported while the resource is paused."""
+    """Return the next plan, or raise Refused."""
     if (plan := namespace_terminating(observed)) is not None:
         return plan
     if (plan := paused(observed)) is not None:
-        return replace(plan, conditions=(*plan.conditions, *conditions))
+        return plan
     refuse_outdated_fallback(observed)
     refuse_invalid(observed)
     plan = record_adoption(observed) or read_references(observed)

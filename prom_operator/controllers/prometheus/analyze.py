@@ -10,6 +10,4 @@ from prom_operator.server.analyze import analyze_workload
 
 def analyze(observed: Observation) -> Plan:
     """Return the plan for one Prometheus or PrometheusAgent."""
-    return analyze_workload(
-        observed, rules.refuse_invalid, rules.apply, rules.prometheus_status, rules.ignored_field_conditions(observed)
-    )
+    return analyze_workload(observed, rules.refuse_invalid, rules.apply, rules.prometheus_status)

@@ -1,6 +1,6 @@
 """The `status.bindings` of monitors and rules, in prometheus-operator's format.
 
-Only resources that were ever skipped get a binding, which saves thousands of writes for valid ones.
+Only resources that were ever skipped or had an ignored field get a binding, which saves thousands of writes.
 """
 
 from __future__ import annotations
@@ -17,7 +17,7 @@ from prom_operator.server.names import SELECTING_RESOURCES
 
 
 class BindingState(NamedTuple):
-    """Whether a server accepts a resource, and the reason if it does not."""
+    """Whether a server accepts a resource, and why it skips the resource or some of its fields."""
 
     accepted: bool
     reason: str = ""
@@ -73,7 +73,7 @@ def with_binding(
 
 
 def _condition(state: BindingState, generation: int, now: str) -> dict[str, Any]:
-    result = {"reason": state.reason, "message": state.message} if not state.accepted else {}
+    result = {"reason": state.reason, "message": state.message} if state.reason else {}
     status = "True" if state.accepted else "False"
     return {"type": "Accepted", "status": status, "observedGeneration": generation, "lastTransitionTime": now, **result}
 
@@ -91,5 +91,5 @@ def binding_changes(
     for ref, state in reported.items():
         if ref not in existing:
             yield ref, None
-        elif ref not in problem and not state.accepted:
+        elif ref not in problem and state != BindingState(True):
             yield ref, BindingState(True)

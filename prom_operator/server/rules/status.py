@@ -10,17 +10,17 @@ from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, Step
 from common.control.pvc_protection import terminating_pvcs_condition
-from prom_operator.config.errors import ResourceRef, Skipped
+from prom_operator.config.errors import ResourceRef, Selected, Skipped
 from prom_operator.server.observation.bindings import BindingState, binding_changes
 from prom_operator.server.observation.calls import TellVerdicts
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.rules import reports
 
-MAX_LISTED = 5  # skipped resources that a condition message names
-MAX_MESSAGE_CHARS = 2000
 COMPLETE = "ConfigurationComplete"
 PODS_KEPT = "PodsKept"
 """The only reason that leaves Reconciled True: the spec is in effect, with pods that prometheus-operator created."""
 MAX_BINDING_UPDATES = 100  # per reconcile; another reconcile follows every call
+_ALWAYS_OBSERVED = ("Available", "AtRisk", reports.IGNORED, reports.RELOADED)
 
 
 def shard_counts(observed: Workload, number: int) -> dict[str, int]:
@@ -72,10 +72,7 @@ def config_complete(skipped: Iterable[Skipped], what: str) -> Condition:
     excluded = list(skipped)
     if not excluded:
         return Condition(COMPLETE, "True", "NothingLeftOut", f"Every selected {what} is in the configuration")
-    named = "; ".join(str(item) for item in excluded[:MAX_LISTED])
-    more = len(excluded) - MAX_LISTED
-    message = f"{named}; and {more} more" if more > 0 else named
-    shown = message if len(message) <= MAX_MESSAGE_CHARS else message[: MAX_MESSAGE_CHARS - 1] + "…"
+    shown = reports.shortened(reports.listed(excluded, "; "))
     reason = excluded[0].code if len({item.code for item in excluded}) == 1 else "SomeLeftOut"
     return Condition(COMPLETE, "False", reason, f"Skipped {shown}")
 
@@ -94,9 +91,14 @@ def combine_plans(plan: Plan, other: Plan | None) -> Plan:
 
 
 def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> Plan:
-    """Add the status to the plan. A plan without conditions keeps the reported ones, except Available and AtRisk."""
-    others = (c for c in plan.conditions or observed.reported if c.type not in ("Available", "AtRisk"))
-    conditions = (available_condition(observed), *others, *at_risk_conditions(observed))
+    """Add the status to the plan. A plan without conditions keeps the reported ones that depend on the files."""
+    others = (c for c in plan.conditions or observed.reported if c.type not in _ALWAYS_OBSERVED)
+    conditions = (
+        available_condition(observed),
+        *others,
+        *at_risk_conditions(observed),
+        *reports.report_conditions(observed),
+    )
     if plan.reasons:
         first = plan.reasons[0]
         pending = Condition("Reconciled", "True" if first.code == PODS_KEPT else "Unknown", first.code, first.message)
@@ -108,12 +110,18 @@ def with_status(observed: Workload, plan: Plan, status_: Mapping[str, Any]) -> P
 
 
 def update_bindings(
-    reported: Mapping[ResourceRef, BindingState], skipped: Iterable[Skipped], selected: Iterable[ResourceRef]
+    reported: Mapping[ResourceRef, BindingState],
+    skipped: Iterable[Skipped],
+    selected: Iterable[ResourceRef],
+    decoded: Iterable[Selected] = (),
 ) -> Iterator[Step]:
-    """Report skipped resources in their own status and events, since their authors may not have
-    access to the server.
-    """
-    problem = {item.ref: BindingState(False, item.code, item.message) for item in skipped}
-    updates = tuple(islice(binding_changes(reported, problem, selected), MAX_BINDING_UPDATES))
-    if updates:
+    """Report skipped resources and ignored fields in their own status: their authors may not see the server."""
+    problem = {
+        item.ref: BindingState(True, reports.NOT_ACTED_ON, reports.ignored_message(", ".join(item.ignored_fields)))
+        for item in decoded
+        if item.ignored_fields
+    }
+    problem |= {item.ref: BindingState(False, item.code, item.message) for item in skipped}
+    changes = binding_changes(reported, problem, selected)
+    if updates := tuple(islice(changes, MAX_BINDING_UPDATES)):
         yield Step(TellVerdicts(updates), "Updating the status of monitors and rules", quiet=True)

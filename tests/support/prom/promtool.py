@@ -14,7 +14,7 @@ from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
 from prom_operator.config.yaml_text import dump_yaml
 
 FILES_PER_CALL = 5000
-_ACCEPTED = re.compile(r"^Checking (\d+)\n  SUCCESS", re.MULTILINE)
+_ACCEPTED = re.compile(r"Checking (\d+)\n  SUCCESS")  # may follow a warning on the same line
 
 
 def promtool(version: str = PROMETHEUS_VERSION) -> Path:

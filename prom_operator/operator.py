@@ -23,6 +23,7 @@ from prom_operator.api.rules import PROMETHEUS_RULE
 from prom_operator.api.scrape_configs import SCRAPE_CONFIG
 from prom_operator.controllers.alertmanager.analyze import analyze as analyze_alertmanager
 from prom_operator.controllers.alertmanager.observe import observe as observe_alertmanager
+from prom_operator.controllers.kubelet.act import maintain_kubelet_service
 from prom_operator.controllers.metrics import OPERATOR_METRICS
 from prom_operator.controllers.prometheus.analyze import analyze
 from prom_operator.controllers.prometheus.observe import observe, stateful_objects
@@ -109,6 +110,7 @@ def operator(cache: ReferenceCache | None = None) -> Operator:
         state=stateful_objects,
         flags=FLAGS,
         why_unmanaged=why_unmanaged,
+        background=maintain_kubelet_service,
         instrumentation=OPERATOR_METRICS,
     )
 

@@ -16,6 +16,7 @@ from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
 from common.resources.fields import SUBDOMAIN_PATTERN
 from prom_operator.api.shared import LabelSelector, SelectorRequirement
+from prom_operator.controllers.kubelet.flags import add_kubelet_flags, read_kubelet_flags
 from prom_operator.settings import DEFAULTS, KindSettings, Settings
 
 _KINDS = {
@@ -60,6 +61,7 @@ def add_flags(parser: argparse.ArgumentParser) -> None:
         add_flag(group, f"config-reloader-{resource}-{bound}", "QUANTITY", summary, _quantity)
     generate = "generate the configuration of a Prometheus without monitor selectors too"
     add_switch(group, "disable-unmanaged-prometheus-configuration", generate)
+    add_kubelet_flags(group, parse_selector)
 
 
 def read_flags(options: argparse.Namespace) -> Settings:
@@ -90,6 +92,7 @@ def read_flags(options: argparse.Namespace) -> Settings:
         reloader_image=options.prometheus_config_reloader,
         reloader_resources=resources,
         always_generate_config=options.disable_unmanaged_prometheus_configuration,
+        kubelet=read_kubelet_flags(options),
     )
 
 

@@ -6,9 +6,6 @@ prometheus/common, config/http_config.go, HTTPClientConfig.Validate.
 
 from __future__ import annotations
 
-import re
-import ssl
-from functools import lru_cache
 from typing import Any
 
 from msgspec import Struct
@@ -24,6 +21,7 @@ from prom_operator.api.shared import (
     SecretKey,
     TlsConfig,
 )
+from prom_operator.config.certificates import check_certificates
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import compat
 from prom_operator.config.prometheus.context import PrometheusContext
@@ -37,8 +35,6 @@ CREDENTIAL_FIELDS = (
     "azure_ad",
 )  # fmt: skip
 """These fields are mutually exclusive."""
-CERT_CACHE_SIZE = 256  # cached validation results
-_CERTIFICATE = re.compile(r"(?am)^-----BEGIN CERTIFICATE-----\s[A-Za-z0-9+/=\s]*-----END CERTIFICATE-----")
 
 
 def client_config(spec: Struct, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
@@ -171,7 +167,7 @@ def tls(
             config[f"{name}_file"] = path
     if ("cert_file" in config) != ("key_file" in config):
         raise ConfigError("InvalidTLS", f"{field_path}: the client certificate and key must be set together")
-    _check_certificates(spec, values, field_path)
+    check_certificates(spec, values, field_path)
     low, high = spec.min_version, spec.max_version
     if low and high and _TLS_ORDER.index(low) > _TLS_ORDER.index(high):
         raise ConfigError("InvalidTLS", f"{field_path}: minVersion {low} is higher than maxVersion {high}")
@@ -182,19 +178,6 @@ def tls(
         "max_version": high,
     }
     return compat.supported(config, compat.TLS, context.version)
-
-
-def _check_certificates(spec: SafeTlsConfig, values: Resolver, path: str) -> None:
-    ca, certificate, key = (
-        values.text(item) if item is not None and is_reference(item) else None
-        for item in (spec.ca, spec.cert, spec.key_secret)
-    )
-    problem = ca_error(ca) if ca is not None else None
-    if problem is not None:
-        raise ConfigError("InvalidTLS", f"{path}.ca: {problem}")
-    problem = key_pair_error(certificate, key) if certificate is not None and key is not None else None
-    if problem is not None:
-        raise ConfigError("InvalidTLS", f"{path}.cert: {problem}")
 
 
 def _oauth2(spec: OAuth2, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
@@ -227,34 +210,3 @@ def sigv4(spec: Sigv4, values: Resolver, path: str) -> dict[str, str]:
         config["access_key"] = values.secret(spec.access_key, f"{path}.accessKey")
         config["secret_key"] = values.secret(spec.secret_key, f"{path}.secretKey")
     return {name: value for name, value in config.items() if value}
-
-
-@lru_cache(maxsize=CERT_CACHE_SIZE)
-def ca_error(text: str) -> str | None:
-    """Return why a CA bundle is invalid, or None. Prometheus accepts any bundle with one readable certificate."""
-    return None if any(map(_is_valid_certificate, _CERTIFICATE.findall(text))) else "no valid PEM certificate found"
-
-
-def _is_valid_certificate(certificate: str) -> bool:
-    try:
-        ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(cadata=certificate)
-    except (ssl.SSLError, ValueError):
-        return False
-    return True
-
-
-@lru_cache(maxsize=CERT_CACHE_SIZE)
-def key_pair_error(certificate: str, key: str) -> str | None:
-    """Return why a certificate and a private key are not a valid pair, or None."""
-    from cryptography import x509
-    from cryptography.hazmat.primitives.serialization import load_pem_private_key
-
-    try:
-        public_key = x509.load_pem_x509_certificate(certificate.encode()).public_key()
-    except ValueError:
-        return "the certificate is not valid PEM"
-    try:
-        private = load_pem_private_key(key.encode(), None)
-    except (ValueError, TypeError):
-        return "the private key must be unencrypted PEM"
-    return None if private.public_key() == public_key else "the private key does not match the certificate"

@@ -2,26 +2,51 @@
 
 from __future__ import annotations
 
+import ipaddress
 import re
 from functools import lru_cache
-from urllib.parse import SplitResult, urlsplit
+from urllib.parse import SplitResult
 
-import re2
+from common.workload.version import Version
+from prom_operator.config.regexp.parser import RegexError, matches_empty
 
-_DURATION = re.compile(
-    r"(?:(\d{1,12})y)?(?:(\d{1,12})w)?(?:(\d{1,12})d)?(?:(\d{1,12})h)?(?:(\d{1,12})m)?(?:(\d{1,12})s)?(?:(\d{1,12})ms)?"
-)
-_UNIT_MS = (365 * 86_400_000, 7 * 86_400_000, 86_400_000, 3_600_000, 60_000, 1000, 1)
+_GO_SINCE = (
+    ((3, 7), (1, 25)), ((2, 55), (1, 23)), ((2, 53), (1, 22)), ((2, 47), (1, 21)), ((2, 35), (1, 18)),
+    ((2, 26), (1, 16)), ((0, 0), (1, 15)),
+)  # fmt: skip
+MAX_QUOTED_CHARS = 200  # how much of a regular expression a message includes
+
+_UNIT_MS = {
+    "y": 365 * 86_400_000,
+    "w": 7 * 86_400_000,
+    "d": 86_400_000,
+    "h": 3_600_000,
+    "m": 60_000,
+    "s": 1000,
+    "ms": 1,
+}
+_DURATION = re.compile("".join(rf"(?:0*([0-9]{{1,13}}){unit})?" for unit in _UNIT_MS))
 MAX_DURATION_MS = 2**63 // 1_000_000  # Go stores durations as 64-bit nanoseconds
-_SIZE = re.compile(r"([0-9]{1,18}(?:\.[0-9]{1,18})?)(B|[KMGTPE]i?B)")
-_POWERS = {"B": 0, "K": 1, "M": 2, "G": 3, "T": 4, "P": 5, "E": 6}
-_USER = re.compile(r"(?:[\w.:~!$&'()*+,;=@-]|%[0-9a-fA-F]{2})*", re.ASCII)
-_HOST = re.compile(r"(?:[^%{}|^`\\]|%(?:[89a-fA-F][0-9a-fA-F]|25))*")
-_PATH = re.compile(r"(?:[^%]|%[0-9a-fA-F]{2})*")
-_RE2_OPTIONS = re2.Options()
-_RE2_OPTIONS.log_errors = False
-_ANY_BYTE = r"\C"
-_ESCAPES = re.compile(r"\\Q.*?(?:\\E|\Z)|\\.", re.DOTALL)
+_AMOUNT = r"(?=\.?[0-9])0*+([0-9]{0,18}+(?:\.[0-9]{0,18}+)?)"
+_SIZE = re.compile(rf"\+?(?:(?:{_AMOUNT}(?:[KMGTPE]i)?B)+|(?:{_AMOUNT}[KMGTPE]?B)+)")
+"""A sum such as 1GB512MB, whose units are all spelled in one of the two ways. Both mean powers of 1024."""
+_SIZE_TERM = re.compile(r"([0-9.]+)([BKMGTPE])")
+
+_URL = re.compile(r"(?:([a-zA-Z][a-zA-Z0-9+.-]*+):)?(?://([^/?#]*+))?([^?#]*+)(?:\?([^#]*+))?(?:#(.*))?", re.DOTALL)
+"""Source: RFC 3986, appendix B."""
+_CONTROL = re.compile(r"[\x00-\x1f\x7f]")
+_BAD_ESCAPE = re.compile(r"%(?![0-9a-fA-F]{2})")
+_USER = re.compile(r"[\w.:~!$&'()*+,;=@%-]*", re.ASCII)
+_HOST_NAME = r"(?:[^\x00-\x20\x7f%:\[{}|^`\\]|%(?:[89a-fA-F][0-9a-fA-F]|25))"
+_HOST = re.compile(rf"(?:\[(?P<ipv6>[0-9a-fA-F:.]++)(?:%25[\w.~-]++)?\]|{_HOST_NAME}*+)(?::[0-9]*+)?")
+
+
+def prometheus_go(version: Version) -> tuple[int, int]:
+    """Return the Go release whose syntax of templates and regular expressions an official Prometheus release has.
+
+    PromQL is an exception: Prometheus parses its regular expressions with a copy of the package from Go 1.22 at most.
+    """
+    return next(go for since, go in _GO_SINCE if version >= since)
 
 
 def duration_ms(text: str) -> int | None:
@@ -31,40 +56,53 @@ def duration_ms(text: str) -> int | None:
     match = _DURATION.fullmatch(text)
     if match is None or not text:
         return None
-    total = sum(int(n) * unit for n, unit in zip(match.groups("0"), _UNIT_MS, strict=True))
-    return total if total < MAX_DURATION_MS else None
+    total = sum(int(n) * unit for n, unit in zip(match.groups("0"), _UNIT_MS.values(), strict=True))
+    return total if total <= MAX_DURATION_MS else None
 
 
 def size_bytes(text: str) -> int | None:
-    """Return a size in bytes, or None if Prometheus would reject it."""
-    if text == "0":
+    """Return a size in bytes, or None if it has a minus sign or Prometheus would reject it."""
+    if text in ("0", "+0"):
         return 0
-    match = _SIZE.fullmatch(text)
-    if match is None:
+    if _SIZE.fullmatch(text) is None:
         return None
-    return int(float(match[1]) * 1024 ** _POWERS[match[2][0]])
+    total = sum(float(amount) * 1024.0 ** "BKMGTPE".index(unit) for amount, unit in _SIZE_TERM.findall(text))
+    return int(total) if total <= 2**63 else None
 
 
 def parse_url(text: str) -> SplitResult | None:
-    """Parse a URL, or return None if it has whitespace or Go would reject it. Source: Go, net/url, Parse."""
-    try:
-        parts = urlsplit(text)
-        parts.port  # noqa: B018 - raises ValueError if the port is not a number
-    except ValueError:
+    """Parse a URL, or return None if Go's net/url would reject it.
+
+    Recent Go releases are stricter about colons and brackets in the host. Their rule applies to every version.
+    """
+    match = _URL.fullmatch(text)
+    if match is None or _CONTROL.search(text.partition("#")[0]):
         return None
-    user, _, host = parts.netloc.rpartition("@")
-    valid = _USER.fullmatch(user) and _HOST.fullmatch(host) and _PATH.fullmatch(f"{parts.path}#{parts.fragment}")
-    return parts if valid and not any(c.isspace() or ord(c) < 0x20 or ord(c) == 0x7F for c in text) else None
+    scheme, authority, path, query, fragment = match.groups("")
+    user, _, host = authority.rpartition("@")
+    opaque = scheme and not path.startswith("/")  # as in mailto:a%b, which is not decoded
+    valid = (
+        _USER.fullmatch(user)
+        and _is_host(host)
+        and not _BAD_ESCAPE.search(f"{user}/{'' if opaque else path}#{fragment}")
+        and (scheme or ":" not in path.partition("/")[0])
+    )
+    return SplitResult(scheme.lower(), authority, path, query, fragment) if valid else None
+
+
+def _is_host(text: str) -> bool:
+    match = _HOST.fullmatch(text)
+    try:
+        return match is not None and (match["ipv6"] is None or ipaddress.ip_address(match["ipv6"]).version == 6)
+    except ValueError:
+        return False
 
 
 @lru_cache(maxsize=4096)
-def regex_error(regex: str) -> str | None:
-    """Return why a regular expression is invalid, or None."""
+def regex_error(regex: str, go: tuple[int, int] = (1, 22)) -> str | None:
+    """Return why a program with this Go release would reject a regular expression after anchoring it, or None."""
     try:
-        re2.compile(f"^(?s:{regex})$", _RE2_OPTIONS)
-    except re2.error as error:
-        result = error.args[0] if error.args else ""
-        return f"regex {regex!r}: {result.decode(errors='replace') if isinstance(result, bytes) else result}"
-    if _ANY_BYTE in regex and _ANY_BYTE in _ESCAPES.findall(regex):
-        return f"regex {regex!r}: invalid escape sequence: {_ANY_BYTE}"
+        matches_empty(f"^(?:{regex})$", go)
+    except RegexError as error:
+        return f"regex {regex[:MAX_QUOTED_CHARS]!r}: {error}"
     return None

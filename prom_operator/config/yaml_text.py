@@ -46,7 +46,8 @@ def scalar(value: str | int | float | bool | None) -> str:
     if isinstance(value, str):
         if (_PLAIN.fullmatch(value) and value not in _KEYWORDS) or isinstance(value, PlainScalar):
             return value
-        return quote(value)
+        # Even in quotes, Go's YAML library takes these two for null in a regular expression, a URL or a secret.
+        return f'!!str "{value}"' if value in ("null", "~") else quote(value)
     if value is None:
         return "null"
     if isinstance(value, bool):

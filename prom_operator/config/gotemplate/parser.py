@@ -83,7 +83,7 @@ class _Parser:
     defined: set[bytes] = field(default_factory=set)
 
     def parse(self) -> None:
-        for tokens in lex(self.text):
+        for tokens in lex(self.text, self.go):
             if tokens is None:
                 self.template.empty = False
             else:

@@ -1,0 +1,1 @@
+"""Check regular expressions as Go does."""

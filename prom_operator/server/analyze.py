@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from common.control.plan import Apply, Condition, Delete, Plan, Refused, Step
 from common.kube.resource import STATEFUL_SET
+from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.rules.adoption import record_adoption, refuse_outdated_fallback
 from prom_operator.server.rules.reports import report_conditions
@@ -78,7 +79,7 @@ def run_rules(
     plan = record_adoption(observed) or read_references(observed)
     if plan is None:
         full = apply(observed)  # first, so that a refusal comes before any StatefulSet is deleted
-        plan = recreate(observed) or full
+        plan = replace(recreate(observed) or full, annotations={VERSIONS_ANNOTATION: observed.versions_record})
         plan = replace(plan, steps=tuple(_with_successor(observed, step, apply) for step in plan.steps))
     return protect_terminating_pvcs(observed, combine_plans(plan, expand_pvcs(observed)))
 

@@ -181,20 +181,6 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
         message = f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"
         yield Condition("Reconciled", "True", "Applied", message)
     yield config_complete(rendered.skipped, "monitor and rule")
-    yield from ignored_field_conditions(observed)
-
-
-def ignored_field_conditions(observed: Observation) -> Iterator[Condition]:
-    """Yield the FieldsNotActedOn condition if the spec sets unsupported fields."""
-    ignored = ignored_fields(observed)
-    if ignored:
-        message = f"This release ignores these fields: {', '.join(ignored)}"
-        yield Condition("FieldsNotActedOn", "True", "NotActedOn", message)
-
-
-def ignored_fields(observed: Observation) -> tuple[str, ...]:
-    """Return the paths of the unsupported fields that are set."""
-    return ("spec.shardRetentionPolicy.retain",) if (observed.spec.shard_retention_policy or {}).get("retain") else ()
 
 
 def apply(observed: Observation) -> Plan:
@@ -218,7 +204,7 @@ def apply(observed: Observation) -> Plan:
         observed, adoption, files=files, digest=digest, servers=servers, stateful_sets=desired, other_secrets=secrets
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
-    bindings = update_bindings(observed.told, rendered.skipped, selected)
+    bindings = update_bindings(observed.told, rendered.skipped, selected, observed.selected)
     return replace(
         plan,
         steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),

@@ -78,7 +78,9 @@ def apply(observed: Observation) -> Plan:
     plan = apply_objects(
         observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[rulers]
     )
-    bindings = update_bindings(observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets))
+    bindings = update_bindings(
+        observed.told, rendered.skipped, (rules.ref for rules in observed.rule_sets), observed.selected
+    )
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
     counts = selection_counts([PROMETHEUS_RULE_KIND], (rules.ref for rules in observed.rule_sets), rendered.skipped)

@@ -6,8 +6,9 @@ import hashlib
 import os
 import shutil
 import tempfile
-from collections.abc import Iterable
-from dataclasses import dataclass
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import dataclass, replace
 from functools import cache, partial
 from pathlib import Path
 
@@ -42,6 +43,7 @@ class Build:
     stamps: tuple[tuple[str, str], ...] = ()
     prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
     toolchain: str = ""  # for a module that needs a newer Go than the rest; the go command downloads it
+    placeholders: tuple[str, ...] = ()  # embedded files that upstream generates and its module lacks, by import path
 
     @property
     def environment(self) -> dict[str, str]:
@@ -69,7 +71,8 @@ class Build:
 
     def key(self) -> str:
         """The cache key: a hash of the sources, pinned versions, flags and compiler version."""
-        digest = hashlib.sha256("\0".join((*self.flags, self.package, self.toolchain or go_version())).encode())
+        inputs = (*self.flags, self.package, self.toolchain or go_version(), *self.placeholders)
+        digest = hashlib.sha256("\0".join(inputs).encode())
         for path in sorted(path for path in self.folder.iterdir() if path.is_file()):
             content = path.read_bytes()
             digest.update(f"{path.name} {len(content)}\n".encode() + content)
@@ -98,6 +101,13 @@ def _stamped(module: str, seconds: float, version: str) -> Build:
     return Build(module, seconds, stamps=(("github.com/prometheus/common/version.Version", version),))
 
 
+def _alertmanager(module: str, version: str) -> Build:
+    """Return a build of 0.32 or later, with an empty web UI."""
+    return replace(
+        _stamped(module, 60, version), placeholders=("github.com/prometheus/alertmanager/ui/app/dist/index.html",)
+    )
+
+
 BUILDS = {
     build.module: build
     for build in (
@@ -113,7 +123,7 @@ BUILDS = {
         *(_stamped(f"prometheus-{version}", 130, version) for version in OLDER_PROMETHEUSES),
         _stamped(f"prometheus-{NEWEST_PROMETHEUS}", 300, NEWEST_PROMETHEUS),
         _stamped("alertmanager", 40, ALERTMANAGER_VERSION),
-        _stamped(f"alertmanager-{NEWEST_ALERTMANAGER}", 60, NEWEST_ALERTMANAGER),
+        _alertmanager(f"alertmanager-{NEWEST_ALERTMANAGER}", NEWEST_ALERTMANAGER),
         _stamped("thanos", 130, THANOS_VERSION),
         _stamped("node-exporter", 30, NODE_EXPORTER_VERSION),
         _stamped("kube-state-metrics", 100, KUBE_STATE_METRICS_VERSION),
@@ -180,6 +190,22 @@ def _build_unless_built(build: Build) -> None:
             _build(build)
 
 
+@contextmanager
+def _sources(build: Build) -> Iterator[tuple[Path, tuple[str, ...]]]:
+    """Yield the folder to build in, and flags. Placeholders need a vendored copy: the module cache is read-only."""
+    if not build.placeholders:
+        yield build.folder, ()
+        return
+    with tempfile.TemporaryDirectory() as scratch:
+        folder = Path(shutil.copytree(build.folder, Path(scratch, "module")))
+        run(["go", "mod", "vendor", "-e"], cwd=folder, env=build.environment)
+        for name in build.placeholders:
+            path = folder / "vendor" / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.touch()
+        yield folder, ("-mod=vendor",)
+
+
 def _build(build: Build) -> None:
     """Build in a temporary directory and rename it, so that an interrupted build never looks complete."""
     parent = build.output.parent
@@ -188,11 +214,9 @@ def _build(build: Build) -> None:
         shutil.rmtree(left, ignore_errors=True)
     scratch = Path(tempfile.mkdtemp(prefix=f".{build.module}-", dir=parent))
     try:
-        run(
-            ["go", "build", *build.flags, "-o", f"{scratch}/", build.package],
-            cwd=build.folder,
-            env={**build.environment, **_GARBAGE},
-        )
+        with _sources(build) as (folder, flags):
+            command = ["go", "build", *flags, *build.flags, "-o", f"{scratch}/", build.package]
+            run(command, cwd=folder, env={**build.environment, **_GARBAGE})
         scratch.chmod(0o755)
         os.rename(scratch, build.output)
     finally:

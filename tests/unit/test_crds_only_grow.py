@@ -12,6 +12,13 @@ from common.resources.crd import build_crds
 from common.version import VERSION
 from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 
+# The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
+# one would upgrade a server whenever its manifest is applied again. Stored resources keep their value.
+INTENDED = {
+    "prometheuses.monitoring.coreos.com": {"v1.spec.version: default v3.5.0 became nothing"},
+    "prometheusagents.monitoring.coreos.com": {"v1alpha1.spec.version: default v3.5.0 became nothing"},
+}
+
 
 @pytest.mark.parametrize("package", OPERATORS)
 @pytest.mark.parametrize("release", sorted({VERSION, *(folder.name for folder in CRDS.iterdir())}))
@@ -23,4 +30,4 @@ def test_crds_have_no_breaking_changes(release, package):
     for before in released:
         name = before["metadata"]["name"]
         assert name in today, f"CRD {name} was removed"
-        assert breaking_changes(before, today[name]) == []
+        assert set(breaking_changes(before, today[name])) <= INTENDED.get(name, set())

@@ -62,10 +62,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def version_without_retention_flags(self) -> Version | None:
-        """The newest version among adopted pods that may have their retention only in the configuration file.
-
-        It can differ from `version`, because each operator has its own default for spec.version.
-        """
+        """The newest version among adopted pods that may have their retention only in the configuration file."""
         adopted = (parse(item.version) for item in self.running if item.adopted and not self.is_agent)
         return max((item for item in adopted if item is not None and item >= RETENTION_IN_FILE_SINCE), default=None)
 

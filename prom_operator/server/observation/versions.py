@@ -22,8 +22,10 @@ DEFAULTS_OF_0_1_0 = {"prometheus": "v3.5.0", "alertmanager": "v0.28.1", "thanos-
 class Evidence(Struct, frozen=True, kw_only=True):
     """What is known about the version of one container."""
 
-    running: Sequence[str] = ()
-    """The versions of the StatefulSets, and of the pods that have none."""
+    templates: Sequence[str] = ()
+    """The versions in the StatefulSets."""
+    orphans: Sequence[str] = ()
+    """The versions of the pods whose StatefulSet is being recreated."""
     recorded: str = ""
     previous: str = ""
     """The version in the last accepted spec, or the default of the earlier release that last reconciled it."""
@@ -34,12 +36,15 @@ class Evidence(Struct, frozen=True, kw_only=True):
 def choose(evidence: Evidence, default: str) -> str:
     """Return the version to keep, or `default` if the container has never run.
 
-    During a rollout, the record selects one of the running versions, so that the choice does not change halfway.
+    The StatefulSets overrule the record, because another operator may have changed them. During a rollout they
+    disagree or are incomplete, and the record keeps the choice from changing halfway.
     """
     recorded = image_tag(evidence.recorded) if parse(evidence.recorded) is not None else ""
-    if recorded and (evidence.overridden or not evidence.running or recorded in evidence.running):
+    contradicted = evidence.templates and recorded not in evidence.templates
+    if recorded and (not contradicted or evidence.orphans or evidence.overridden):
         return recorded
-    return max(evidence.running, key=lambda text: parse(text) or Version(0, 0, 0), default=evidence.previous or default)
+    running = (*evidence.templates, *evidence.orphans)
+    return max(running, key=lambda text: parse(text) or Version(0, 0, 0), default=evidence.previous or default)
 
 
 def container_version(image: str, declared: str) -> str:

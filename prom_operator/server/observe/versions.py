@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import PodSpec
+from common.kube.objects import PodSpec, StatefulSet
 from common.kube.resource import POD, STATEFUL_SET
 from common.resources.kind import CustomResource
 from common.workload.names import KIND
@@ -20,7 +20,7 @@ from prom_operator.api import alertmanager, thanos, thanos_ruler, v1
 from prom_operator.server import names
 from prom_operator.server.observation import versions
 from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
-from prom_operator.server.observation.workload import VERSION_LABEL, Workload
+from prom_operator.server.observation.workload import VERSION_LABEL, Workload, pod_version
 from prom_operator.server.observe.workload import has_status_of_0_1_0
 
 Observe = Callable[[Key, CustomResource, World], Awaitable[Workload]]
@@ -77,46 +77,44 @@ def _spec_version(spec: Any, container: str) -> str | None:
 
 
 def _evidence(container: str, key: Key, resource: CustomResource, world: World) -> versions.Evidence:
-    running = [
-        version
-        for pod, declared in _pod_specs(key, resource.spec, world)
-        for item in pod.containers
-        if item.name == container and (version := _version(container, item.image, declared))
-    ]
+    spec, stateful_sets = resource.spec, world.owned(key, STATEFUL_SET)
+    existing = {item.metadata.name for item in stateful_sets}
+    templates = _versions(container, _templates(stateful_sets, spec))
+    orphaned = (pod for pod in world.owned(key, POD) if pod.metadata.name.rpartition("-")[0] not in existing)
+    orphans = _versions(container, ((pod.spec, _label(pod.metadata.labels, spec)) for pod in orphaned))
     return versions.Evidence(
-        running=running,
+        templates=templates,
+        orphans=orphans,
         recorded=versions.read_record(resource.metadata.annotations.get(VERSIONS_ANNOTATION, "")).get(container, ""),
-        previous="" if running else _previous_version(container, resource),
-        overridden=container == SIDECAR and _overrides_sidecar_image(resource.spec),
+        previous="" if stateful_sets or orphans else _previous_version(container, resource),
+        overridden=container == SIDECAR and _overrides_sidecar_image(spec),
     )
 
 
-def _version(container: str, image: str, declared: str) -> str:
-    if container != SIDECAR:
-        return versions.container_version(image, declared)
-    # Nothing declares a sidecar's version. If its tag is none either, newer flags might keep it from starting.
-    return versions.container_version(image, "") or versions.DEFAULTS_OF_0_1_0[SIDECAR]
+def _versions(container: str, pods: Iterable[tuple[PodSpec, str]]) -> list[str]:
+    """Return the known versions of a container, given pod specs with the declared version of their server."""
+    images = [(item.image, declared) for pod, declared in pods for item in pod.containers if item.name == container]
+    if container == SIDECAR:
+        # Only the tag tells its version. If that is no version, newer flags might keep the sidecar from starting.
+        return [versions.container_version(image, "") or versions.DEFAULTS_OF_0_1_0[SIDECAR] for image, _ in images]
+    return [version for image, declared in images if (version := versions.container_version(image, declared))]
 
 
-def _pod_specs(key: Key, spec: Any, world: World) -> Iterator[tuple[PodSpec, str]]:
-    """Yield the pod spec and declared version of each StatefulSet, and of each pod whose StatefulSet is gone.
-
-    Retained shards are left out, because they keep their version when the others change.
-    """
-    labeled = VERSION_LABEL not in spec.pod_metadata.labels  # otherwise the label is the user's
+def _templates(stateful_sets: Iterable[StatefulSet], spec: Any) -> Iterator[tuple[PodSpec, str]]:
+    """Yield each pod spec with its declared version, except for retained shards, which no longer follow the spec."""
     shards = max(1, getattr(spec, "shards", 1))
-    stateful_sets = world.owned(key, STATEFUL_SET)
     for item in stateful_sets:
         number = item.metadata.labels.get(names.SHARD, "0")
         if isinstance(item.spec, Raw) and number.isdecimal() and int(number) < shards:
             template = msgspec.json.decode(item.spec, type=_StatefulSetSpec).template
             labels = template.metadata.labels
             annotated = item.metadata.annotations.get(names.VERSION_ANNOTATION) if KIND in labels else ""
-            yield template.spec, annotated or (labels.get(VERSION_LABEL, "") if labeled else "")
-    existing = {item.metadata.name for item in stateful_sets}
-    for pod in world.owned(key, POD):
-        if pod.metadata.name.rpartition("-")[0] not in existing:
-            yield pod.spec, pod.metadata.labels.get(VERSION_LABEL, "") if labeled else ""
+            yield template.spec, annotated or _label(labels, spec)
+
+
+def _label(labels: Mapping[str, str], spec: Any) -> str:
+    """Return the version label of a pod, unless the user has replaced it."""
+    return "" if VERSION_LABEL in spec.pod_metadata.labels else pod_version(labels)
 
 
 def _previous_version(container: str, resource: CustomResource) -> str:

@@ -77,7 +77,8 @@ class Deployed(Cluster):
         self.put(self.stateful_sets[name])
         for pod in (f"{name}-{ordinal}" for ordinal in range(spec["replicas"])):
             status = {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}
-            self.put(_object("Pod", pod, spec["template"]["metadata"]["labels"]) | {"status": status})
+            labels, pod_spec = spec["template"]["metadata"]["labels"], spec["template"]["spec"]
+            self.put(_object("Pod", pod, labels) | {"spec": pod_spec, "status": status})
             pvc = f"{spec['volumeClaimTemplates'][0]['metadata']['name']}-{pod}"
             self.pvcs[pod] = _object("PersistentVolumeClaim", pvc, spec["selector"]["matchLabels"])
             self.put(self.pvcs[pod])

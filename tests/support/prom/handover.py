@@ -27,6 +27,7 @@ class AdoptedCluster(Cluster):
         super().__init__(*manifests)
         self.kind, self.spec, self.generation = kind, dict(spec), 1
         self.live: dict[tuple[str, str], Manifest] = {}
+        self.annotations: dict[str, str] = {}
         self.pods_follow = True
         """Pods are updated to a new template immediately."""
         self.status: dict[str, Any] = {**_reconciled_status(1), **status}
@@ -50,6 +51,11 @@ class AdoptedCluster(Cluster):
             if kind == "StatefulSet":
                 live["metadata"]["annotations"][INPUT_HASH] = str(self.generation)
                 self.write(live)
+
+    def report(self, status: dict[str, Any]) -> None:
+        """Replace the status."""
+        self.status = status
+        self._write_resource()
 
     def write(self, manifest: Manifest) -> None:
         """Store an object as if the Kubernetes controllers had finished processing it."""
@@ -79,18 +85,19 @@ class AdoptedCluster(Cluster):
     def _write_resource(self) -> None:
         metadata = {
             "name": "x", "namespace": NAMESPACE, "uid": "uid-x", "resourceVersion": str(next(_versions)),
-            "generation": self.generation, "creationTimestamp": "2026-01-01T00:00:00Z",
+            "generation": self.generation, "creationTimestamp": "2026-01-01T00:00:00Z", "annotations": self.annotations,
         }  # fmt: skip
         self.put({"apiVersion": API, "kind": self.kind, "metadata": metadata, "spec": self.spec, "status": self.status})
 
     def _report(self, plan: Plan) -> None:
         """Overwrite prometheus-operator's status, as the controller does."""
         result = [{"type": c.type, "status": c.status, "observedGeneration": self.generation} for c in plan.conditions]
-        self.status = {**plan.status, "conditions": result}
-        self._write_resource()
+        self.report({**plan.status, "conditions": result})
 
     def _carry_out(self, plan: Plan) -> bool:
         """Execute the plan and return whether anything was applied."""
+        self.annotations = {k: v for k, v in {**self.annotations, **plan.annotations}.items() if v is not None}
+        self._write_resource()
         wrote = False
         for step in plan.steps:
             match step.action:

@@ -60,6 +60,10 @@ class Shard(Struct, frozen=True, kw_only=True):
     """Set while the operator has paused its rollouts."""
     deletes_pvcs: bool = False
     """Its PVCs are deleted with it."""
+    corrected_digest: str = ""
+    """The digest of the template with all corrections; empty if 0.1.0 wrote the StatefulSet."""
+    retained: str = ""
+    """The value of RETAINED_ANNOTATION."""
 
     @property
     def partition(self) -> int:

@@ -172,6 +172,8 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             update_strategy=spec.get("updateStrategy") or {},
             partition_before_pause=int(partition) if partition.isdecimal() else None,
             deletes_pvcs=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
+            corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
+            retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
         )
 
 

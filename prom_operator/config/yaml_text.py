@@ -9,7 +9,8 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping, Sequence
-from typing import Any
+from dataclasses import dataclass
+from typing import Any, cast
 
 import yaml
 
@@ -28,6 +29,10 @@ _KEYWORDS = frozenset(
 _UNPRINTABLE = re.compile("[\x7f-\x9f\u2028\u2029\ud800-\udfff\ufeff\ufffe\uffff]")
 _quoted_by_json = json.JSONEncoder(ensure_ascii=False).encode
 MAX_YAML_VALUES = 500_000  # nested aliases can expand a few lines to gigabytes
+MAX_YAML_CHARS = 64 * 1024 * 1024
+MAX_YAML_DEPTH = 100  # the code that reads and writes the values is recursive
+_UNSUPPORTED_TAGS = frozenset(f"tag:yaml.org,2002:{name}" for name in ("binary", "set", "omap", "pairs"))
+"""PyYAML constructs types for them that no configuration has, and that could not be written again."""
 
 
 class PlainScalar(str):
@@ -111,36 +116,90 @@ def _list(lines: list[str], values: Sequence[Any], indent: str) -> None:
             lines.append(f"{indent}- {scalar(value)}")
 
 
-def load_yaml(text: str, path: str, loader: type[Loader] = Loader) -> Any:
-    """Parse YAML text, or raise ConfigError if it is invalid."""
+def load_yaml(text: str, path: str, loader: type[yaml.CSafeLoader] = Loader) -> Any:
+    """Return the value of the first document, or raise ConfigError if it is invalid."""
+    root = compose_yaml(text, path, loader)
     try:
-        if _is_alias_bomb(text):
-            raise ConfigError("InvalidYAML", f"{path}: YAML aliases expand to more than {MAX_YAML_VALUES} values")
-        return yaml.load(text, loader)  # noqa: S506 - derives from CSafeLoader
-    except yaml.YAMLError as error:
-        mark = getattr(error, "problem_mark", None)
-        at = f" in line {mark.line + 1}" if mark is not None else ""
-        raise ConfigError("InvalidYAML", f"{path}: invalid YAML{at}") from None  # the cause may quote a secret
+        return None if root is None else loader("").construct_document(root)
+    except (yaml.YAMLError, ValueError, LookupError, AttributeError) as error:  # the last three: `!!int x` and the like
+        raise _invalid(path, getattr(error, "problem_mark", None)) from None
 
 
-def _is_alias_bomb(text: str) -> bool:
-    """Whether the document has too many values once aliases are expanded. A recursive alias counts as too many."""
-    sizes: dict[str | None, int] = {}
-    opened: list[tuple[str | None, int]] = []
-    values = 0
-    for event in yaml.parse(text, yaml.CSafeLoader):
+def compose_yaml(text: str, path: str, loader: type[yaml.CSafeLoader] = Loader) -> yaml.Node | None:
+    """Return the nodes of the first document, or raise ConfigError if it is invalid or exceeds a limit.
+
+    PyYAML's own composer cannot apply the limits. Unlike Go, it also rejects an anchor that is defined again, and
+    anything after the first document, even a lone `---`.
+    """
+    try:
+        return _compose(loader(text), path)
+    except (yaml.YAMLError, UnicodeError) as error:
+        raise _invalid(path, getattr(error, "problem_mark", None)) from None
+
+
+def _invalid(path: str, mark: Any, problem: str = "invalid YAML") -> ConfigError:
+    """Describe an error without the parser's message, which may quote a secret."""
+    return ConfigError("InvalidYAML", f"{path}: {problem}{f' in line {mark.line + 1}' if mark is not None else ''}")
+
+
+@dataclass(slots=True)
+class _Measured:
+    """A node, with its size and depth once aliases are expanded."""
+
+    node: Any
+    values: int = 1
+    chars: int = 0
+    depth: int = 0
+    complete: bool = False
+
+
+def _compose(parser: Any, path: str) -> yaml.Node | None:
+    anchors: dict[str | None, _Measured] = {}
+    opened: list[_Measured] = []
+    while not isinstance(event := parser.get_event(), yaml.StreamEndEvent):
         if isinstance(event, yaml.AliasEvent):
-            values += sizes.get(event.anchor, MAX_YAML_VALUES)
-        elif isinstance(event, yaml.CollectionStartEvent):
-            opened.append((event.anchor, values))
-            sizes.pop(event.anchor, None)
-            values += 1
+            done = anchors.get(event.anchor)
+            if done is None or not done.complete:
+                raise _invalid(path, event.start_mark, "undefined or recursive YAML alias")
         elif isinstance(event, yaml.CollectionEndEvent):
-            anchor, before = opened.pop()
-            sizes[anchor] = values - before
-        elif isinstance(event, yaml.ScalarEvent):
-            values += 1
-            sizes[event.anchor] = 1
-        if values >= MAX_YAML_VALUES:
-            return True
-    return False
+            done = opened.pop()
+            if isinstance(done.node, yaml.MappingNode):
+                done.node.value = list(zip(done.node.value[::2], done.node.value[1::2], strict=True))
+        elif isinstance(event, yaml.NodeEvent):
+            done = anchors[event.anchor] = _Measured(_node(parser, event, path))
+            if isinstance(event, yaml.CollectionStartEvent) and len(opened) <= MAX_YAML_DEPTH:
+                opened.append(done)
+                continue
+            done.chars = len(done.node.value)
+        else:
+            continue
+        done.complete = True
+        if not opened:
+            return cast(yaml.Node, done.node)
+        _append(opened, done, path)
+    return None
+
+
+def _node(parser: Any, event: Any, path: str) -> yaml.Node:
+    if event.tag in _UNSUPPORTED_TAGS:
+        raise _invalid(path, event.start_mark, "unsupported YAML tag")
+    tag = None if event.tag == "!" else event.tag
+    if isinstance(event, yaml.ScalarEvent):
+        tag = tag or parser.resolve(yaml.ScalarNode, event.value, event.implicit)
+        return yaml.ScalarNode(tag, event.value, event.start_mark, event.end_mark, event.style)
+    kind = yaml.MappingNode if isinstance(event, yaml.MappingStartEvent) else yaml.SequenceNode
+    return kind(tag or parser.resolve(kind, None, event.implicit), [], event.start_mark, None, event.flow_style)
+
+
+def _append(opened: list[_Measured], child: _Measured, path: str) -> None:
+    parent = opened[-1]
+    parent.node.value.append(child.node)
+    parent.values += child.values
+    parent.chars += child.chars
+    parent.depth = max(parent.depth, child.depth + 1)
+    if len(opened) + child.depth > MAX_YAML_DEPTH:
+        raise _invalid(path, child.node.start_mark, f"YAML is nested more than {MAX_YAML_DEPTH} levels deep")
+    if parent.values >= MAX_YAML_VALUES:
+        raise _invalid(path, None, f"YAML aliases expand to more than {MAX_YAML_VALUES} values")
+    if parent.chars > MAX_YAML_CHARS:
+        raise _invalid(path, None, f"YAML aliases expand to more than {MAX_YAML_CHARS} characters")

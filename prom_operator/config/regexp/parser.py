@@ -67,7 +67,7 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
     groups: list[tuple[list[_Part], list[_Part]]] = []
     branches: list[_Part] = []
     parts: list[_Part] = []
-    at, kind = 0, None
+    at, kind, last_posix_end = 0, None, pattern.rfind(":]")
     while at < len(pattern):
         token = _TOKEN.match(pattern, at)
         if token is None:
@@ -91,7 +91,7 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
             branches, parts = groups.pop()
             parts.append(group)
         elif kind == "set":
-            at, size = _set(pattern, at, go)
+            at, size = _set(pattern, at, last_posix_end, go)
             parts.append(_Part(False, size))
         elif kind != "flags":
             parts += _atoms(token, go)
@@ -157,17 +157,16 @@ def _repeat(part: _Part, token: re.Match[str]) -> None:
         raise RegexError(f"invalid repeat count {token[0][:20]}: counts must ascend, up to {MAX_REPEAT} in all")
 
 
-def _set(pattern: str, start: int, go: tuple[int, int]) -> tuple[int, int]:
+def _set(pattern: str, start: int, last_posix_end: int, go: tuple[int, int]) -> tuple[int, int]:
     """Check the members of a set such as `[a-z]`. Return its end and size."""
-    at, size, posix = start, 1, True
+    at, size = start, 1
     while at == start or not pattern.startswith("]", at):
-        if posix and pattern.startswith("[:", at):
-            if found := _POSIX_CLASS.match(pattern, at):
-                at = found.end()
-                continue
-            if pattern.find(":]", at + 2) >= 0:
+        if pattern.startswith("[:", at) and last_posix_end >= at + 2:
+            found = _POSIX_CLASS.match(pattern, at)
+            if found is None:
                 raise RegexError(f"unknown character class {pattern[at : at + 10]}")
-            posix = False
+            at = found.end()
+            continue
         member = _MEMBER.match(pattern, at)
         if member is None:
             raise RegexError(f"invalid escape sequence {pattern[at : at + 2]}" if pattern[at:] else "missing closing ]")

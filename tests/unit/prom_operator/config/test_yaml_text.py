@@ -1,3 +1,4 @@
+import contextlib
 import math
 
 import pytest
@@ -5,7 +6,9 @@ import yaml
 from hypothesis import given
 from hypothesis import strategies as st
 
-from prom_operator.config.yaml_text import dump_items, dump_yaml, quote, scalar
+from common.workload.yaml_loader import Loader
+from prom_operator.config.errors import ConfigError
+from prom_operator.config.yaml_text import MAX_YAML_DEPTH, dump_items, dump_yaml, load_yaml, quote, scalar
 
 HOSTILE = [
     "", " ", "no", "Yes", "null", "~", "1", "1e3", "0x1f", ".inf", "1:30", "2026-01-01", "a: b", "- a", "#", "a #b",
@@ -61,3 +64,72 @@ def test_common_values_are_unquoted() -> None:
 
 def test_quote_escapes_unprintable_characters() -> None:
     assert quote("\x85\u2028\ud800") == r'"\u0085\u2028\ud800"'
+
+
+@pytest.mark.parametrize("text", ["null", "~"])
+def test_strings_that_go_takes_for_null_are_tagged(text: str) -> None:
+    assert scalar(text) == f'!!str "{text}"'
+
+
+@pytest.mark.parametrize(
+    ("text", "value"),
+    [
+        ("", None),
+        ("a: 1\n---\n", {"a": 1}),
+        ("---\na: 1\n---\nb: 2\n", {"a": 1}),
+        ("[&a 1, *a, &a 2, *a]", [1, 1, 2, 2]),
+        ("a: &a {b: 1}\nc: {<<: *a, d: '2'}", {"a": {"b": 1}, "c": {"b": 1, "d": "2"}}),
+    ],
+)
+def test_documents_are_loaded_as_in_go(text: str, value: object) -> None:
+    assert load_yaml(text, "field") == value
+
+
+def _chain(members: str, length: int) -> str:
+    return "- &a0 []\n" + "".join(f"- &a{i + 1} [{members.format(i)}]\n" for i in range(length))
+
+
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        pytest.param("[" * 500, "nested more than 100 levels deep in line 1", id="nested"),
+        pytest.param(_chain("*a{0}", 200), "nested more than 100 levels", id="nested aliases"),
+        pytest.param(_chain("*a{0}, *a{0}", 50), "more than 500000 values", id="many values"),
+        pytest.param(f"- &a {'x' * 100_000}\n" + "- *a\n" * 1000, "characters", id="long values"),
+        ("&a [*a]", "undefined or recursive YAML alias"),
+        ("a: *b", "undefined or recursive YAML alias"),
+        ("a: !!binary c2VjcmV0", "unsupported YAML tag"),
+        ("a: !!int secret", "invalid YAML"),
+        ("a: !!bool secret", "invalid YAML"),
+        ("a: 0x_", "invalid YAML"),
+        ("a:\n- secret\n b: [", "invalid YAML in line 3"),
+    ],
+)
+def test_unusable_documents_are_reported(text: str, message: str) -> None:
+    with pytest.raises(ConfigError, match=message) as raised:
+        load_yaml(text, "field")
+    assert "secret" not in raised.value.message
+
+
+def test_the_deepest_document_can_be_written_again() -> None:
+    text = "{a: " * MAX_YAML_DEPTH + "1" + "}" * MAX_YAML_DEPTH
+    assert load(dump_yaml(load_yaml(text, "field"))) == load(text)
+
+
+_PIECES = st.sampled_from([
+    *"[]{}:,-?|>'\"#\n\t\0 a1", ": ", "- ", "\n  ", "&a ", "*a", "<<: ", "---\n", "! ", "!!int ", "!!float ", "!!bool ",
+    "!!timestamp ", "!!str ", "!!map ", "!!seq ", "0x", "_", "\ud800",
+])  # fmt: skip
+
+
+@given(st.lists(_PIECES, max_size=12).map("".join))
+def test_any_text_is_loaded_like_pyyaml_does_or_reported(text: str) -> None:
+    expected = []
+    with contextlib.suppress(Exception):
+        expected.append(yaml.load(text, Loader))
+    try:
+        value = load_yaml(text, "field")
+    except ConfigError as error:
+        assert not expected or "recursive" in error.message
+    else:
+        assert expected in ([], [value])

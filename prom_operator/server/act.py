@@ -56,6 +56,9 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             if replicas is not None:
                 patch["spec"] = {"replicas": replicas}
             await _patch(STATEFUL_SET, name, patch, key, world, client)
+        case calls.RetainShard(stateful_set=name, uid=uid, note=note):
+            patch = {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
+            await _patch(STATEFUL_SET, name, patch, key, world, client)
         case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}

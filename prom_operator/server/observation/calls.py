@@ -50,6 +50,14 @@ class KeepPods(Call, frozen=True):
     """None keeps the current number."""
 
 
+class RetainShard(Call, frozen=True):
+    """Record on the StatefulSet of a surplus shard since when it has been retained."""
+
+    stateful_set: str
+    uid: str
+    note: str
+
+
 class DropKeys(Call, frozen=True):
     """Remove keys that another operator wrote to a ConfigMap or Secret. Server-side apply would keep them."""
 

@@ -1,0 +1,34 @@
+"""What promtool cannot show about rule files: how real servers read them."""
+
+import json
+import urllib.request
+
+import pytest
+
+from deploy.local.releases import NEWEST, OLDEST
+from prom_operator.config.rule_files.template import template_error
+from prom_operator.config.version import parse
+from tests.support.prom.rule_groups import assert_text_is_unchanged, reloads, render, serving
+
+pytestmark = pytest.mark.timeout(1500)
+
+
+@pytest.mark.parametrize("release", [OLDEST["prometheus"], NEWEST["prometheus"]])
+def test_prometheus_reads_text_as_it_was_written(release, tmp_path):
+    assert_text_is_unchanged("prometheus", release, parse(release), tmp_path, 1000)
+
+
+@pytest.mark.parametrize("release", ["3.5.0", NEWEST["prometheus"]])
+def test_legacy_validation_scheme(release, tmp_path):
+    group, version = {"name": "g", "rules": [{"record": "a.b", "expr": "up"}]}, parse(release)
+    with serving("prometheus", release, tmp_path, {"metric_name_validation_scheme": "legacy"}) as url:
+        loaded = reloads(url, tmp_path, [render(group, version)])
+    assert loaded == (render(group, version, legacy_names=True) is not None)
+
+
+def test_every_template_function_of_the_newest_release_is_known(tmp_path):
+    release = NEWEST["prometheus"]
+    with serving("prometheus", release, tmp_path) as url, urllib.request.urlopen(f"{url}/api/v1/features") as answer:
+        functions = json.load(answer)["data"]["templating_functions"]
+    assert len(functions) > 25
+    assert [name for name in functions if template_error(f"{{{{ {name} }}}}", parse(release))] == []

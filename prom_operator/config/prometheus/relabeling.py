@@ -14,7 +14,7 @@ import re2
 from common.workload.version import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.syntax import regex_error
+from prom_operator.config.syntax import prometheus_go, regex_error
 
 Step = dict[str, Any]
 
@@ -86,7 +86,7 @@ def check_generated(generated: Iterable[Step], version: Version) -> None:
     """
     for step in generated:
         regex, target = step.get("regex"), step.get("target_label")
-        if isinstance(regex, str) and (problem := regex_error(regex)) is not None:
+        if isinstance(regex, str) and (problem := regex_error(regex, prometheus_go(version))) is not None:
             raise ConfigError("InvalidRelabeling", f"invalid port name, label or selector: {problem}")
         if target is not None and (
             not target or (version < UTF8_NAMES_SINCE and not _TARGET_TEMPLATE.fullmatch(target))
@@ -134,7 +134,7 @@ def _check(spec: RelabelConfig, action: str, version: Version, path: str) -> Non
         or _unused_field_error(spec, action)
     )
     if problem is None and spec.regex:
-        problem = regex_error(spec.regex)
+        problem = regex_error(spec.regex, prometheus_go(version))
     if problem is not None:
         raise ConfigError("InvalidRelabeling", f"{path}: {problem}")
 

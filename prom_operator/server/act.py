@@ -63,6 +63,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
             await _patch(resource, name, dropped, key, world, client)
+        case calls.RemoveFinalizer(finalizer=finalizer):
+            await _remove_finalizer(finalizer, key, world, client)
         case calls.ConfirmClaims(claims=pvcs):
             await _confirm_pvcs(pvcs, key, client)
         case calls.PauseRollout(partition=partition, previous=previous):
@@ -72,6 +74,17 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
+
+
+async def _remove_finalizer(finalizer: str, key: Key, world: World, client: Client) -> None:
+    cached = world.resource(key)
+    raw = None if cached is None else await client.get(cached.kind.resource, key.namespace, key.name)
+    live = {} if raw is None else msgspec.json.decode(raw)["metadata"]
+    if cached is not None and finalizer in live.get("finalizers", ()):
+        others = [name for name in live["finalizers"] if name != finalizer]
+        patch = {"metadata": {"resourceVersion": live["resourceVersion"], "finalizers": others}}
+        with suppress(Forbidden):  # the role of 0.1.0; adoption does not depend on this
+            await client.merge_patch(cached.kind.resource, key.namespace, key.name, patch)
 
 
 async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None:

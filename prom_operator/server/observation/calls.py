@@ -67,6 +67,12 @@ class DropKeys(Call, frozen=True):
     keys: tuple[str, ...]
 
 
+class RemoveFinalizer(Call, frozen=True):
+    """Remove another operator's finalizer from the resource, if it is set."""
+
+    finalizer: str
+
+
 class ConfirmClaims(Call, frozen=True):
     """Read PVCs from the API server, and stop the plan if one of them is being deleted."""
 

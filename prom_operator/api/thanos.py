@@ -9,14 +9,21 @@ from msgspec import field
 from common.resources.fields import Duration, Embedded, EmbeddedList, doc
 from prom_operator.api.shared import Argument, SpecStruct, TlsConfig
 
-DEFAULT_VERSION = "v0.39.2"
+DEFAULT_VERSION = "v0.42.5"
+
+
+class GrpcServerTls(TlsConfig, frozen=True):
+    """TLS settings of a gRPC server. Certificates and keys are given as paths."""
+
+    cipher_suites: Annotated[tuple[str, ...], doc("Cipher suites for TLS 1.2 and older (Thanos 0.42+).")] = ()
+    curves: Annotated[tuple[str, ...], doc("Preferred elliptic curves, such as X25519 (Thanos 0.42+).")] = ()
 
 
 class ThanosSidecar(SpecStruct, frozen=True):
     """Settings of the thanos-sidecar container."""
 
     image: str | None = None
-    version: Annotated[str | None, doc(f"Thanos version. Defaults to {DEFAULT_VERSION}.")] = None
+    version: Annotated[str | None, doc(f"Thanos version. Defaults to the running one, or {DEFAULT_VERSION}.")] = None
     tag: Annotated[str, doc("Deprecated: use image.")] = ""
     sha: Annotated[str, doc("Deprecated: use image.")] = ""
     base_image: Annotated[str, doc("Deprecated: use image.")] = ""
@@ -30,7 +37,7 @@ class ThanosSidecar(SpecStruct, frozen=True):
     http_listen_local: bool = False
     tracing_config: Embedded | None = None
     tracing_config_file: str = ""
-    grpc_server_tls_config: Annotated[TlsConfig | None, doc("gRPC server TLS. Only file paths are used.")] = None
+    grpc_server_tls_config: GrpcServerTls | None = None
     log_level: str = ""
     log_format: str = ""
     min_time: str = ""

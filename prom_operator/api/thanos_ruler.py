@@ -12,8 +12,8 @@ from common.resources.kind import Column, Kind
 from prom_operator.api.alertmanager import AlertmanagerStatus
 from prom_operator.api.pods import PodSettings
 from prom_operator.api.scraping import RemoteWrite
-from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, TlsConfig, check_number
-from prom_operator.api.thanos import DEFAULT_VERSION
+from prom_operator.api.shared import Argument, LabelSelector, SecretKey, SpecStruct, check_number
+from prom_operator.api.thanos import DEFAULT_VERSION, GrpcServerTls
 from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, ObjectReference, RuleExclusion, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
@@ -31,7 +31,7 @@ class ThanosRulerSpec(PodSettings, frozen=True):
     """Desired state of the Thanos Ruler."""
 
     paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
-    version: Annotated[str, doc(f"Thanos version. Defaults to {DEFAULT_VERSION}.")] = ""
+    version: Annotated[str, doc(f"Thanos version. Defaults to the running one, or {DEFAULT_VERSION}.")] = ""
     image: Annotated[str, doc("Container image. Set version to match it.")] = ""
     replicas: Annotated[int, doc("Number of replicas. Each evaluates all rules.", defaulted=True), Meta(ge=0)] = 1
     rule_selector: Annotated[LabelSelector | None, doc("Rules to load. Unset matches none, empty matches all.")] = None
@@ -69,7 +69,7 @@ class ThanosRulerSpec(PodSettings, frozen=True):
     listen_local: bool = False
     port_name: str = "web"
     web: RulerWeb | None = None
-    grpc_server_tls_config: TlsConfig | None = None
+    grpc_server_tls_config: GrpcServerTls | None = None
     log_level: Literal["", "debug", "info", "warn", "error"] = ""
     log_format: Literal["", "logfmt", "json"] = ""
     enable_features: tuple[str, ...] = ()

@@ -36,7 +36,7 @@ from prom_operator.api.thanos import ThanosSidecar
 from prom_operator.api.web import HttpServer, ServerTls
 
 PROMETHEUS = Resource("monitoring.coreos.com", "v1", "Prometheus", "prometheuses")
-DEFAULT_VERSION = "v3.5.0"
+DEFAULT_VERSION = "v3.14.0"
 
 Count = Annotated[int, Meta(ge=0, le=2**63 - 1)]
 
@@ -205,7 +205,7 @@ class CommonSpec(_KeywordCommonSpec, frozen=True):
     """Workload settings shared by Prometheus and PrometheusAgent."""
 
     paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
-    version: Annotated[str, doc("Prometheus version, such as v3.5.0.", defaulted=True)] = DEFAULT_VERSION
+    version: Annotated[str, doc(f"Prometheus version. Defaults to the running one, or {DEFAULT_VERSION}.")] = ""
     image: Annotated[str | None, doc("Container image. Set version to match it.")] = None
     image_pull_policy: str | None = None
     image_pull_secrets: EmbeddedList = field(default_factory=list)

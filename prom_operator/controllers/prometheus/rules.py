@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Collection, Iterator
+from functools import partial
 from typing import Any
 
 from msgspec.structs import replace
@@ -10,23 +12,41 @@ from msgspec.structs import replace
 from common.control.plan import Condition, Plan, Refused, Step
 from common.kube.quantity import QuantityError
 from common.kube.quantity import parse as parse_quantity
+from common.resources.fields import TIME_PATTERN
 from common.workload.version import Version
+from prom_operator.api.v1 import Query
 from prom_operator.config.packing import compress
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE
 from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.config.version import parse
 from prom_operator.controllers.prometheus.objects import manifests
 from prom_operator.controllers.prometheus.objects.files import PrometheusFiles, build_files
+from prom_operator.controllers.prometheus.objects.probes import probe_files, refuse_failing_probes
+from prom_operator.controllers.prometheus.objects.topology import zones
+from prom_operator.controllers.prometheus.objects.uncorrected import uncorrected_config, uncorrected_pods
 from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
 from prom_operator.server import names
-from prom_operator.server.objects.manifests import web_secret
+from prom_operator.server.objects.manifests import Manifest, web_secret
 from prom_operator.server.observation.calls import CreateConfiguration
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.rules import status
-from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
+from prom_operator.server.rules.corrections import (
+    defer_corrections,
+    note_deferral,
+    plan_adoption_across_upgrade,
+    uncorrected_spec,
+)
+from prom_operator.server.rules.pod_validation import (
+    refuse_durations,
+    refuse_port_name,
+    refuse_route_prefix,
+    refuse_url,
+)
 from prom_operator.server.rules.rollout import immutable_changes, one_shard_at_a_time
 from prom_operator.server.rules.selection_counts import selection_counts
+from prom_operator.server.rules.shard_retention import expire_shards
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
 from prom_operator.server.rules.validation import refuse_headers, refuse_name
@@ -51,6 +71,7 @@ def refuse_invalid(observed: Observation) -> None:
         _check_downgrade,
         _check_durations,
         _check_sizes,
+        _check_sidecar,
         refuse_shrinking,
     ):
         check(observed)
@@ -60,6 +81,9 @@ def refuse_invalid(observed: Observation) -> None:
 def _check_shards(observed: Observation) -> None:
     if observed.spec.shards > MAX_SHARDS:
         raise Refused("InvalidSpec", f"spec.shards: {observed.spec.shards} exceeds the maximum of {MAX_SHARDS}")
+    if observed.shard_count < (least := len(zones(observed.spec))):
+        message = f"spec.shards: each zone in spec.shardingStrategy needs a shard; set at least {least}"
+        raise Refused("InvalidSpec", message)
 
 
 def _check_name(observed: Observation) -> None:
@@ -84,13 +108,17 @@ def _check_agent(observed: Observation) -> None:
 
 
 def _check_web(observed: Observation) -> None:
-    """Refuse web settings for a release that would silently serve plain HTTP."""
+    """Refuse web settings with which the pods would not start, or would silently serve plain HTTP."""
     assert observed.version is not None  # noqa: S101 - validated earlier
     web = observed.spec.web
     if web is not None and (web.tls_config or web.http_config) and observed.version < WEB_CONFIG_SINCE:
         message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {observed.version}"
         raise Refused("UnsupportedVersion", f"spec.version: {message}")
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
+    refuse_port_name(observed, ("grpc",) if observed.spec.thanos is not None else ())
+    refuse_route_prefix(observed)
+    refuse_url("externalUrl", observed.spec.external_url)
+    refuse_failing_probes(observed.spec, observed.version)
 
 
 def _check_downgrade(observed: Observation) -> None:
@@ -111,6 +139,17 @@ def _check_durations(observed: Observation) -> None:
     for path, text in intervals:
         if text and not duration_ms(text):
             raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 30s")
+    query, alert = spec.query or Query(), spec.rules.alert
+    refuse_durations(
+        {
+            "retention": spec.retention,
+            "query.lookbackDelta": query.lookback_delta,
+            "query.timeout": query.timeout,
+            "rules.alert.forOutageTolerance": alert.for_outage_tolerance,
+            "rules.alert.forGracePeriod": alert.for_grace_period,
+            "rules.alert.resendDelay": alert.resend_delay,
+        }
+    )
     timeout = duration_ms(spec.scrape_timeout) if spec.scrape_timeout else None
     interval = duration_ms(spec.scrape_interval or "30s")
     if timeout is not None and interval is not None and timeout > interval:
@@ -127,6 +166,30 @@ def _check_sizes(observed: Observation) -> None:
     ):
         if text and size_bytes(text) is None:
             raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a size such as 10GB")
+
+
+def _check_sidecar(observed: Observation) -> None:
+    if (sidecar := observed.spec.thanos) is None:
+        return
+    refuse_durations(
+        {
+            "thanos.blockSize": sidecar.block_duration,
+            "thanos.readyTimeout": sidecar.ready_timeout,
+            "thanos.getConfigInterval": sidecar.get_config_interval,
+            "thanos.getConfigTimeout": sidecar.get_config_timeout,
+        }
+    )
+    if duration_ms(sidecar.get_config_interval) == 0:
+        raise Refused("InvalidSpec", "spec.thanos.getConfigInterval: must be longer than 0, such as 30s")
+    time = sidecar.min_time
+    if (
+        time
+        and "$(" not in time
+        and duration_ms(time.removeprefix("-")) is None
+        and not re.fullmatch(TIME_PATTERN, time)
+    ):
+        examples = "a duration such as -2w, nor a time such as 2026-01-31T12:00:00Z"
+        raise Refused("InvalidSpec", f"spec.thanos.minTime: {time!r} is neither {examples}")
 
 
 def refuse_invalid_percentage(observed: Observation) -> None:
@@ -186,16 +249,21 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
 def apply(observed: Observation) -> Plan:
     """Return the plan that applies every object. Unchanged objects are not written."""
     rendered = build_files(observed)
-    files = list(manifests.files(observed, rendered))
-    web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     desired = list(manifests.stateful_sets(observed, rendered))
+    uncorrected = partial(_uncorrected_stateful_sets, observed, rendered)
+    deferred = defer_corrections(observed, desired, uncorrected)
+    if deferred and (loadable := uncorrected_config(observed.spec)) != observed.spec:
+        rendered = build_files(replace(observed, spec=loadable))
+    desired, web = deferred or desired, rendered.web_config
+    files = list(manifests.files(observed, rendered))
     # A new shard would run our pods, which cannot share the web configuration with adopted ones.
-    adoption = plan_adoption(observed, desired, files, [*web_files, observed.shard_count] if web_files else [])
+    extra = [web_secret(observed, web), observed.shard_count] if web.content else []
+    adoption = plan_adoption_across_upgrade(observed, desired, uncorrected, files, extra)
     refuse_mixed_retention(observed, adoption.kept)
     if (plan := replace_adopted(observed, adoption)) is not None:
         return plan
-    if not adoption.kept:
-        files += web_files
+    if web.content and not adoption.kept:
+        files.append(web_secret(observed, web, probe_files(observed.spec, web.scheme)))
     now, waiting = one_shard_at_a_time(observed, [m for m in desired if m["metadata"]["name"] not in adoption.kept])
     recreated = {*immutable_changes(observed), *adoption.replaced}
     servers = [*(m for m in now if m["metadata"]["name"] not in recreated), *manifests.governing_service(observed)]
@@ -205,13 +273,19 @@ def apply(observed: Observation) -> Plan:
     )
     selected = (*(m.ref for m in observed.monitors), *(r.ref for r in observed.rule_sets))
     bindings = update_bindings(observed.told, rendered.skipped, selected, observed.selected)
+    plan = status.combine_plans(plan, expire_shards(observed))
     return replace(
         plan,
         steps=(*_create_empty_config(observed, rendered), *plan.steps, *bindings),
-        conditions=tuple(prometheus_conditions(observed, rendered)),
+        conditions=note_deferral(prometheus_conditions(observed, rendered), deferred),
         reasons=(*([waiting] if waiting else []), *plan.reasons),
         metrics=selection_counts(SELECTABLE_KINDS, selected, rendered.skipped),
     )
+
+
+def _uncorrected_stateful_sets(observed: Observation, rendered: PrometheusFiles) -> list[Manifest]:
+    spec = uncorrected_config(uncorrected_pods(observed.spec, observed.context.version))
+    return list(manifests.stateful_sets(replace(observed, spec=uncorrected_spec(spec)), rendered))
 
 
 def _create_empty_config(observed: Observation, rendered: PrometheusFiles) -> Iterator[Step]:

@@ -12,6 +12,7 @@ from common.workload import names as common_names
 from common.workload.manifests import owner_reference
 from prom_operator.api.v1_restore import KIND, PrometheusRestoreSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
+from prom_operator.controllers.prometheus.objects.topology import node_selector
 from prom_operator.controllers.restore.observation import SnapshotLocation
 from prom_operator.controllers.snapshot.objects import DEADLINE_SECONDS
 from prom_operator.controllers.snapshot.replica import Replica
@@ -44,7 +45,8 @@ def restore_task(
     """Return the template of the Job that restores one volume."""
     prometheus, secrets = replica.spec, s3_mounts(location.destination)
     labels = common_names.labels(names.OPERATOR, APPLICATION, KIND.key, owner.name)
-    placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": prometheus.node_selector}
+    nodes = node_selector(prometheus, replica.shard)
+    placement = {"affinity": _anti_affinity(prometheus.affinity, labels), "nodeSelector": nodes}
     key = location.keys.get(replica.shard)
     options = {
         "data": DATA_DIR,

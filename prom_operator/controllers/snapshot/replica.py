@@ -14,13 +14,13 @@ from common.workload.manifests import pod_security
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR
 from prom_operator.server import names
-from prom_operator.server.objects.pod import GROUP, USER, data_mount, pod_overrides
+from prom_operator.server.objects.pod import GROUP, USER, data_mount, is_distroless, pod_overrides
 from prom_operator.server.observation import workload
 
 CONTAINER = "prometheus"
 DATA_VOLUME = "data"
-NOBODY_UID = 65534
-"""The user of the upstream image, which applies if a custom securityContext has no runAsUser."""
+NOBODY_UID, DISTROLESS_UID = 65534, 65532
+"""The users of the upstream images, which apply if a custom securityContext has no runAsUser."""
 
 
 class Replica(Struct, frozen=True):
@@ -53,7 +53,8 @@ class Replica(Struct, frozen=True):
     def pod_template(self) -> Mapping[str, Any]:
         """The pod settings that a Job inherits. It runs as the owner of the files."""
         configured = self.spec.security_context
-        security = {"runAsUser": NOBODY_UID, **configured} if configured else pod_security(USER, GROUP)
+        image_user = DISTROLESS_UID if is_distroless(self.spec, CONTAINER) else NOBODY_UID
+        security = {"runAsUser": image_user, **configured} if configured else pod_security(USER, GROUP)
         if self.assigned_uids:
             security = {k: v for k, v in security.items() if k not in ID_FIELDS or k in (configured or ())}
         overrides = pod_overrides(self.spec)

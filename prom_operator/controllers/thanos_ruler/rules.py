@@ -2,19 +2,33 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, Refused
 from common.workload.version import Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
-from prom_operator.config.syntax import duration_ms
 from prom_operator.controllers.thanos_ruler.objects import manifests
-from prom_operator.controllers.thanos_ruler.objects.files import build_files
+from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles, build_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.names import RULER
-from prom_operator.server.objects.manifests import governing_service, web_secret
-from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.objects.manifests import Manifest, governing_service, web_secret
+from prom_operator.server.objects.thanos import without_options
+from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
+from prom_operator.server.rules.corrections import (
+    defer_corrections,
+    note_deferral,
+    plan_adoption_across_upgrade,
+    uncorrected_spec,
+)
+from prom_operator.server.rules.pod_validation import (
+    refuse_durations,
+    refuse_port_name,
+    refuse_route_prefix,
+    refuse_url,
+)
 from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete, update_bindings
 from prom_operator.server.rules.storage import refuse_shrinking
@@ -27,7 +41,7 @@ WEB_CONFIG_SINCE = Version(0, 21, 0)
 def refuse_invalid(observed: Observation) -> None:
     """Raise Refused for the first problem in the spec."""
     refuse_name(observed, RULER.stateful_set(observed.name))
-    for check in (_check_version, _check_query_endpoints, _check_durations, refuse_shrinking):
+    for check in (_check_version, _check_query_endpoints, _check_durations, _check_web, refuse_shrinking):
         check(observed)
 
 
@@ -51,16 +65,22 @@ def _check_query_endpoints(observed: Observation) -> None:
 
 def _check_durations(observed: Observation) -> None:
     spec = observed.spec
-    for path, text in (
-        ("evaluationInterval", spec.evaluation_interval),
-        ("retention", spec.retention),
-        ("resendDelay", spec.resend_delay),
-        ("ruleOutageTolerance", spec.rule_outage_tolerance),
-        ("ruleQueryOffset", spec.rule_query_offset),
-        ("ruleGracePeriod", spec.rule_grace_period),
-    ):
-        if text and duration_ms(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 30s")
+    refuse_durations(
+        {
+            "evaluationInterval": spec.evaluation_interval,
+            "retention": spec.retention,
+            "resendDelay": spec.resend_delay,
+            "ruleOutageTolerance": spec.rule_outage_tolerance,
+            "ruleQueryOffset": spec.rule_query_offset,
+            "ruleGracePeriod": spec.rule_grace_period,
+        }
+    )
+
+
+def _check_web(observed: Observation) -> None:
+    refuse_port_name(observed, ("grpc",))
+    refuse_route_prefix(observed)
+    refuse_url("alertQueryUrl", observed.spec.alert_query_url)
 
 
 def apply(observed: Observation) -> Plan:
@@ -69,7 +89,10 @@ def apply(observed: Observation) -> Plan:
     files = list(manifests.files(observed, rendered))
     web_files = [web_secret(observed, rendered.web_config)] if rendered.web_config.content else []
     rulers = manifests.stateful_set(observed, rendered)
-    adoption = plan_adoption(observed, [rulers], files, web_files)
+    uncorrected = partial(_uncorrected_stateful_sets, observed, rendered)
+    deferred = defer_corrections(observed, [rulers], uncorrected)
+    (rulers,) = deferred or [rulers]
+    adoption = plan_adoption_across_upgrade(observed, [rulers], uncorrected, files, web_files)
     if (plan := replace_adopted(observed, adoption)) is not None:
         return plan
     if not adoption.kept:
@@ -84,4 +107,9 @@ def apply(observed: Observation) -> Plan:
     reconciled = Condition("Reconciled", "True", "Applied", f"{sum(map(len, rendered.rules))} rule files")
     conditions = (available_condition(observed), reconciled, config_complete(rendered.skipped, "rule"))
     counts = selection_counts([PROMETHEUS_RULE_KIND], (rules.ref for rules in observed.rule_sets), rendered.skipped)
-    return replace(plan, steps=(*plan.steps, *bindings), conditions=conditions, metrics=counts)
+    return replace(plan, steps=(*plan.steps, *bindings), conditions=note_deferral(conditions, deferred), metrics=counts)
+
+
+def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
+    spec = replace(observed.spec, grpc_server_tls_config=without_options(observed.spec.grpc_server_tls_config))
+    return [manifests.stateful_set(replace(observed, spec=uncorrected_spec(spec)), rendered)]

@@ -56,9 +56,11 @@ def render_stateful_set(
         )
     spec, template, owned = observed.spec, observed.registry.pod_template(pod), _owned_metadata(observed)
     annotations = {k: v for k, v in observed.meta.annotations.items() if not k.startswith(UNPROPAGATED_PREFIXES)}
+    digest = json_digest(template)
     annotations |= {
         names.VERSION_ANNOTATION: str(observed.version),
-        names.TEMPLATE_ANNOTATION: json_digest(template),
+        names.TEMPLATE_ANNOTATION: digest,
+        names.CORRECTED_ANNOTATION: digest,
         names.PVC_ANNOTATION: json_digest(observed.pvc_template or {}),
     }
     return TEMPLATES.render(
@@ -94,9 +96,11 @@ def asset_secrets(observed: Workload, chunks: Iterable[Mapping[str, str | bytes]
             yield secret(observed, observed.names.assets_secret(observed.name, n), chunk)
 
 
-def web_secret(observed: Workload, web_config: WebConfig) -> Manifest:
+def web_secret(observed: Workload, web_config: WebConfig, more: Mapping[str, str] | None = None) -> Manifest:
     """Build the web server's configuration. Adopted pods cannot use it: they mount its certificates elsewhere."""
-    return secret(observed, observed.names.web_secret(observed.name), {WEB_CONFIG_FILE: web_config.text})
+    return secret(
+        observed, observed.names.web_secret(observed.name), {WEB_CONFIG_FILE: web_config.text, **(more or {})}
+    )
 
 
 def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) -> Iterator[Manifest]:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+import posixpath
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Any
 
 from common.control.plan import Refused
-from common.workload.manifests import container_security, pod_security
+from common.workload.manifests import container_security, json_digest, pod_security
 from prom_operator.api.shared import Argument, TlsConfig
 from prom_operator.api.v1 import Storage
 from prom_operator.config.version import image_tag
@@ -16,6 +17,9 @@ USER, GROUP = 1000, 2000
 """The default user and group. They match kube-prometheus, so that its volumes stay readable."""
 DEFAULT_MEMORY = "200Mi"  # the request of Alertmanagers and rulers, as in prometheus-operator
 THANOS_REPOSITORY = "quay.io/thanos/thanos"
+MAX_VOLUME_NAME_CHARS = 63
+FEATURE_FLAG = "enable-feature"
+"""It can be repeated, so users may add their own."""
 Arguments = Iterator[tuple[str, str | None]]
 
 
@@ -27,6 +31,17 @@ def image(spec: Any, version: str, repository: str) -> str:
     if spec.sha:
         return f"{repository}@sha256:{spec.sha}"
     return f"{repository}:{spec.tag or image_tag(version)}"
+
+
+def is_distroless(spec: Any, container: str) -> bool:
+    """Whether the image of the main container is a distroless variant, which has no shell or wget."""
+    patched = container_patch(spec, container).get("image")
+    return "distroless" in str(patched or spec.image or getattr(spec, "tag", "") or spec.version)
+
+
+def container_patch(spec: Any, container: str) -> dict[str, Any]:
+    """Return the fields that spec.containers sets on a container."""
+    return {field: value for item in spec.containers if item.get("name") == container for field, value in item.items()}
 
 
 def template_values(spec: Any, default_grace_seconds: int) -> dict[str, Any]:
@@ -54,7 +69,7 @@ def resources_with_memory(spec: Any) -> dict[str, Any]:
 
 
 def wget_probe(url: str) -> dict[str, Any]:
-    """Return a probe handler for a server that listens only on localhost. The upstream images contain wget."""
+    """Return a probe handler for a server that listens only on localhost. Distroless images lack wget."""
     unchecked = ["--no-check-certificate"] if url.startswith("https:") else []
     return {"exec": {"command": ["wget", "-q", *unchecked, "-O", "/dev/null", url]}}
 
@@ -98,22 +113,35 @@ def pod_overrides(spec: Any) -> dict[str, Any]:
 
 def extra_volumes(secrets: Iterable[str], config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
     """Return the volumes and mounts for spec.secrets and spec.configMaps, under `directory`."""
-    volumes: list[Any] = []
+    volumes: dict[str, Any] = {}
     mounts: list[Any] = []
-    for name in secrets:
-        volume = _volume_name("secret", name)
-        volumes.append({"name": volume, "secret": {"secretName": name}})
-        mounts.append({"name": volume, "mountPath": f"{directory}/secrets/{name}", "readOnly": True})
-    for name in config_maps:
-        volume = _volume_name("configmap", name)
-        volumes.append({"name": volume, "configMap": {"name": name}})
-        mounts.append({"name": volume, "mountPath": f"{directory}/configmaps/{name}", "readOnly": True})
-    return volumes, mounts
+    for prefix, source, field, names in (
+        ("secret", "secret", "secretName", secrets),
+        ("configmap", "configMap", "name", config_maps),
+    ):
+        for name in dict.fromkeys(names):
+            # The names of prometheus-operator come first, because users' containers mount them.
+            volume = f"{prefix}-{name.replace('.', '-')}"[:MAX_VOLUME_NAME_CHARS].rstrip("-")
+            if volume in volumes:
+                volume = _with_digest(volume, name)
+            volumes[volume] = {"name": volume, source: {field: name}}
+            mounts.append({"name": volume, "mountPath": f"{directory}/{prefix}s/{name}", "readOnly": True})
+    return list(volumes.values()), mounts
 
 
-def _volume_name(prefix: str, name: str) -> str:
-    """Return a valid volume name: at most 63 characters and no dots."""
-    return f"{prefix}-{name.replace('.', '-')}"[:63].rstrip("-")
+def rule_volumes(config_maps: Iterable[str], directory: str) -> tuple[list[Any], list[Any]]:
+    """Return the volumes and mounts for the ConfigMaps with rule files, under `directory`."""
+    volumes = {name: name if len(name) <= MAX_VOLUME_NAME_CHARS else _with_digest(name, name) for name in config_maps}
+    return (
+        [{"name": volume, "configMap": {"name": name}} for name, volume in volumes.items()],
+        [{"name": volume, "mountPath": f"{directory}/{name}"} for name, volume in volumes.items()],
+    )
+
+
+def _with_digest(volume: str, name: str) -> str:
+    """Return a volume name that is unique to the object `name`."""
+    suffix = f"-{json_digest(name)[:8]}"
+    return volume[: MAX_VOLUME_NAME_CHARS - len(suffix)] + suffix
 
 
 def data_volumes(storage: Storage | None, default: str) -> list[dict[str, Any]]:
@@ -132,16 +160,24 @@ def data_mount(storage: Storage | None, default: str, path: str, directory: str)
     return result
 
 
-def command_line(generated: Sequence[tuple[str, str | None]], users: Sequence[Argument]) -> list[str]:
-    """Return the generated flags followed by the user's. Raise Refused if the user repeats a generated flag."""
-    used = {name for name, _ in generated}
-    for item in users:
-        name = item.name.lstrip("-")
-        if name in used or name.removeprefix("no-") in used:
-            raise Refused("ArgumentTaken", f"spec.additionalArgs: the operator sets --{name}; use its spec field")
+def command_line(
+    generated: Sequence[tuple[str, str | None]], users: Sequence[Argument], replaceable: Collection[str] = ()
+) -> list[str]:
+    """Return the generated flags followed by the user's. Raise Refused if the user repeats a generated flag.
+
+    The user's flag takes the place of a `replaceable` one.
+    """
     # As in prometheus-operator, an empty value means no value, because boolean flags do not accept one.
-    result = ((item.name.lstrip("-"), item.value or None) for item in users)
-    return [_flag(name, value) for name, value in (*generated, *result)]
+    additional = [(item.name.lstrip("-"), item.value or None) for item in users]
+    replaced = {name for name, _ in additional if name in replaceable}
+    kept = [(name, value) for name, value in generated if name not in replaced]
+    used = {name.removeprefix("no-") for name, _ in kept} - {FEATURE_FLAG}
+    for name, _ in additional:
+        if not name:
+            raise Refused("InvalidSpec", "spec.additionalArgs: an argument has no name; set one such as web.timeout")
+        if name.removeprefix("no-") in used:
+            raise Refused("ArgumentTaken", f"spec.additionalArgs: the operator sets --{name}; use its spec field")
+    return [_flag(name, value) for name, value in (*kept, *additional)]
 
 
 def _flag(name: str, value: str | None) -> str:
@@ -158,5 +194,4 @@ def grpc_tls_flags(tls: TlsConfig | None) -> Arguments:
 
 def route_prefix(spec: Any) -> str:
     """Return the path that everything is served under, without a trailing slash."""
-    prefix = spec.route_prefix.strip("/")
-    return f"/{prefix}" if prefix else ""
+    return posixpath.normpath(f"/{spec.route_prefix.strip('/')}").rstrip("/")

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from msgspec import Struct
@@ -35,6 +35,8 @@ class Reloader(Struct, frozen=True, kw_only=True):
     shard: int | None = None
     web: str = ""
     """The server's web configuration file, shared because charts use one scheme for both ports. Empty for HTTP."""
+    variables: Mapping[str, str] = {}
+    """Further variables that the configuration file refers to."""
 
     def container(self) -> dict[str, Any]:
         """Build the sidecar container."""
@@ -87,6 +89,7 @@ class Reloader(Struct, frozen=True, kw_only=True):
             pull_policy=self.pull_policy,
             arguments=arguments,
             shard=None if self.shard is None else str(self.shard),
+            variables=self.variables,
             ports=ports,
             mounts=self.mounts,
             container_security=container_security(),

@@ -73,6 +73,11 @@ def web_config(observed: Workload) -> WebConfig:
     return build_web_config(spec.tls_config, spec.http_config)
 
 
+def requires_client_certificate(web: Any) -> bool:
+    """Whether spec.web rejects clients without a certificate, such as the kubelet and the config reloader."""
+    return web is not None and web.tls_config is not None and web.tls_config.client_auth_type.startswith("Require")
+
+
 def require_references(observed: Workload, part: Any, path: str = "") -> None:
     """Raise ConfigError for a missing Secret or ConfigMap key, which would keep the pods from starting."""
     for reference in references_in(part, observed.meta.namespace):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from typing import Any
 
 from msgspec.structs import replace
 
@@ -22,16 +23,32 @@ def one_shard_at_a_time(observed: Workload, desired: Sequence[Manifest]) -> tupl
     StatefulSets roll independently, so applying all would restart every shard at once (prometheus-operator #2967). The
     next shard waits until the updated ones are stable. An unhealthy shard goes first: the change may fix it.
     """
-    changing = [m for m in desired if not has_desired_template(observed, [m])]
+    if is_on_delete(observed.spec.update_strategy):  # an apply restarts no pod
+        return list(desired), None
     live = {s.name: s for s in observed.shards if s.number < observed.shard_count or not observed.retains_shards}
-    rolling = [s.name for s in live.values() if not s.stable and s.name not in _names(changing)]
-    first = min(_names(changing), key=lambda name: (live[name].stable, live[name].number), default="")
-    waiting = _names(changing) - (set() if rolling else {first})
+    changing = _names(m for m in desired if not has_desired_template(observed, [m]))
+    # Leaving OnDelete starts a rollout too, if some pods were never deleted.
+    changing |= _names(desired) & {s.name for s in live.values() if is_on_delete(s.update_strategy) and not s.replaced}
+    rolling = [s.name for s in live.values() if not _is_settled(s) and s.name not in changing]
+    first = min(changing, key=lambda name: (_is_settled(live[name]), live[name].number), default="")
+    waiting = changing - (set() if rolling else {first})
     if not waiting:
         return list(desired), None
     ahead = rolling[0] if rolling else first
     message = f"Waiting for all pods of {ahead} to be ready before updating {', '.join(sorted(waiting))}"
     return [m for m in desired if m["metadata"]["name"] not in waiting], Reason("RollingShards", message)
+
+
+def is_on_delete(update_strategy: Mapping[str, Any] | None) -> bool:
+    """Whether pods get a new template only when the user deletes them."""
+    return (update_strategy or {}).get("type") == "OnDelete"
+
+
+def _is_settled(shard: Shard) -> bool:
+    """Whether all pods are available, and the StatefulSet controller is not going to replace any."""
+    if is_on_delete(shard.update_strategy):
+        return shard.generation_observed and not shard.deleting and shard.available >= shard.desired
+    return shard.stable
 
 
 def has_desired_template(observed: Workload, desired: Iterable[Manifest]) -> bool:
@@ -60,10 +77,10 @@ def recreate_next(observed: Workload, changed: Mapping[str, str]) -> Plan | None
     """Delete one of the StatefulSets in `changed`, an unhealthy one first. Return None while others are rolling."""
     desired = [shard for shard in observed.shards if shard.number < observed.shard_count]
     changed = {name: what for name, what in changed.items() if name not in observed.blocked_stateful_sets}
-    others_stable = all(s.stable for s in desired if s.name not in changed)
+    others_stable = all(_is_settled(s) for s in desired if s.name not in changed)
     if not changed or len(desired) < observed.shard_count or not others_stable:
         return None
-    shard = min((s for s in desired if s.name in changed), key=lambda s: (s.stable, s.number))
+    shard = min((s for s in desired if s.name in changed), key=lambda s: (_is_settled(s), s.number))
     keeps_pods = _has_desired_volume(observed, shard)
     if not keeps_pods and shard.deletes_pvcs and shard.claim_templates:
         raise Refused(
@@ -98,6 +115,8 @@ def _changed_field(observed: Workload, shard: Shard) -> str:
         return "serviceName"
     if shard.pod_management != observed.pod_management:
         return "podManagementPolicy"
+    if is_on_delete(observed.spec.update_strategy) and "rollingUpdate" in shard.update_strategy:
+        return "updateStrategy"  # an apply keeps a partition that it did not set, and OnDelete allows none
     desired = observed.pvc_template
     if shard.pvc_digest:  # only the digest reveals a removed field, because the API server adds defaults
         return "volumeClaimTemplates" if shard.pvc_digest != json_digest(desired or {}) else ""

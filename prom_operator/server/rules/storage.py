@@ -15,6 +15,7 @@ from common.kube.resource import STATEFUL_SET
 from prom_operator.server.names import TEMPLATE_ANNOTATION
 from prom_operator.server.observation.calls import ConfirmClaims, KeepPods, PauseRollout, ResumeRollout
 from prom_operator.server.observation.workload import Shard, Workload, requested_bytes
+from prom_operator.server.rules.rollout import is_on_delete
 
 EXPANSION_POLL_SECONDS = 15.0
 PVC_TERMINATING = "PVCTerminating"
@@ -79,7 +80,7 @@ def _pause_rollouts(observed: Workload) -> Iterator[Step]:
     """Raise the partition above every ordinal, or the StatefulSet controller would continue a started rollout."""
     for shard in observed.shards:
         pods = max(shard.desired, shard.replicas)
-        rolls = shard.update_strategy.get("type") != "OnDelete" and not shard.deleting
+        rolls = not is_on_delete(shard.update_strategy) and not shard.deleting
         if shard.name in observed.blocked_stateful_sets and rolls and shard.partition < pods:
             previous = shard.partition if shard.partition_before_pause is None else shard.partition_before_pause
             call = PauseRollout(shard.name, shard.uid, shard.resource_version, pods, previous)
@@ -89,7 +90,7 @@ def _pause_rollouts(observed: Workload) -> Iterator[Step]:
 def _resume_rollouts(observed: Workload) -> Iterator[Step]:
     for shard in observed.shards:
         if shard.partition_before_pause is not None and not shard.deleting:
-            partition = None if shard.update_strategy.get("type") == "OnDelete" else shard.partition_before_pause
+            partition = None if is_on_delete(shard.update_strategy) else shard.partition_before_pause
             call = ResumeRollout(shard.name, shard.uid, shard.resource_version, partition)
             yield Step(call, f"Resuming rollouts of StatefulSet {shard.name}")
 

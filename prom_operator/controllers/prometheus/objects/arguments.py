@@ -5,24 +5,33 @@ from __future__ import annotations
 from collections.abc import Iterator
 
 from common.workload.version import Version
-from prom_operator.api.thanos import ThanosSidecar
+from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.config.prometheus.retention import DEFAULT_RETENTION
-from prom_operator.server.objects.pod import command_line, route_prefix
+from prom_operator.config.prometheus.retention import DEFAULT_RETENTION, RETENTION_IN_FILE_SINCE
+from prom_operator.config.version import parse
+from prom_operator.server.objects.pod import FEATURE_FLAG, command_line, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
+from prom_operator.server.observation.selectors import is_config_unmanaged
 
 CONFIG_FILE = "/etc/prometheus/config_out/prometheus.env.yaml"
 DATA_DIR = "/prometheus"
 WEB_DIR = "/etc/prometheus/web_config"
 METADATA_FEATURE = "metadata-wal-records"
-"""Prometheus rejects remote write 2.0 without this feature flag."""
+"""Without this feature flag, remote write 2.0 sends no metadata, and releases before 3.4 reject it."""
+SHIPPER_FILE = "thanos.shipper.json"
+"""The file in which the Thanos sidecar lists the blocks that it has uploaded."""
+_DELAY_FLAG = "storage.tsdb.delay-compact-file.path"
+_SHIPPER_FLAGS = ("shipper.meta-file-name", "shipper.ignore-unequal-block-size", "shipper.upload-compacted")
+_RETENTION_FLAGS = ("storage.tsdb.retention.time", "storage.tsdb.retention.size")
 
 
 def container_args(
     spec: PrometheusSpec, version: Version, *, agent: bool = False, web_config_file: bool = False
 ) -> list[str]:
     """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
-    return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args)
+    # prometheus-operator passes no retention flags to these releases, so its users may have added their own.
+    replaceable = _RETENTION_FLAGS if version >= RETENTION_IN_FILE_SINCE else ()
+    return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args, replaceable)
 
 
 def reloads_by_signal(spec: PrometheusSpec) -> bool:
@@ -37,25 +46,31 @@ def _generated(
     yield from _agent_storage(spec) if agent else _storage(spec, version)
     yield from _web(spec, version, web_config_file)
     yield from _evaluation(spec, version)
-    features = list(spec.enable_features)
     if agent and version >= (3, 0):
         yield "agent", None
-    elif agent and "agent" not in features:
-        features.append("agent")
-    if _otlp_enabled(spec) and (2, 47) <= version < (3, 0):
-        features.append("otlp-write-receiver")
-    if (
-        version >= (2, 54)
-        and METADATA_FEATURE not in features
-        and any(e.message_version == "V2.0" for e in spec.remote_write)
-    ):
-        features.append(METADATA_FEATURE)
-    if features:
-        yield "enable-feature", ",".join(features)
+    if features := list(_features(spec, version, agent)):
+        yield FEATURE_FLAG, ",".join(features)
     if spec.log_level and spec.log_level != "info":
         yield "log.level", spec.log_level
     if spec.log_format and spec.log_format != "logfmt":
         yield "log.format", spec.log_format
+
+
+def _features(spec: PrometheusSpec, version: Version, agent: bool) -> Iterator[str]:
+    """Yield the user's features, followed by those that other fields need."""
+    yield from spec.enable_features
+    if agent and version < (3, 0) and "agent" not in spec.enable_features:
+        yield "agent"
+    if _otlp_enabled(spec) and (2, 47) <= version < (3, 0):
+        yield "otlp-write-receiver"
+    encoding = spec.tsdb.chunk_encoding if spec.tsdb is not None else None
+    for feature, needed in (
+        (METADATA_FEATURE, version >= (2, 54) and any(item.message_version == "V2.0" for item in spec.remote_write)),
+        ("extra-scrape-metrics", spec.extra_scrape_metrics and (2, 32) <= version < (3, 10)),
+        ("xor2-encoding", encoding is not None and encoding.floats == "Xor2" and version >= (3, 13) and not agent),
+    ):
+        if needed and feature not in spec.enable_features:
+            yield feature
 
 
 def _otlp_enabled(spec: PrometheusSpec) -> bool:
@@ -65,8 +80,9 @@ def _otlp_enabled(spec: PrometheusSpec) -> bool:
 
 def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
     yield "storage.tsdb.path", DATA_DIR
-    retention = spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION)
-    if retention:
+    # The retention of a user-managed file is left to that file, as by prometheus-operator.
+    in_users_file = version >= RETENTION_IN_FILE_SINCE and is_config_unmanaged(spec)
+    if retention := spec.retention or ("" if spec.retention_size or in_users_file else DEFAULT_RETENTION):
         yield "storage.tsdb.retention.time", retention
     if spec.retention_size:
         yield "storage.tsdb.retention.size", spec.retention_size
@@ -74,16 +90,40 @@ def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str 
         yield f"{'' if spec.wal_compression else 'no-'}storage.tsdb.wal-compression", None
     if spec.allow_overlapping_blocks and version < (2, 39):
         yield "storage.tsdb.allow-overlapping-blocks", None
-    if duration := fixed_block_duration(spec):
+    if not (duration := fixed_block_duration(spec)):
+        return
+    if delays_compaction(spec, version):
+        yield _DELAY_FLAG, f"{DATA_DIR}/{SHIPPER_FILE}"
+    else:
         yield "storage.tsdb.max-block-duration", duration
         yield "storage.tsdb.min-block-duration", duration
-        if spec.tsdb is not None and spec.tsdb.out_of_order_time_window and version >= (2, 55):
-            # Out-of-order blocks would otherwise still be compacted (prometheus-operator #6829).
-            yield "no-storage.tsdb.allow-overlapping-compaction", None
+    if spec.tsdb is not None and spec.tsdb.out_of_order_time_window and version >= (2, 55):
+        # Out-of-order blocks would otherwise still be compacted (prometheus-operator #6829).
+        yield "no-storage.tsdb.allow-overlapping-compaction", None
+
+
+def delays_compaction(spec: PrometheusSpec, version: Version) -> bool:
+    """Whether compaction stays on and waits for the sidecar's uploads.
+
+    It does not if the user sets the size of the blocks, or flags that depend on compaction being off.
+    """
+    sidecar = spec.thanos
+    if sidecar is None or not uploads_blocks(sidecar) or spec.disable_compaction or fixed_block_duration(spec) != "2h":
+        return False
+    additional = {item.name.lstrip("-") for item in (*spec.additional_args, *sidecar.additional_args)}
+    supported = version >= (3, 9) and sidecar_version(sidecar) >= (0, 42)
+    return supported and additional.isdisjoint((_DELAY_FLAG, *_SHIPPER_FLAGS))
+
+
+def sidecar_version(sidecar: ThanosSidecar) -> Version:
+    """Return the Thanos version. One that cannot be parsed, such as the tag of a nightly build, counts as current."""
+    version = parse(sidecar.version or "") or parse(DEFAULT_VERSION)
+    assert version is not None  # noqa: S101 - the default is valid
+    return version
 
 
 def fixed_block_duration(spec: PrometheusSpec) -> str:
-    """Return the block duration that disables compaction, or an empty string if compaction stays on.
+    """Return the block duration that disables compaction, or an empty string if nothing restricts compaction.
 
     Thanos would upload both the original and the compacted blocks. Source: Thanos, "Sidecar".
     """
@@ -135,7 +175,7 @@ def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Itera
 def _evaluation(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
     query = spec.query
     if query is not None:
-        if query.lookback_delta is not None:
+        if query.lookback_delta:
             yield "query.lookback-delta", query.lookback_delta
         if query.max_concurrency is not None:
             yield "query.max-concurrency", str(max(1, query.max_concurrency))
@@ -144,9 +184,9 @@ def _evaluation(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, s
         if query.timeout:
             yield "query.timeout", query.timeout
     alert = spec.rules.alert
-    if alert.for_outage_tolerance is not None:
+    if alert.for_outage_tolerance:
         yield "rules.alert.for-outage-tolerance", alert.for_outage_tolerance
-    if alert.for_grace_period is not None:
+    if alert.for_grace_period:
         yield "rules.alert.for-grace-period", alert.for_grace_period
-    if alert.resend_delay is not None:
+    if alert.resend_delay:
         yield "rules.alert.resend-delay", alert.resend_delay

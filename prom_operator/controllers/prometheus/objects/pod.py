@@ -10,28 +10,25 @@ from msgspec.structs import replace
 from common.workload.pod_template import merge_pod_template
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
-from prom_operator.config.prometheus.generate import LOG_DIR, RUNTIME_SINCE, log_file
+from prom_operator.config.prometheus.generate import RUNTIME_SINCE
 from prom_operator.config.prometheus.http_client import CERTS_DIR
 from prom_operator.config.prometheus.split import job_file
-from prom_operator.controllers.prometheus.objects import arguments
+from prom_operator.controllers.prometheus.objects import arguments, topology
+from prom_operator.controllers.prometheus.objects.log_files import LOG_VOLUME, log_mounts, with_log_volume
+from prom_operator.controllers.prometheus.objects.probes import local_url, probes
 from prom_operator.controllers.prometheus.objects.sidecar import sidecars
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.names import SHARD
 from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
 from prom_operator.server.objects.manifests import TEMPLATES
-from prom_operator.server.objects.pod import route_prefix
 from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.objects.web import WebConfig
 
 REPOSITORY = "quay.io/prometheus/prometheus"
 RULES_DIR = "/etc/prometheus/rules"
 GRACE_SECONDS = 600  # as in prometheus-operator
-STARTUP_PERIOD_SECONDS = 3
-MAX_STARTUP_SECONDS = 900  # default time allowed for WAL replay
 RUNTIME_INFO = "api/v1/status/runtimeinfo"
-LOG_VOLUME = "log-file"
-"""The same name as in prometheus-operator, because users' containers mount it to read the logs."""
 
 
 def pod_template(
@@ -45,21 +42,22 @@ def pod_template(
     """Build the pod template of a shard with the user's overrides. `parts` names the configuration Secrets."""
     assert observed.version is not None  # noqa: S101 - validated earlier
     spec, version = observed.spec, observed.version
-    directories = [f"{RULES_DIR}/{m}" for m in rule_maps]
-    rule_mounts = [{"name": m, "mountPath": f} for m, f in zip(rule_maps, directories, strict=True)]
+    rule_volumes, rule_mounts = shared.rule_volumes(rule_maps, RULES_DIR)
     web_file, web_mounts = web_config.for_reloader(arguments.WEB_DIR)
     reload_path = RUNTIME_INFO if arguments.reloads_by_signal(spec) else "-/reload"
     reloader = Reloader(
         config_file="/etc/prometheus/config/prometheus.yaml.gz",
         output_file=arguments.CONFIG_FILE,
-        url=f"{web_config.scheme}://localhost:9090{route_prefix(spec)}/{reload_path}",
+        url=f"{local_url(spec, web_config.scheme)}/{reload_path}",
         by_signal=arguments.reloads_by_signal(spec),
-        watched=directories,
+        watched=[mount["mountPath"] for mount in rule_mounts],
         mounts=[*_RELOADER_MOUNTS, *web_mounts, *rule_mounts],
         **shared.reloader_options(spec),
         shard=shard,
         web=web_file,
+        variables=topology.reloader_variables(spec, shard),
     )
+    delayed = arguments.delays_compaction(spec, version)
     generated = TEMPLATES.render(
         "pod",
         labels=_labels(observed, shard),
@@ -77,14 +75,15 @@ def pod_template(
         port=spec.port_name or "web",
         listen_local=spec.listen_local,
         resources=spec.resources or {},
-        **_probes(spec, version, web_config.scheme),
+        **probes(spec, version, web_config.scheme),
         mounts=[*_mounts(observed), *([web.web_mount(arguments.WEB_DIR)] if web_config.content else []), *rule_mounts],
-        volumes=[*_volumes(observed, parts[0], rule_maps, assets), *_web_volumes(observed, web_config)],
-        sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed))),
+        volumes=[*_volumes(observed, parts[0], rule_volumes, assets), *_web_volumes(observed, web_config)],
+        sidecars=list(sidecars(spec, web_config.scheme, _data_mount(observed), delays_compaction=delayed)),
     )
     selector = observed.names.pod_selector(observed.name, shard)
     spread = [_spread_constraint(item, selector) for item in spec.topology_spread_constraints]
-    pod = merge_pod_template(generated, shared.pod_overrides(replace(spec, topology_spread_constraints=spread)))
+    placed = replace(spec, topology_spread_constraints=spread, node_selector=topology.node_selector(spec, shard))
+    pod = with_log_volume(merge_pod_template(generated, shared.pod_overrides(placed)), spec)
     for number, secret in enumerate(parts[1:], start=1):
         pod = {**pod, "spec": _with_job_file(pod["spec"], reloader, number, secret)}
     return pod
@@ -140,30 +139,6 @@ def _environment(spec: PrometheusSpec, version: Version) -> Iterator[dict[str, s
         yield {"name": "GOGC", "value": str(spec.runtime.go_gc)}
 
 
-def _probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
-    ready, healthy = (_probe_handler(path, spec, version, scheme) for path in ("ready", "healthy"))
-    longest = spec.maximum_startup_duration_seconds or MAX_STARTUP_SECONDS
-    return {
-        "startup_probe": {
-            **ready, "timeoutSeconds": 3, "periodSeconds": STARTUP_PERIOD_SECONDS,
-            "failureThreshold": -(-longest // STARTUP_PERIOD_SECONDS),
-        },
-        "liveness_probe": {**healthy, "timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 6},
-        "readiness_probe": {**ready, "timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3},
-    }  # fmt: skip
-
-
-def _probe_handler(what: str, spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
-    if not spec.listen_local:
-        port = spec.port_name or "web"
-        return {"httpGet": {"path": f"{route_prefix(spec)}/-/{what}", "port": port, "scheme": scheme.upper()}}
-    # The kubelet cannot reach localhost. The upstream image contains both promtool and wget.
-    url = f"{scheme}://localhost:9090{route_prefix(spec)}"
-    if scheme != "https" and version >= (2, 44):
-        return {"exec": {"command": ["/bin/promtool", "check", what, f"--url={url}"]}}
-    return shared.wget_probe(f"{url}/-/{what}")
-
-
 def _data_mount(observed: Observation) -> dict[str, Any]:
     volume = observed.names.database_volume(observed.name)
     return shared.data_mount(observed.spec.storage, volume, arguments.DATA_DIR, "prometheus-db")
@@ -183,13 +158,11 @@ def _mounts(observed: Observation) -> list[dict[str, Any]]:
         *spec.volume_mounts,
     ]
     mounts += shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[1]
-    if _needs_log_volume(spec):
-        mounts.append({"name": LOG_VOLUME, "mountPath": LOG_DIR})
-    return mounts
+    return [*mounts, *log_mounts(spec)]
 
 
 def _volumes(
-    observed: Observation, config: str, rule_maps: Sequence[str], assets: Sequence[str]
+    observed: Observation, config: str, rule_volumes: Sequence[Any], assets: Sequence[str]
 ) -> list[dict[str, Any]]:
     spec = observed.spec
     volumes: list[dict[str, Any]] = [
@@ -197,15 +170,10 @@ def _volumes(
         shared.assets_volume(assets),
         # In memory, because the file contains credentials.
         {"name": "config-out", "emptyDir": {"medium": "Memory"}},
-        *({"name": m, "configMap": {"name": m}} for m in rule_maps),
+        *rule_volumes,
         *shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/prometheus")[0],
     ]
     volumes += shared.data_volumes(spec.storage, observed.names.database_volume(observed.name))
-    if _needs_log_volume(spec):
+    if log_mounts(spec):
         volumes.append({"name": LOG_VOLUME, "emptyDir": {}})
     return volumes
-
-
-def _needs_log_volume(spec: PrometheusSpec) -> bool:
-    """Whether a log file is a bare name. Prometheus rejects the configuration if its directory does not exist."""
-    return any(path and log_file(path) != path for path in (spec.query_log_file, spec.scrape_failure_log_file))

@@ -9,25 +9,34 @@ from common.control.plan import Refused
 from common.workload.manifests import container_security
 from prom_operator.api.thanos import DEFAULT_VERSION, ThanosSidecar
 from prom_operator.api.v1 import PrometheusSpec
-from prom_operator.config.version import parse
-from prom_operator.controllers.prometheus.objects.arguments import DATA_DIR, uploads_blocks
-from prom_operator.server.objects import pod
+from prom_operator.controllers.prometheus.objects.arguments import (
+    DATA_DIR,
+    SHIPPER_FILE,
+    sidecar_version,
+    uploads_blocks,
+)
+from prom_operator.server.objects import pod, thanos
 
 GRPC_PORT, HTTP_PORT = 10901, 10902
 
 
-def sidecars(spec: PrometheusSpec, scheme: str, database: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
-    """Yield the sidecar container if spec.thanos is set. `scheme` and the `database` mount are the server's."""
+def sidecars(
+    spec: PrometheusSpec, scheme: str, database: Mapping[str, Any], *, delays_compaction: bool = False
+) -> Iterator[dict[str, Any]]:
+    """Yield the sidecar container if spec.thanos is set. The other parameters describe the server."""
     desired = spec.thanos
     if desired is None:
         return
     storage = None if desired.object_storage_config_file else desired.object_storage_config
     tracing = None if desired.tracing_config_file else desired.tracing_config
+    flags = list(_arguments(desired, spec, scheme))
+    if delays_compaction:
+        flags += (("shipper.meta-file-name", SHIPPER_FILE), ("shipper.ignore-unequal-block-size", None))
     yield {
         "name": "thanos-sidecar",
         "image": pod.image(desired, desired.version or DEFAULT_VERSION, pod.THANOS_REPOSITORY),
         "imagePullPolicy": spec.image_pull_policy or "IfNotPresent",
-        "args": ["sidecar", *pod.command_line(list(_arguments(desired, spec, scheme)), desired.additional_args)],
+        "args": ["sidecar", *pod.command_line(flags, desired.additional_args, thanos.GRPC_TLS_OPTIONS)],
         "env": [
             *_secret_env("OBJSTORE_CONFIG", storage, "objectStorageConfig"),
             *_secret_env("TRACING_CONFIG", tracing, "tracingConfig"),
@@ -60,16 +69,17 @@ def _arguments(desired: ThanosSidecar, spec: PrometheusSpec, scheme: str) -> pod
     if uploads_blocks(desired):
         yield "tsdb.path", DATA_DIR
     yield from _files(desired)
-    version = parse(desired.version or DEFAULT_VERSION)
+    version = sidecar_version(desired)
+    yield from thanos.grpc_flags(desired.grpc_server_tls_config, version, "spec.thanos.grpcServerTlsConfig")
     for since, name, value in (
         ((0, 0), "log.level", desired.log_level or spec.log_level),
         ((0, 0), "log.format", desired.log_format or spec.log_format),
         ((0, 0), "min-time", desired.min_time),
-        ((0, 0), "prometheus.ready_timeout", desired.ready_timeout),
-        ((0, 29), "prometheus.get_config_interval", desired.get_config_interval),
-        ((0, 29), "prometheus.get_config_timeout", desired.get_config_timeout),
+        ((0, 0), "prometheus.ready_timeout", thanos.go_duration(desired.ready_timeout)),
+        ((0, 29), "prometheus.get_config_interval", thanos.go_duration(desired.get_config_interval)),
+        ((0, 29), "prometheus.get_config_timeout", thanos.go_duration(desired.get_config_timeout)),
     ):
-        if value and (version is None or version >= since):
+        if value and version >= since:
             yield name, value
 
 
@@ -82,4 +92,3 @@ def _files(desired: ThanosSidecar) -> pod.Arguments:
         yield "tracing.config-file", desired.tracing_config_file
     elif desired.tracing_config is not None:
         yield "tracing.config", "$(TRACING_CONFIG)"
-    yield from pod.grpc_tls_flags(desired.grpc_server_tls_config)

@@ -2,13 +2,16 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from common.workload.version import Version
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
-from prom_operator.server.objects.pod import command_line, grpc_tls_flags
+from prom_operator.server.objects.pod import command_line
+from prom_operator.server.objects.thanos import GRPC_TLS_OPTIONS, go_duration, grpc_flags
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
 DATA_DIR = "/thanos/data"
@@ -20,13 +23,15 @@ REMOTE_WRITE_FILE = "remote-write.yaml"
 RELABEL_FLAG = "alert.relabel-config-file"
 REPLICA_LABEL = "thanos_ruler_replica"
 HTTP_PORT, GRPC_PORT = 10902, 10901
+_ESCAPED = re.compile(r'(?:[^"\\\n]|\\(?:[abfnrtv"\\]|[0-3][0-7]{2}|x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}))*')
 Arguments = Iterator[tuple[str, str | None]]
 
 
 def container_args(spec: ThanosRulerSpec, version: Version, *, web_config_file: bool) -> list[str]:
     """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
-    generated = [*_evaluation(spec, version), *_labels(spec), *_web(spec, web_config_file), *_files(spec)]
-    return ["rule", *command_line(generated, spec.additional_args)]
+    grpc = grpc_flags(spec.grpc_server_tls_config, version, "spec.grpcServerTlsConfig")
+    generated = [*_evaluation(spec, version), *_labels(spec), *_web(spec, web_config_file), *grpc, *_files(spec)]
+    return ["rule", *command_line(generated, spec.additional_args, GRPC_TLS_OPTIONS)]
 
 
 class SecretFile(NamedTuple):
@@ -55,15 +60,15 @@ def secret_files(spec: ThanosRulerSpec) -> Iterator[SecretFile]:
 
 def _evaluation(spec: ThanosRulerSpec, version: Version) -> Arguments:
     yield "data-dir", DATA_DIR
-    yield "eval-interval", spec.evaluation_interval or "15s"
+    yield "eval-interval", go_duration(spec.evaluation_interval or "15s")
     yield "tsdb.retention", spec.retention or "24h"
     yield "rule-file", f"{RULES_DIR}/*/*.yaml"
     for since, name, value in (
-        ((0, 0), "resend-delay", spec.resend_delay),
-        ((0, 30), "for-outage-tolerance", spec.rule_outage_tolerance),
-        ((0, 30), "for-grace-period", spec.rule_grace_period),
+        ((0, 0), "resend-delay", go_duration(spec.resend_delay)),
+        ((0, 30), "for-outage-tolerance", go_duration(spec.rule_outage_tolerance)),
+        ((0, 30), "for-grace-period", go_duration(spec.rule_grace_period)),
         ((0, 37), "rule-concurrent-evaluation", str(spec.rule_concurrent_eval or "")),
-        ((0, 38), "rule-query-offset", spec.rule_query_offset),
+        ((0, 38), "rule-query-offset", go_duration(spec.rule_query_offset)),
         ((0, 39), "enable-feature", ",".join(spec.enable_features)),
     ):
         if value and version >= since:
@@ -74,10 +79,15 @@ def _labels(spec: ThanosRulerSpec) -> Arguments:
     """Yield the label flags. Alerts drop the replica label so that Alertmanager can deduplicate them."""
     yield "label", f'{REPLICA_LABEL}="$(POD_NAME)"'
     for name, value in sorted(spec.labels.items()):
-        yield "label", f'{name}="{value}"'
+        yield "label", f"{name}={_quoted(value)}"
     yield "alert.label-drop", REPLICA_LABEL
     for name in spec.alert_drop_labels:
         yield "alert.label-drop", name
+
+
+def _quoted(value: str) -> str:
+    """Return a label value as a Go string. One that was escaped for prometheus-operator is kept."""
+    return f'"{value}"' if _ESCAPED.fullmatch(value) else json.dumps(value, ensure_ascii=False)
 
 
 def _web(spec: ThanosRulerSpec, web_config_file: bool) -> Arguments:
@@ -94,7 +104,6 @@ def _web(spec: ThanosRulerSpec, web_config_file: bool) -> Arguments:
     ):
         if value:
             yield name, value
-    yield from grpc_tls_flags(spec.grpc_server_tls_config)
 
 
 def _files(spec: ThanosRulerSpec) -> Arguments:
@@ -110,6 +119,6 @@ def _files(spec: ThanosRulerSpec) -> Arguments:
     if spec.remote_write:
         yield "remote-write.config-file", f"{CONFIG_DIR}/{REMOTE_WRITE_VOLUME}/{REMOTE_WRITE_FILE}"
     if spec.query_config is None:
-        yield from (("query", endpoint) for endpoint in spec.query_endpoints)
+        yield from (("query", endpoint) for endpoint in dict.fromkeys(spec.query_endpoints))
     if spec.alertmanagers_config is None:
         yield from (("alertmanagers.url", url) for url in spec.alertmanagers_url)

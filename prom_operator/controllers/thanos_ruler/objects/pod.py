@@ -29,7 +29,7 @@ def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
     assert observed.version is not None  # noqa: S101 - validated earlier
     spec = observed.spec
     config_maps = [RULER.rules_config_map(observed.name, n) for n in range(len(rendered.rules))]
-    directories = [{"name": name, "mountPath": f"{arguments.RULES_DIR}/{name}"} for name in config_maps]
+    rule_volumes, directories = shared.rule_volumes(config_maps, arguments.RULES_DIR)
     generated = TEMPLATES.render(
         "ruler_pod",
         labels={
@@ -46,7 +46,7 @@ def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
         resources=shared.resources_with_memory(spec),
         mounts=[*_mounts(observed, rendered), *directories, *spec.volume_mounts],
         reloader=_reloader(spec, rendered, directories).container(),
-        volumes=list(_volumes(observed, rendered)),
+        volumes=list(_volumes(observed, rendered, rule_volumes)),
     )
     return merge_pod_template(generated, shared.pod_overrides(spec))
 
@@ -62,17 +62,20 @@ def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence
     )
 
 
-def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any]:
+def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any] | None:
     """Return a probe that stops a rollout at the first crashing pod. Its path ignores the route prefix.
 
-    The kubelet has no client certificate, so a ruler that requires one gets a TCP probe.
+    The kubelet has no client certificate, so a ruler that requires one gets a TCP probe. On localhost, only wget
+    can probe it, and only without a client certificate.
     """
     timing = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
-    port, tls = spec.port_name or "web", spec.web.tls_config if spec.web is not None else None
+    port, mutual = spec.port_name or "web", web.requires_client_certificate(spec.web)
     if not spec.listen_local:
-        if tls is not None and tls.client_auth_type.startswith("Require"):
+        if mutual:
             return {"tcpSocket": {"port": port}, **timing}
         return {"httpGet": {"path": "/-/ready", "port": port, "scheme": scheme.upper()}, **timing}
+    if mutual or shared.is_distroless(spec, "thanos-ruler"):
+        return None
     return {**shared.wget_probe(f"{scheme}://localhost:{arguments.HTTP_PORT}/-/ready"), **timing}
 
 
@@ -98,7 +101,7 @@ def _mounts(observed: Observation, rendered: RulerFiles) -> Iterator[dict[str, A
         yield web.web_mount(arguments.WEB_DIR)
 
 
-def _volumes(observed: Observation, rendered: RulerFiles) -> Iterator[Any]:
+def _volumes(observed: Observation, rendered: RulerFiles, rule_volumes: Sequence[Any]) -> Iterator[Any]:
     assets = [RULER.assets_secret(observed.name, n) for n in range(max(1, len(rendered.assets)))]
     yield shared.assets_volume(assets)
     for file in arguments.secret_files(observed.spec):
@@ -108,7 +111,5 @@ def _volumes(observed: Observation, rendered: RulerFiles) -> Iterator[Any]:
         yield {"name": arguments.REMOTE_WRITE_VOLUME, "secret": {"secretName": RULER.config_secret(observed.name)}}
     if rendered.web_config.content:
         yield web.web_volume("web-config", RULER.web_secret(observed.name), rendered.web_config)
-    for n in range(len(rendered.rules)):
-        name = RULER.rules_config_map(observed.name, n)
-        yield {"name": name, "configMap": {"name": name}}
+    yield from rule_volumes
     yield from shared.data_volumes(observed.spec.storage, RULER.database_volume(observed.name))

@@ -25,9 +25,9 @@ def arguments(**spec: Any) -> list[str]:
 @pytest.mark.parametrize(
     ("spec", "image"),
     [
-        ({}, "quay.io/prometheus/prometheus:v3.5.0"),
+        ({}, "quay.io/prometheus/prometheus:v3.14.0"),
         ({"version": "2.53.1"}, "quay.io/prometheus/prometheus:v2.53.1"),
-        ({"version": ""}, "quay.io/prometheus/prometheus:v3.5.0"),
+        ({"version": ""}, "quay.io/prometheus/prometheus:v3.14.0"),
         ({"version": "v3.6"}, "quay.io/prometheus/prometheus:v3.6.0"),
         ({"version": "v3.7.0-rc.0"}, "quay.io/prometheus/prometheus:v3.7.0-rc.0"),
         ({"image": "mine:1"}, "mine:1"),
@@ -42,7 +42,7 @@ def test_images(spec: dict[str, Any], image: str) -> None:
 @pytest.mark.parametrize(
     ("spec", "argument"),
     [
-        ({}, "--storage.tsdb.retention.time=24h"),
+        ({"serviceMonitorSelector": {}}, "--storage.tsdb.retention.time=24h"),
         ({"retention": "6h"}, "--storage.tsdb.retention.time=6h"),
         ({"retentionSize": "1GB"}, "--storage.tsdb.retention.size=1GB"),
         ({}, "--web.route-prefix=/"),

@@ -1,0 +1,50 @@
+"""Delete a retained shard once spec.shardRetentionPolicy.retain.retentionPeriod has passed since the scale-down.
+
+The time is recorded on its StatefulSet, with the generation of the spec in which the shard was last seen as surplus.
+The period starts again after a gap in the generations, because the shard may have been in use in between.
+"""
+
+from __future__ import annotations
+
+from common.control.plan import Delete, Plan, Refused, Step
+from common.kube.resource import STATEFUL_SET
+from common.workload.pod_template import as_mapping
+from prom_operator.config.syntax import duration_ms
+from prom_operator.server.observation.calls import RetainShard
+from prom_operator.server.observation.workload import Shard, Workload
+
+
+def retention_seconds(observed: Workload) -> float:
+    """Return how long surplus shards are retained, or 0 for no limit. Raise Refused if the period is invalid."""
+    period = as_mapping((observed.spec.shard_retention_policy or {}).get("retain")).get("retentionPeriod") or "0"
+    milliseconds = duration_ms(str(period))
+    if milliseconds is None:
+        path = "spec.shardRetentionPolicy.retain.retentionPeriod"
+        raise Refused("InvalidSpec", f"{path}: {period!r} is not a duration such as 3d")
+    return milliseconds / 1000 if observed.retains_shards else 0
+
+
+def expire_shards(observed: Workload) -> Plan | None:
+    """Record when each surplus shard was scaled down, and delete those whose period has passed."""
+    period, surplus = retention_seconds(observed), [s for s in observed.shards if s.number >= observed.shard_count]
+    if not period or not surplus:
+        return None
+    steps, waits = [], []
+    for shard in surplus:
+        since = _surplus_since(observed, shard)
+        note = f"{observed.meta.uid} {observed.meta.generation} {since}"
+        if note != shard.retained:
+            steps.append(Step(RetainShard(shard.name, shard.uid, note), f"Retaining shard {shard.name}", quiet=True))
+        elif observed.now >= since + period:
+            delete = Delete(STATEFUL_SET.api_version, STATEFUL_SET.kind, observed.meta.namespace, shard.name, shard.uid)
+            steps.append(Step(delete, f"Deleting surplus shard {shard.name}: its retention period has passed"))
+        if observed.now < since + period:
+            waits.append(since + period - observed.now)
+    return Plan(tuple(steps), requeue_after=min(waits, default=None))
+
+
+def _surplus_since(observed: Workload, shard: Shard) -> int:
+    """Return the time of the scale-down in seconds since the epoch."""
+    spec, _, since = shard.retained.rpartition(" ")
+    recent = (f"{observed.meta.uid} {observed.meta.generation - edits}" for edits in (0, 1))
+    return int(since) if since.isdecimal() and spec in recent else int(observed.now)

@@ -1,7 +1,6 @@
-# Scrapes kubelet and container metrics through node discovery. Apply this file and delete the ServiceMonitor `kubelet`:
-# it depends on the Service that prometheus-operator maintains with `--kubelet-service`, which this operator does not.
-# The target labels are the same, so dashboards and alerts keep working. Object names follow kube-prometheus. Consider
-# copying its `metricRelabelings` here.
+# Scrapes kubelet and container metrics through node discovery, as an alternative to `--kubelet-service`. Apply this
+# file and delete the ServiceMonitor `kubelet`. The target labels are the same, so dashboards and alerts keep working.
+# Object names follow kube-prometheus. Consider copying its `metricRelabelings` here.
 apiVersion: v1
 kind: Secret
 metadata:

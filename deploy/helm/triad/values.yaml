@@ -56,6 +56,8 @@ prometheus:
       memory: 96Mi
     limits:
       memory: 512Mi
+  # Flags of the operator, by name and without dashes, such as {kubelet-service: kube-system/kubelet}.
+  flags: {}
 
 # Placement of the operators' pods. The same keys under etcd, elasticsearch or prometheus replace these.
 nodeSelector: {}
@@ -84,5 +86,10 @@ monitoring:
     enabled: false
   alerts:
     enabled: false
+  # With a job, a PodMonitor gives prom-operator's metrics the labels that your PrometheusOperator* alerts select.
+  prometheusOperatorAlerts:
+    job: ""
+    # Defaults to the release's namespace.
+    namespace: ""
   # Labels by which your Prometheus selects PodMonitors and PrometheusRules.
   labels: {}

@@ -34,10 +34,10 @@ class Release:
         self._cleanup.callback(self.cluster.delete, "v1", "Namespace", None, name)
         return name
 
-    def install(self, **values):
+    def install(self, *arguments, **values):
         # No node has this label: the pods must not compete with the local processes.
         values["nodeSelector"] = {"triad.dev/test": "unschedulable"}
-        helm("upgrade", "--install", "triad", CHART, self._kubeconfig, "-n", self.namespace, **values)
+        helm("upgrade", "--install", "triad", CHART, self._kubeconfig, "-n", self.namespace, *arguments, **values)
 
     def uninstall(self):
         run(tool("helm"), "uninstall", "triad", "--ignore-not-found", self._kubeconfig, "-n", self.namespace)
@@ -45,16 +45,18 @@ class Release:
     def kubeconfig_of(self, operator):
         config = json.loads(self.kubectl("config", "view", "--minify", "--flatten", "-o=json"))
         config["users"][0]["user"] = {"token": self.kubectl("create", "token", operator, "-n", self.namespace).strip()}
-        path = self._folder / f"{operator}.kubeconfig"
+        path = self._folder / f"{operator}-{uuid.uuid4().hex[:8]}.kubeconfig"
         path.write_text(json.dumps(config))
         return str(path)
 
     def start(self, *operators):
         """Run operators with the arguments and environment of their Deployments, and wait until they are ready."""
-        ports = [self._start(operator) for operator in operators]
+        ports = [self.launch(operator) for operator in operators]
         self.eventually(lambda: all(map(is_ready, ports)))
+        return ports
 
-    def _start(self, operator):
+    def launch(self, operator):
+        """Run an operator, and return its port without waiting."""
         pod = self.cluster.get("apps/v1", "Deployment", self.namespace, operator)["spec"]["template"]["spec"]
         port = free_port()
         local = [
@@ -63,7 +65,7 @@ class Release:
             f"--metrics-bind-address=127.0.0.1:{port}",
         ]
         environment = {"POD_NAMESPACE": self.namespace, "AWS_EC2_METADATA_DISABLED": "true", **environment_of(pod)}
-        with (self._folder / f"{operator}.log").open("w") as log:
+        with (self._folder / f"{operator}-{port}.log").open("w") as log:
             command = [sys.executable, "-m", *pod["containers"][0]["args"], *local]
             process = subprocess.Popen(command, cwd=ROOT, env=os.environ | environment, stdout=log, stderr=log)
         self._cleanup.enter_context(process)

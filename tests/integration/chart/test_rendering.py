@@ -1,5 +1,6 @@
 """What helm and kustomize render, and that it does not drift from the plain manifests."""
 
+import argparse
 import json
 import os
 import tomllib
@@ -7,6 +8,7 @@ import tomllib
 import pytest
 
 from deploy.local.tools import tool
+from prom_operator.flags import FLAGS
 from tests.integration.chart.commands import (
     CHART,
     DEPLOY,
@@ -49,10 +51,70 @@ def specs(objects, kind):
     return {name: found["spec"] for name, found in by_name(objects, kind).items()}
 
 
+def flags(given):
+    return {"prometheus": {"flags": given}}
+
+
 @pytest.mark.parametrize("application", OPERATORS)
 def test_plain_manifest_matches_the_chart(application):
     rendered = render(**{key: {"enabled": key == application} for key in OPERATORS})
     assert comparable(rendered) == comparable(read(f"{application}/deployment.yaml"))
+
+
+def test_plain_manifest_for_kube_prometheus_matches_the_chart():
+    given = flags({"kubelet-service": "kube-system/kubelet", "kubelet-endpointslice": True})
+    alerts = {"prometheusOperatorAlerts": {"job": "prometheus-operator", "namespace": "monitoring"}}
+    defaults = render()
+    added = [found for found in render(served=(), monitoring=alerts, **given) if found not in defaults]
+    (monitor,) = by_name(added, "PodMonitor").values()
+    monitor["metadata"]["labels"]["app.kubernetes.io/name"] = "prom-operator"
+    added.remove(by_name(added, "Deployment")["prom-operator"])
+    assert comparable(added) == comparable(read("prometheus/kube-prometheus.yaml"))
+
+
+def test_kubelet_role_has_only_the_enabled_kinds():
+    def resources(given):
+        role = by_name(render(**flags({"kubelet-service": "a/b", **given})), "Role")["prom-operator-kubelet-default"]
+        return {name for rule in role["rules"] for name in rule["resources"]}
+
+    assert resources({}) == {"services", "endpoints"}
+    only_slices = {"kubelet-endpoints": False, "kubelet-endpointslice": True}
+    assert resources(only_slices) == {"services", "services/finalizers", "endpointslices"}
+
+
+def test_schema_has_every_flag_of_the_operator():
+    parser = argparse.ArgumentParser()
+    FLAGS.add(parser)
+    schema = json.loads((CHART / "values.schema.json").read_text())
+    assert set(schema["definitions"]["flags"]["properties"]) == {
+        name.replace("_", "-") for name in vars(parser.parse_args([]))
+    }
+
+
+@pytest.mark.parametrize("major", [3, 4])
+def test_flags_reach_the_operator(major, monkeypatch):
+    given = {
+        "deny-namespaces": ["a", "123"],
+        "prometheus-instance-namespaces": "b,c",
+        "config-reloader-cpu-limit": 0,
+        "config-reloader-memory-limit": 104857600,
+        "kubelet-service": "a/b",
+        "kubelet-selector": "pool in (a,b)",
+        "kubelet-http-metrics": False,
+    }
+    for name, value in environment_of(pod_of(render(major=major, **flags(given)), "prom-operator")).items():
+        monkeypatch.setenv(name, value)
+    parser = argparse.ArgumentParser()
+    FLAGS.add(parser)
+    settings = FLAGS.read(parser.parse_args([]))
+    assert (settings.deny_namespaces, settings.prometheus.namespaces) == ({"a", "123"}, {"b", "c"})
+    assert settings.reloader_resources == {"limits": {"cpu": None, "memory": "104857600"}}
+    assert (settings.kubelet.node_selector, settings.kubelet.http_metrics) == ("pool in (a,b)", False)
+
+
+def test_values_of_the_previous_release_still_render():
+    """`helm upgrade --reuse-values` does not add new defaults."""
+    assert render(monitoring={"prometheusOperatorAlerts": None}, **flags(None)) == render()
 
 
 def test_app_version_is_the_project_version():
@@ -166,6 +228,12 @@ def test_values_of_one_operator_replace_the_shared_ones():
         ({"imagePullSecrets": [{"name": "a,b"}]}, "imagePullSecrets contains"),
         ({"etcd": {"replicaCount": 2}}, "replicaCount"),
         ({"etcd": {"replicas": -1}}, "replicas"),
+        ({"etcd": {"flags": {"controller-id": "a"}}}, "flags"),
+        (flags({"localhost": "127.0.0.1"}), "localhost"),
+        (flags({"kubelet-endpoints": "false"}), "kubelet-endpoints"),
+        (flags({"kubelet-service": "kubelet"}), "such as kube-system/kubelet"),
+        (flags({"kubelet-service": "a/b", "kubelet-endpoints": False}), "Set one of them to true"),
+        (flags({"namespaces": ["a"], "deny-namespaces": "b"}), "both namespaces and deny-namespaces"),
     ],
 )
 def test_invalid_value_is_rejected_by_name(values, message):

@@ -84,6 +84,11 @@ spec:
             - name: TRIAD_INSTALL_CRDS
               value: "false"
             {{- end }}
+            {{- /* Variables instead of arguments, so that `why` in the pod has the same settings. */}}
+            {{- range $flag, $value := $values.flags }}
+            - name: TRIAD_{{ $flag | upper | replace "-" "_" }}
+              value: {{ kindIs "slice" $value | ternary (join "," $value) (kindIs "string" $value | ternary $value (toJson $value)) | quote }}
+            {{- end }}
           ports:
             - name: metrics
               containerPort: 8080

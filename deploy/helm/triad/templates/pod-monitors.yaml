@@ -1,5 +1,8 @@
-{{- if and .Values.monitoring.podMonitors.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PodMonitor") }}
-{{- range $operator := include "triad.operators" . | fromYaml }}
+{{- $enabled := and .Values.monitoring.podMonitors.enabled (.Capabilities.APIVersions.Has "monitoring.coreos.com/v1/PodMonitor") }}
+{{- range $key, $operator := include "triad.operators" . | fromYaml }}
+{{- /* Whoever has prometheus-operator's alerts also has its CRDs. */}}
+{{- $alerts := eq $key "prometheus" | ternary $.Values.monitoring.prometheusOperatorAlerts dict | default dict }}
+{{- if or $enabled $alerts.job }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor
@@ -17,8 +20,16 @@ spec:
       interval: 15s
       # The namespace label of a series is that of the application, not of the operator.
       honorLabels: true
+      {{- if $alerts.job }}
+      relabelings:
+        - targetLabel: job
+          replacement: {{ quote $alerts.job }}
+        - targetLabel: namespace
+          replacement: {{ $alerts.namespace | default $.Release.Namespace | quote }}
+      {{- end }}
 {{- end }}
-{{- if .Values.prometheus.enabled }}
+{{- end }}
+{{- if and $enabled .Values.prometheus.enabled }}
 {{- range $application := list "prometheus" "alertmanager" }}
 ---
 apiVersion: monitoring.coreos.com/v1
@@ -44,6 +55,5 @@ spec:
   podMetricsEndpoints:
     - port: web
     - port: reloader-web
-{{- end }}
 {{- end }}
 {{- end }}

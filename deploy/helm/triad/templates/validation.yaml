@@ -35,3 +35,16 @@
 {{- fail (printf "imagePullSecrets contains the name %q. Use the name of a Secret, such as registry-login" .name) }}
 {{- end }}
 {{- end }}
+
+{{- with .Values.prometheus.flags }}
+{{- $service := get . "kubelet-service" }}
+{{- if not (regexMatch (printf "^(%s/%s)?$" $label $label) $service) }}
+{{- fail (printf "prometheus.flags.kubelet-service is %q. Use a namespace and a name, such as kube-system/kubelet" $service) }}
+{{- end }}
+{{- if and $service (not (dig "kubelet-endpoints" true .)) (not (get . "kubelet-endpointslice")) }}
+{{- fail "prometheus.flags.kubelet-service needs kubelet-endpoints or kubelet-endpointslice. Set one of them to true" }}
+{{- end }}
+{{- if and .namespaces (get . "deny-namespaces") }}
+{{- fail "prometheus.flags has both namespaces and deny-namespaces. Remove one of them" }}
+{{- end }}
+{{- end }}

@@ -9,13 +9,15 @@ from msgspec import Struct
 from common.control.plan import Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
 from prom_operator.server.objects.manifests import Manifest
-from prom_operator.server.observation.calls import DropKeys, KeepPods
+from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer
 from prom_operator.server.observation.workload import AdoptedTemplate, Shard, Workload
 from prom_operator.server.rules.rollout import recreate_next
 from prom_operator.server.rules.status import PODS_KEPT
 from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS
 
 OUTDATED = "-"
+FINALIZER = "monitoring.coreos.com/status-cleanup"
+"""Set under prometheus-operator's feature gate StatusForConfigurationResources. It would block deletion forever."""
 
 
 def refuse_outdated_fallback(observed: Workload) -> None:
@@ -44,7 +46,8 @@ def record_adoption(observed: Workload) -> Plan | None:
         for s in new
         if s.adoption is not None
     )
-    return Plan(steps=tuple(steps), conditions=observed.reported, requeue_after=REQUEUE_NOW_SECONDS, provisional=True)
+    release = Step(RemoveFinalizer(FINALIZER), "Removing prometheus-operator's finalizer, if it is set", quiet=True)
+    return Plan((release, *steps), conditions=observed.reported, requeue_after=REQUEUE_NOW_SECONDS, provisional=True)
 
 
 class Adoption(Struct, frozen=True):
@@ -119,13 +122,25 @@ def drop_stale_keys(observed: Workload, files: Iterable[Manifest]) -> Iterator[S
     """Remove obsolete keys that prometheus-operator wrote, or a deleted PrometheusRule would keep alerting.
 
     Secrets wait until all pods are ours, because adopted pods may read other keys, such as notification templates.
+    Only a TLS file that has moved to another Secret goes at once: its old copy would hide a renewed certificate.
     """
+    inherited = [item for item in observed.owned if item.keys]
+    if not inherited:
+        return
     ours = observed.replaced and all(shard.adoption is None for shard in observed.shards)
-    existing = {(item.kind, item.name): item for item in observed.owned}
-    for file in files:
-        item = existing.get((file["kind"], file["metadata"]["name"]))
-        if item is None or (item.kind == "Secret" and not ours):
-            continue
-        if surplus := item.keys - file["data"].keys():
-            call = DropKeys(item.kind, item.name, item.uid, tuple(sorted(surplus)))
+    desired = {(file["kind"], file["metadata"]["name"]): file["data"].keys() for file in files}
+    rules = observed.names.rules_config_map(observed.name, 0).removesuffix("0")
+    assets = observed.names.assets_secret(observed.name, 0).removesuffix("0")
+    tls_files = {key for (_, name), keys in desired.items() if name.startswith(assets) for key in keys}
+    for item in inherited:
+        written = desired.get((item.kind, item.name))
+        surplus = item.keys.difference(written or ())
+        if ours:
+            stale = surplus if written is not None else frozenset()  # unused objects are deleted
+        elif item.kind == "Secret":
+            stale = surplus & tls_files if item.name.startswith(assets) else frozenset()
+        else:
+            stale = surplus if item.name.startswith(rules) else frozenset()
+        if stale:
+            call = DropKeys(item.kind, item.name, item.uid, tuple(sorted(stale)))
             yield Step(call, f"Removing unused keys from {item.kind} {item.name}")

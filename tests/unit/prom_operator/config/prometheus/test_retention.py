@@ -46,7 +46,7 @@ def stored_retention(world):
     return retention(yaml.safe_load(gzip.decompress(base64.b64decode(data))))
 
 
-@pytest.mark.parametrize("version", [{"version": NEW}, {}], ids=["version set", "each operator's default version"])
+@pytest.mark.parametrize("version", [{"version": NEW}, {}], ids=["version set", "version not set"])
 def test_adopted_pods_keep_their_retention(version):
     world = adopted(retention="1y", retentionSize="400GB", **version)
     world.reconcile()
@@ -113,13 +113,20 @@ def test_retention_percentage_is_written_immediately():
     assert retention(parsed_config(plan)) == {"percentage": 80}
 
 
-@pytest.mark.parametrize(
-    ("spec", "edit"), [({"version": NEW}, {"version": OLD}), ({}, {"logLevel": "debug"}), ({}, {"shards": 2})]
-)
-def test_older_version_is_rejected_while_pods_have_no_flags(spec, edit):
-    world = adopted(retention="1y", **spec)
+@pytest.mark.parametrize("edit", [{"logLevel": "debug"}, {"shards": 2}], ids=str)
+def test_an_edit_without_a_version_keeps_the_retention(edit):
+    world = adopted(retention="1y")
     world.reconcile()
     world.edit(**edit)
+    assert not world.reconcile().refused
+    assert stored_retention(world) == {"time": "1y"}
+
+
+@pytest.mark.parametrize("spec", [{"version": NEW}, {}], ids=["version set", "version not set"])
+def test_older_version_is_rejected_while_pods_have_no_flags(spec):
+    world = adopted(retention="1y", **spec)
+    world.reconcile()
+    world.edit(version=OLD)
     plan = world.plan("x")
     assert plan.refused
     assert "Set spec.version to v3.14.0" in plan.reasons[0].message

@@ -6,7 +6,9 @@ from typing import Any
 
 import pytest
 
+from common.certificates.generate import generate_ca
 from common.control.plan import Delete
+from prom_operator.server.names import MANAGED_BY_LABEL
 from prom_operator.server.observation.calls import RefreshPods
 from tests.support.prom.handover import AdoptedCluster
 from tests.support.prom.observations import EVERYTHING, rules, service_monitor
@@ -119,6 +121,40 @@ def test_deleted_rule_written_by_prometheus_operator_is_removed() -> None:
     world.put(gone)
     world.reconcile()
     assert world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"] == {}
+
+
+def add_second(world: AdoptedCluster, kind: str, first: str, data: dict[str, str]) -> str:
+    """Add the next ConfigMap or Secret, as if prometheus-operator had needed two, and return its name."""
+    live, name = world.live[kind, first], first.removesuffix("0") + "1"
+    world.write({**live, "metadata": {**live["metadata"], "name": name}, "data": data})
+    return name
+
+
+@pytest.mark.parametrize(("kind", "prefix"), [("Prometheus", "prometheus"), ("ThanosRuler", "thanos-ruler")])
+def test_rules_in_a_config_map_that_we_do_not_need_are_removed(kind: str, prefix: str) -> None:
+    """An adopted ruler loads every file that it mounts, so it would evaluate them twice."""
+    world = stack(kind)
+    name = add_second(world, "ConfigMap", f"{prefix}-x-rulefiles-0", {"default-r-uid-r.yaml": "groups: []"})
+    world.reconcile()
+    assert world.adopted()
+    assert world.live["ConfigMap", name]["data"] == {}
+    assert list(world.live["ConfigMap", f"{prefix}-x-rulefiles-0"]["data"]) == ["default-r-uid-r.yaml"]
+
+
+def test_old_copy_of_a_tls_file_is_removed_and_other_files_stay() -> None:
+    world = stack()
+    world.secret("ca", ca_crt=generate_ca("test", 0).certificate.decode())
+    world.put(
+        service_monitor("tls", [{"port": "web", "tlsConfig": {"ca": {"secret": {"name": "ca", "key": "ca.crt"}}}}])
+    )
+    world.reconcile()
+    (file,) = world.live["Secret", "prometheus-x-tls-assets-0"]["data"]
+    name = add_second(world, "Secret", "prometheus-x-tls-assets-0", {file: "", "other": ""})
+    live = world.live["Secret", name]
+    world.write({**live, "metadata": {**live["metadata"], "labels": {MANAGED_BY_LABEL: "prometheus-operator"}}})
+    world.reconcile()
+    assert world.adopted() == ["prometheus-x"]
+    assert list(world.live["Secret", name]["data"]) == ["other"]
 
 
 def test_shards_are_replaced_one_at_a_time_unhealthy_first() -> None:

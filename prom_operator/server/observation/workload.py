@@ -89,6 +89,7 @@ class RunningPod(Struct, frozen=True, kw_only=True):
     ready: bool = False
     told: VolumeRefresh = VolumeRefresh()
     """The last volume refresh that was requested for the pod."""
+    reloader_image: str = ""
 
 
 class RunningVersion(Struct, frozen=True):

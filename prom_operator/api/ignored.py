@@ -37,9 +37,13 @@ class _SidecarSecret(_SecretKey, frozen=True):
     existing_secret: _SecretKey | None = None
 
 
+class _Retain(SpecStruct, frozen=True):
+    retention_period: str = ""
+
+
 class _ShardRetention(SpecStruct, frozen=True):
     when_scaled: str = ""
-    retain: Embedded | None = None
+    retain: _Retain | None = None
 
 
 _GRPC_TLS = tuple(
@@ -50,7 +54,6 @@ _GRPC_TLS = tuple(
 SHAPES = Shapes(
     without_effect={
         _Claim: ("status",),
-        _ShardRetention: ("retain",),
         PodMeta: ("name",),
         ThanosSidecar: _GRPC_TLS,
         ThanosRulerSpec: _GRPC_TLS,

@@ -5,7 +5,7 @@ metadata:
   name: example
   namespace: default
 spec:
-  version: v0.28.1
+  version: v0.34.2
   replicas: 2
   # Select AlertmanagerConfigs in all namespaces. Each one receives only the alerts of its own namespace.
   alertmanagerConfigSelector: {}

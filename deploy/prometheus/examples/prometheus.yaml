@@ -39,7 +39,7 @@ metadata:
   name: example
   namespace: default
 spec:
-  version: v3.5.0
+  version: v3.14.0
   replicas: 1
   serviceAccountName: prometheus
   serviceMonitorSelector: {}

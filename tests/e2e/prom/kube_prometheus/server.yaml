@@ -32,7 +32,7 @@ spec:
       - {apiVersion: v2, name: alertmanager-main, namespace: monitoring, port: web}
   enableFeatures: []
   externalLabels: {}
-  image: quay.io/prometheus/prometheus:v3.5.0
+  image: quay.io/prometheus/prometheus:v3.14.0
   nodeSelector: {kubernetes.io/os: linux}
   podMetadata: {labels: *labels}
   podMonitorNamespaceSelector: {}
@@ -51,7 +51,7 @@ spec:
   serviceAccountName: prometheus-k8s
   serviceMonitorNamespaceSelector: {}
   serviceMonitorSelector: {}
-  version: 3.5.0
+  version: 3.14.0
 ---
 apiVersion: v1
 kind: Service
@@ -79,14 +79,14 @@ apiVersion: monitoring.coreos.com/v1
 kind: Alertmanager
 metadata: {name: main, namespace: monitoring}
 spec:
-  image: quay.io/prometheus/alertmanager:v0.28.1
+  image: quay.io/prometheus/alertmanager:v0.34.2
   nodeSelector: {kubernetes.io/os: linux}
   replicas: 2
   resources:
     limits: {cpu: 100m, memory: 100Mi}
     requests: {cpu: 4m, memory: 50Mi}
   securityContext: {fsGroup: 2000, runAsNonRoot: true, runAsUser: 1000}
-  version: 0.28.1
+  version: 0.34.2
 ---
 apiVersion: v1
 kind: Service

@@ -174,3 +174,14 @@ def test_endpoints_stay_while_nodes_cannot_be_listed(release, stack):
 
     release.cluster.patch(RBAC, "ClusterRole", None, role["metadata"]["name"], {"rules": role["rules"]})
     release.eventually(lambda: endpoint_ips(release.cluster, stack.system) == ["192.0.2.1"])
+
+
+def test_deleted_service_is_recreated_with_its_endpoints(release, stack):
+    def listed():
+        return endpoint_ips(release.cluster, stack.system) == slice_ips(release.cluster, stack.system) == ["192.0.2.1"]
+
+    release.start("prom-operator")
+    release.eventually(listed)
+    release.kubectl("delete", "service", "kubelet", "--cascade=foreground", "-n", stack.system)
+    release.wait_for("v1", "Service", stack.system, "kubelet")
+    release.eventually(listed)

@@ -28,7 +28,7 @@ def test_endpoints_follow_the_nodes_and_are_written_only_when_they_change(
         nodes.create(node("a", "192.0.2.1", "2001:db8::1"), node("no-address"), node("loopback", "127.0.0.1"))
         others.create(node("not-selected", "192.0.2.9"))
         flags = f"--kubelet-service={space.name}/kubelet", f"--kubelet-selector={nodes.selector}"
-        flags += "--kubelet-endpointslice", "--kubelet-sync-period=1s"
+        flags += "--kubelet-endpointslice", "--kubelet-sync-period=1h"
         operator = Process(tmp_path / "log", "--kubeconfig", kubeconfig, "--namespace", space.name, *flags)
         stack.callback(operator.stop)
 
@@ -44,15 +44,11 @@ def test_endpoints_follow_the_nodes_and_are_written_only_when_they_change(
         nodes.delete("a")
         wait_for(["192.0.2.2"], ["192.0.2.2"])
 
-        cluster.delete("v1", "Service", space.name, "kubelet")
-        eventually(lambda: cluster.get("v1", "Service", space.name, "kubelet"))
-        settled = syncs(operator) + 2  # the garbage collector may also have deleted the slices
-        eventually(lambda: syncs(operator) >= settled)
-        wait_for(["192.0.2.2"], ["192.0.2.2"])
-
-        writes, later = operator.writes(), syncs(operator) + 2
+        writes, begun = operator.writes(), syncs(operator)
         nodes.heartbeat("b", ready="False")
-        eventually(lambda: syncs(operator) >= later)
+        for count, name in enumerate(("no-address", "loopback"), 1):  # the second sync shows that the first has ended
+            nodes.delete(name)
+            eventually(lambda count=count: syncs(operator) >= begun + count)
         assert operator.writes() == writes
 
         nodes.delete("b")

@@ -1,109 +1,61 @@
 """Restrict PromQL expressions to one namespace by adding a label matcher to every selector.
 
-The text is edited in place because the parser's formatter loses escapes and comments. The parser then verifies that the
-result equals the original expression with the matcher in each selector.
+The text is edited in place, which keeps its layout, escapes and comments.
 """
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator
-from functools import lru_cache
-from typing import Any
 
-import promql_parser
-
-from prom_operator.config.rule_files.parser import Token, parse, tokenize, walk
-
-_OPERATORS = frozenset({"and", "or", "unless", "atan2"})
-_GROUP_MODIFIERS = frozenset({"group_left", "group_right"})
-_LABEL_LIST_KEYWORDS = _GROUP_MODIFIERS | {"by", "without", "on", "ignoring"}
-"""Keywords followed by a label list, which is optional for the group modifiers."""
-_NUMBERS = frozenset({"inf", "nan"})
+from prom_operator.config.promql.dialect import Syntax
+from prom_operator.config.promql.labels import LEGACY_NAME, MATCH_OPERATORS
+from prom_operator.config.promql.lexer import PromQLError, Tokens
+from prom_operator.config.promql.parser import Parsed
 
 
-class EnforcementError(Exception):
-    """The selectors of an expression could not be located reliably."""
+class EnforcementError(PromQLError):
+    """A valid expression cannot be restricted."""
 
 
-@lru_cache(maxsize=8192)
-def enforce_label(expression: str, label: str, value: str) -> str:
-    """Restrict a valid expression to series whose `label` equals `value`, or raise EnforcementError."""
-    matcher = f'{label}="{value}"'
-    new, at = [], 0
-    for start, end, text in sorted(_edits(tokenize(expression), label, matcher)):
-        new += [expression[at:start], text]
-        at = end
-    rewritten = "".join([*new, expression[at:]])
-    if not _is_equivalent(rewritten, expression, label, value):
-        raise EnforcementError
-    return rewritten
+def enforce_label(parsed: Parsed, label: str, value: str) -> str:
+    """Restrict an expression to series whose `label` equals `value`, or raise EnforcementError."""
+    tokens = parsed.tokens
+    if parsed.implicit_selectors:
+        # Adding the argument would change the result: info() copies only the labels that it names.
+        raise EnforcementError(
+            'info() would read target_info of all namespaces; name the labels to add, as in info(up, {zone=~".+"})',
+            tokens.starts[parsed.implicit_selectors[0]],
+        )
+    plain = LEGACY_NAME.fullmatch(label) is not None
+    if label == "__name__" or not (plain or tokens.dialect.has(Syntax.QUOTED_NAME)):
+        raise EnforcementError(f"{label!r} is not allowed in a matcher; change enforcedNamespaceLabel", 0)
+    matcher = f"{label if plain else _quoted(label)}={_quoted(value)}"
+    parts, at = [], 0
+    for first, last in parsed.selectors:
+        for start, end, text in _edits(tokens, first, last, label, matcher):
+            parts += [tokens.text[at:start], text]
+            at = end
+    return "".join([*parts, tokens.text[at:]])
 
 
-def _edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tuple[int, int, str]]:
-    """Yield (start, end, replacement) edits. A selector can appear only where an operand is expected."""
-    at, operand = 0, True
-    while tokens[at].kind != "end":
-        token, after = tokens[at], tokens[at + 1]
-        word = token.text.lower() if token.kind == "word" else ""
-        at += 1
-        if word in _LABEL_LIST_KEYWORDS and after.text == "(":
-            while tokens[at].text != ")":
-                at += 1
-            at += 1
-        elif word in _GROUP_MODIFIERS:
-            continue
-        elif token.text == "{" or (after.text == "{" and word and operand):
-            opened = at if token.text == "{" else at + 1
-            closed = next(i for i in range(opened, len(tokens)) if tokens[i].text == "}")
-            yield from _matcher_edits(tokens[opened : closed + 1], label, matcher)
-            at, operand = closed + 1, False
-        elif word and operand:
-            called = after.text == "(" or after.text.lower() in ("by", "without")
-            if not called and word not in _NUMBERS and word != "bool":
-                yield token.end, token.end, f"{{{matcher}}}"
-            operand = called or word == "bool"
-        elif word:
-            operand = word in _OPERATORS
-            at += word == "offset" and after.text in "+-"
-        elif token.text == "@":
-            at += 3 if after.kind == "word" else 1 + (after.text in "+-")  # start(), end() or a timestamp
-            operand = False
-        else:
-            operand = token.kind == "sign" and token.text != ")"
+def _quoted(text: str) -> str:
+    return json.dumps(text, ensure_ascii=False)
 
 
-def _matcher_edits(tokens: list[Token], label: str, matcher: str) -> Iterator[tuple[int, int, str]]:
-    """Add the matcher inside braces, replacing any matcher for `label`. `tokens` ends with the closing brace."""
-    existing = False
-    for name, sign, value in zip(tokens, tokens[1:], tokens[2:], strict=False):
-        if name.text == label and sign.text in ("=", "!=", "=~", "!~"):
-            existing = True
-            yield name.start, value.end, matcher
+def _edits(tokens: Tokens, first: int, last: int, label: str, matcher: str) -> Iterator[tuple[int, int, str]]:
+    """Yield the (start, end, replacement) edits of one selector, in order.
+
+    The matcher replaces each one with the unquoted name `label`. One with a quoted name stays, and can only narrow
+    the selection.
+    """
+    items = tokens.items
+    if first == last:
+        yield tokens.end_of(last), tokens.end_of(last), f"{{{matcher}}}"
+        return
+    existing = [i for i in range(first + 1, last) if items[i] == label and items[i + 1] in MATCH_OPERATORS]
+    for index in existing:
+        yield tokens.starts[index], tokens.end_of(index + 2), matcher
     if not existing:
-        comma = "," if len(tokens) > 1 and tokens[-2].text != "," else ""
-        yield tokens[-1].start, tokens[-1].start, comma + matcher
-
-
-def _is_equivalent(rewritten: str, original: str, label: str, value: str) -> bool:
-    """Whether both expressions parse identically, except that every new selector has the matcher."""
-    try:
-        new, old = parse(rewritten), parse(original)
-    except ValueError:
-        return False
-    desired = (str(promql_parser.MatchOp.Equal), label, value)
-    before = [_without_label(_signature(node), label) for node in walk(old)]
-    after = [_signature(node) for node in walk(new)]
-    return before == [_without_label(node, label) for node in after] and all(
-        node[0] != "VectorSelector" or desired in node[2] for node in after
-    )
-
-
-def _signature(node: promql_parser.Expr) -> Any:
-    """Return the node type and, for a selector, its name and matchers."""
-    if isinstance(node, promql_parser.VectorSelector):
-        return ("VectorSelector", node.name, [(str(m.op), m.name, m.value) for m in node.matchers.matchers])
-    return (type(node).__name__,)
-
-
-def _without_label(node: Any, label: str) -> Any:
-    return (*node[:2], [m for m in node[2] if m[1] != label]) if len(node) == 3 else node
+        comma = "" if items[last - 1] in ("{", ",") else ","
+        yield tokens.starts[last], tokens.starts[last], comma + matcher

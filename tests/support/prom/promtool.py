@@ -10,7 +10,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from deploy.local.builds import BUILDS, PROMETHEUS_VERSION, build_all
+from deploy.local.builds import PROMETHEUS_VERSION
+from deploy.local.releases import binaries
 from prom_operator.config.yaml_text import dump_yaml
 
 FILES_PER_CALL = 5000
@@ -19,9 +20,7 @@ _ACCEPTED = re.compile(r"Checking (\d+)\n  SUCCESS")  # may follow a warning on 
 
 def promtool(version: str = PROMETHEUS_VERSION) -> Path:
     """Return the promtool of a Prometheus release. Without a cache, building it takes minutes."""
-    build = BUILDS.get(f"prometheus-{version}") or {PROMETHEUS_VERSION: BUILDS["prometheus"]}[version]
-    build_all([build])
-    return build.output / "promtool"
+    return binaries("prometheus", version) / "promtool"
 
 
 def rule_errors(program: Path, rules: Iterable[Mapping[str, Any]], features: Iterable[str] = ()) -> list[str | None]:

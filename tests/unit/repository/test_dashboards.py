@@ -5,16 +5,18 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
-import promql_parser
 import pytest
 
+from common.workload.version import Version
+from prom_operator.config.promql.dialect import Dialect
+from prom_operator.config.promql.parser import parse
 from tests.support.dashboards import FILES, Panel, panels, variables
 
 
 @pytest.mark.parametrize("panel", list(panels()), ids=str)
 def test_panel_queries_are_valid_promql(panel: Panel) -> None:
     for query in panel.queries:
-        promql_parser.parse(query)
+        parse(query, Dialect(Version(2, 42, 0)))
 
 
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)

@@ -1,0 +1,1 @@
+"""A PromQL checker that gives the verdict of a chosen Prometheus version."""

@@ -23,7 +23,7 @@ class Outcome(Enum):
     REJECTED = "rejected"
     """The server did not accept the files."""
     UNREADABLE = "unreadable"
-    """The reloader could not unpack the files or substitute their variables."""
+    """The reloader could not read or unpack the files."""
     UNREACHABLE = "unreachable"
     NOT_EXPOSED = "not exposed"
     """The reloader does not serve its metrics on the pod's address."""

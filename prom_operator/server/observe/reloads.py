@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import asyncio
 import logging
-from collections.abc import Callable
+from collections.abc import Callable, Collection
 
 from common.control.key import Key
 from common.control.operator import World
@@ -32,6 +32,9 @@ class ReloadChecks:
 
     def __init__(self) -> None:
         self._checkers: dict[Key, _Checker] = {}
+
+    def __len__(self) -> int:
+        return len(self._checkers)
 
     def observe(self, key: Key, world: World, *, tls: bool) -> tuple[PodReload, ...] | None:
         """Return the latest results, and check again soon. Returns None outside a running operator."""
@@ -91,8 +94,7 @@ class _Checker:
         self._task = None
         if not task.cancelled() and (error := task.exception()) is not None:
             log.warning("Cannot check the reloads", extra={"key": str(self._key)}, exc_info=error)
-        longest = min(map(_longest_interval, self._histories.values()), default=MAX_INTERVAL_SECONDS)
-        self._check_within(max(MIN_INTERVAL_SECONDS, min(self._loop.time() - self._changed_at, longest)))
+        self._check_within(check_interval(self._histories.values(), self._loop.time() - self._changed_at))
 
     async def _check_all(self, pods: list[Pod]) -> None:
         slots = asyncio.Semaphore(MAX_CONCURRENT_CHECKS)
@@ -123,7 +125,11 @@ def _running_pods(key: Key, world: World) -> list[Pod]:
     return [pod for pod in pods if pod.status.phase == "Running" and pod.metadata.deletion_timestamp is None]
 
 
-def _longest_interval(history: ReloadHistory) -> float:
-    if history.undecided:
-        return UNDECIDED_INTERVAL_SECONDS
-    return FAILED_INTERVAL_SECONDS if history.result.outcome in _FAILED else MAX_INTERVAL_SECONDS
+def check_interval(histories: Collection[ReloadHistory], seconds_since_change: float) -> float:
+    """Return the seconds until the next check. The interval doubles with each check after a change."""
+    longest = MAX_INTERVAL_SECONDS
+    if any(history.undecided for history in histories):
+        longest = UNDECIDED_INTERVAL_SECONDS
+    elif any(history.result.outcome in _FAILED for history in histories):
+        longest = FAILED_INTERVAL_SECONDS
+    return max(MIN_INTERVAL_SECONDS, min(seconds_since_change, longest))

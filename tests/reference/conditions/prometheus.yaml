@@ -5,6 +5,8 @@
       `Unknown` while the operator waits.
     ConfigurationComplete: Whether every selected monitor, rule and AlertmanagerConfig is part of the configuration.
     Configured: Whether an Alertmanager has the base configuration that its spec refers to.
+    ReloadSucceeded: Whether the last reload succeeded in every ready pod. See
+      [Failed reloads](../prometheus/failure-modes.md#failed-reloads).
     SpecRecorded: Holds a digest of the last accepted spec, which is stored in the annotation
       `triad.dev/last-accepted-spec`.
     Possible: Whether a PrometheusSnapshot can be taken from its Prometheus.
@@ -41,7 +43,15 @@
     SomeLeftOut: Selected resources were skipped for different reasons. | See the message, and the events of those
       resources.
     NoPVCTerminating: No PVC is being deleted.
-    NotActedOn: The fields that the message lists have no effect. | Remove them.
+    NotActedOn: The fields that the message lists have no effect. | Remove them. See
+      [Ignored fields](../prometheus/ignored-fields.md).
+    NothingIgnored: No field is ignored any longer. It appears only while the spec is rejected.
+    Reloaded: No pod reports a failed reload.
+    ReloadFailed: A pod could not load the new files and keeps the previous configuration. | Read the log that the
+      message names, and fix the error before a pod restarts.
+    ReloaderUnreachable: The operator cannot read the metrics of a pod's config reloader. | Allow it to connect to port
+      8080 of the pods.
+    ReloaderNotExposed: The config reloader listens only on localhost, so its reloads are not checked.
 - title: Prometheus configuration errors
   text: >-
     The operator skips a selected monitor, rule or AlertmanagerConfig that has one of these errors, and reports it on

@@ -108,6 +108,7 @@ class ConsulSdConfig(PolledSdConfig, kw_only=True, frozen=True):
     node_meta: dict[str, str] = field(default_factory=dict)
     filter: str | None = None
     allow_stale: bool | None = None
+    health_filter: Annotated[str | None, doc("Filter expression for the health API (Prometheus 3.11.2+).")] = None
 
 
 class DnsSdConfig(SpecStruct, frozen=True):

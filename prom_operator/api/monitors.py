@@ -28,7 +28,16 @@ from prom_operator.api.shared import (
 PROBE = Resource("monitoring.coreos.com", "v1", "Probe", "probes")
 
 
-class Histograms(SpecStruct, frozen=True):
+class _KeywordScrapeSpec(SpecStruct, kw_only=True, frozen=True):
+    """Fields of every job that are keyword-only, so that the positional fields of the subclasses stay in place."""
+
+    scrape_native_histograms: Annotated[bool | None, doc("Scrape native histograms (Prometheus 3.8+).")] = None
+    extra_scrape_metrics: Annotated[
+        bool | None, doc("Store the timeout, sample limit and body size of each scrape (Prometheus 3.10+).")
+    ] = None
+
+
+class Histograms(_KeywordScrapeSpec, frozen=True):
     """Histogram settings of a scrape job."""
 
     scrape_classic_histograms: Annotated[bool | None, doc("Also ingest native histograms in classic form.")] = None
@@ -170,6 +179,8 @@ class ProbeSpec(ScrapeSpec, kw_only=True, frozen=True):
     scrape_timeout: Duration = ""
     bearer_token_secret: Annotated[SecretKey | None, doc("Deprecated: use authorization.")] = None
     metric_relabelings: tuple[RelabelConfig, ...] = ()
+    follow_redirects: Annotated[bool | None, doc("Follow HTTP redirects (Prometheus 2.26+).")] = None
+    enable_http2: Annotated[bool | None, doc("Enable HTTP/2 (Prometheus 2.35+).")] = None
 
 
 def _kind(resource: Resource, spec: type[SpecStruct], short: str) -> Kind:

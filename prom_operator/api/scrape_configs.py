@@ -70,6 +70,7 @@ class ScrapeConfigSpec(Discoveries, frozen=True):
     no_proxy: str | None = None
     proxy_from_environment: bool | None = None
     proxy_connect_header: dict[str, tuple[SecretKey, ...]] = field(default_factory=dict)
+    body_size_limit: str | None = None
 
 
 SCRAPE_CONFIG_KIND = Kind(

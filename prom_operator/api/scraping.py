@@ -53,6 +53,8 @@ class Sigv4(SpecStruct, frozen=True):
     secret_key: SecretKey | None = None
     profile: str | None = None
     role_arn: str | None = None
+    external_id: Annotated[str | None, doc("External ID for assuming roleArn (Prometheus 3.11+).")] = None
+    use_fips_sts_endpoint: bool | None = field(default=None, name="useFIPSSTSEndpoint")
 
 
 class Alertmanager(Proxy, kw_only=True, frozen=True):
@@ -61,8 +63,8 @@ class Alertmanager(Proxy, kw_only=True, frozen=True):
     name: Annotated[str, doc("Name of the Service.")]
     port: IntOrString
     namespace: Annotated[str | None, doc("Namespace of the Service. Defaults to that of the Prometheus.")] = None
-    scheme: str = "http"
-    path_prefix: str = "/"
+    scheme: Annotated[str, doc("URL scheme: http, the default, or https.")] = ""
+    path_prefix: str = ""
     api_version: str | None = None
     timeout: Duration | None = None
     enable_http2: bool | None = None
@@ -124,6 +126,13 @@ class AzureSdk(SpecStruct, frozen=True):
     tenant_id: str | None = None
 
 
+class WorkloadIdentity(SpecStruct, kw_only=True, frozen=True):
+    """An Azure workload identity (Prometheus 3.7+)."""
+
+    client_id: str
+    tenant_id: str
+
+
 class AzureAd(SpecStruct, frozen=True):
     """Azure AD authentication."""
 
@@ -131,6 +140,8 @@ class AzureAd(SpecStruct, frozen=True):
     managed_identity: ManagedIdentity | None = None
     oauth: AzureOAuth | None = None
     sdk: AzureSdk | None = None
+    workload_identity: WorkloadIdentity | None = None
+    scope: Annotated[str | None, doc("OAuth 2.0 scope of the tokens (Prometheus 3.9+).")] = None
 
 
 class RemoteEndpoint(Proxy, kw_only=True, frozen=True):
@@ -181,6 +192,9 @@ class Otlp(SpecStruct, frozen=True):
     translation_strategy: str | None = None
     keep_identifying_resource_attributes: bool | None = None
     convert_histograms_to_nhcb: bool | None = field(default=None, name="convertHistogramsToNHCB")
+    promote_scope_metadata: bool | None = None
+    label_name_underscore_sanitization: bool | None = None
+    label_name_preserve_multiple_underscores: bool | None = None
 
 
 class Tracing(SpecStruct, frozen=True):

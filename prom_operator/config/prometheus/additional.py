@@ -9,8 +9,8 @@ import yaml
 
 from common.workload.yaml_loader import Loader
 from prom_operator.config.errors import ConfigError
+from prom_operator.config.prometheus import sharding
 from prom_operator.config.prometheus.context import PrometheusContext
-from prom_operator.config.prometheus.scrape_config import sharding
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.yaml_text import PlainScalar, load_yaml
 
@@ -68,4 +68,4 @@ def _sharded(job: dict[str, Any], context: PrometheusContext, path: str) -> dict
         raise ConfigError(
             "InvalidScrapeConfig", f"{path}: relabel_configs of {job['job_name']!r} must be a list of mappings"
         )
-    return {**job, "relabel_configs": [*steps, *sharding(steps, context)]}
+    return {**job, "relabel_configs": [*steps, *sharding.optional_steps(steps, context)]}

@@ -10,6 +10,7 @@ from prom_operator.api.scraping import AlertingSpec, Alertmanager
 from prom_operator.config.prometheus import compat, kubernetes_sd, relabeling
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.http_client import client_config, sigv4
+from prom_operator.config.prometheus.job import scheme
 from prom_operator.config.references import Resolver
 
 REPLICA_LABEL = "prometheus_replica"
@@ -46,11 +47,11 @@ def _alertmanager(spec: Alertmanager, i: int, context: PrometheusContext, values
     ]
     relabeling.check_generated(found, context.version)
     config = {
-        "path_prefix": spec.path_prefix or "/",
-        "scheme": spec.scheme or "http",
+        "path_prefix": spec.path_prefix or None,
+        "scheme": scheme(spec.scheme, f"{path}.scheme"),
         "timeout": spec.timeout or None,
         **client_config(spec, context, values),
-        "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, values, f"{path}.sigv4"),
+        "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, context, values, f"{path}.sigv4"),
         "kubernetes_sd_configs": kubernetes_sd.kubernetes_sd_configs(
             role, [spec.namespace or context.namespace], context, values
         ),

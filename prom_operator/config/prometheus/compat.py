@@ -23,12 +23,14 @@ JOB: MinVersions = {
     "native_histogram_min_bucket_factor": (2, 50), "scrape_classic_histograms": (2, 45),
     "always_scrape_classic_histograms": (3, 0), "convert_classic_histograms_to_nhcb": (3, 0),
     "metric_name_validation_scheme": (3, 0), "metric_name_escaping_scheme": (3, 4),
+    "scrape_native_histograms": (3, 8), "extra_scrape_metrics": (3, 10),
 }  # fmt: skip
 GLOBAL: MinVersions = {
     **{name: max(since, (2, 45)) for name, since in LIMITS.items()},
     "sample_limit": (2, 45), "scrape_protocols": (2, 49), "query_log_file": (2, 16), "rule_query_offset": (2, 53),
     "scrape_failure_log_file": (2, 55), "metric_name_validation_scheme": (3, 0), "metric_name_escaping_scheme": (3, 4),
     "convert_classic_histograms_to_nhcb": (3, 4), "always_scrape_classic_histograms": (3, 5),
+    "scrape_native_histograms": (3, 8), "extra_scrape_metrics": (3, 10),
 }  # fmt: skip
 CLIENT: MinVersions = {
     "authorization": (2, 26), "follow_redirects": (2, 26), "oauth2": (2, 27), "enable_http2": (2, 35),
@@ -43,14 +45,17 @@ REMOTE_WRITE: MinVersions = {
 }  # fmt: skip
 REMOTE_READ: MinVersions = {"name": (2, 15), "headers": (2, 26), "filter_external_labels": (2, 34)}
 QUEUE: MinVersions = {"min_shards": (2, 6), "retry_on_http_429": (2, 26), "sample_age_limit": (2, 50)}
-AZURE: MinVersions = {"oauth": (2, 48), "sdk": (2, 52)}
+SIGV4: MinVersions = {"use_fips_sts_endpoint": (2, 54), "external_id": (3, 11)}
+AZURE: MinVersions = {"oauth": (2, 48), "sdk": (2, 52), "workload_identity": (3, 7), "scope": (3, 9)}
 OTLP: MinVersions = {
     "translation_strategy": (3, 0), "keep_identifying_resource_attributes": (3, 1),
     "convert_histograms_to_nhcb": (3, 4), "promote_all_resource_attributes": (3, 5),
-    "ignore_resource_attributes": (3, 5),
+    "ignore_resource_attributes": (3, 5), "promote_scope_metadata": (3, 6),
+    "label_name_underscore_sanitization": (3, 8), "label_name_preserve_multiple_underscores": (3, 8),
 }  # fmt: skip
 SECTIONS: MinVersions = {"tracing": (2, 34)}
 STORAGE: MinVersions = {"exemplars": (2, 29), "tsdb": (2, 39)}
+TSDB: MinVersions = {"stale_series_compaction_threshold": (3, 10), "chunk_encoding": (3, 13)}
 
 
 def supported(config: Mapping[str, Any], releases: MinVersions, version: Version) -> dict[str, Any]:

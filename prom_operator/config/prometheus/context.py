@@ -17,6 +17,9 @@ from prom_operator.config.prometheus import relabeling
 from prom_operator.config.references import Resolver
 
 ENDPOINT_SLICES_SINCE = (2, 21)
+SCHEME_CHECKED_SINCE = (3, 6)
+"""First version that applies the name validation scheme to the configuration itself."""
+ZONE_VARIABLES = frozenset({"TOPOLOGY_ZONE", "INZONE_SHARD"})
 _NON_JOB_FIELDS = frozenset(
     name
     for name in ScrapingSpec.__struct_fields__
@@ -35,11 +38,17 @@ class PrometheusContext:
     spec: ScrapingSpec
     variables: frozenset[str] = frozenset()
     """Additional environment variables of the config reloader."""
+    agent: bool = False
+    pods_have_zones: bool = False
+    """Whether Kubernetes copies the zone label of a node to its pods."""
+    oldest_running: Version | None = None
+    """The lowest version among the existing pods. It affects no job."""
     fingerprint: bytes = field(init=False, default=b"")
 
     def __post_init__(self) -> None:
         """Compute the fingerprint used for equality and hashing."""
-        inputs = [self.version, self.shards, sorted(self.variables), [getattr(self.spec, n) for n in _JOB_FIELDS]]
+        inputs = [self.version, self.shards, sorted(self.variables), self.agent, self.pods_have_zones]
+        inputs += [getattr(self.spec, n) for n in _JOB_FIELDS]
         if self.spec.api_server_config is not None or self.spec.scrape_classes:
             inputs.append(self.namespace)
         object.__setattr__(self, "fingerprint", msgspec.json.encode(inputs, order="sorted"))
@@ -53,6 +62,17 @@ class PrometheusContext:
     def at_least(self, *release: int) -> bool:
         """Whether the Prometheus version is `release` or later."""
         return self.version >= release
+
+    @property
+    def zones(self) -> tuple[str, ...]:
+        """The zones to shard by. Until the reloaders have ZONE_VARIABLES, targets are sharded by address."""
+        strategy = self.spec.sharding_strategy
+        return strategy.zones if strategy is not None and self.variables >= ZONE_VARIABLES else ()
+
+    def legacy_names(self, own_scheme: str | None = None) -> bool:
+        """Whether Prometheus rejects a file that sets label names other than letters, digits and underscores."""
+        legacy = (own_scheme or self.spec.name_validation_scheme) == "Legacy" and self.version >= SCHEME_CHECKED_SINCE
+        return legacy or self.version < relabeling.UTF8_NAMES_SINCE
 
     def scrape_class(self, name: str | None) -> ScrapeClass:
         """Return the named scrape class or the default one. Raises ConfigError for an unknown name."""
@@ -68,9 +88,9 @@ class PrometheusContext:
         slices = (desired or self.spec.service_discovery_role) == "EndpointSlice"
         return "endpointslice" if slices and self.version >= ENDPOINT_SLICES_SINCE else "endpoints"
 
-    def relabelings(self, spec: Sequence[RelabelConfig], path: str) -> list[relabeling.Step]:
-        """Validate and convert user-defined relabelings."""
-        return relabeling.steps(spec, self.version, path)
+    def relabelings(self, spec: Sequence[RelabelConfig], path: str, scheme: str | None = None) -> list[relabeling.Step]:
+        """Validate and convert user-defined relabelings. `scheme` is the job's own name validation scheme."""
+        return relabeling.steps(spec, self.version, path, legacy_names=self.legacy_names(scheme))
 
     def enforced_namespace(self, resource: str, namespace: str, name: str) -> str:
         """Return the enforced namespace label for a resource, or an empty string if none applies."""

@@ -9,14 +9,15 @@ from typing import Any
 from prom_operator.api.shared import SecretKey
 from prom_operator.api.v1 import PrometheusSpec, ScrapingSpec
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.prometheus import additional, compat, remote
+from prom_operator.config.prometheus import additional, compat, remote, sharding
 from prom_operator.config.prometheus.alerting import REPLICA_LABEL, alerting
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.fragment import ScrapeFragment
 from prom_operator.config.prometheus.http_client import authorization, tls
 from prom_operator.config.prometheus.limits import NUMERIC_LIMITS, check_int64, protocols
-from prom_operator.config.prometheus.relabeling import LABEL_NAME
+from prom_operator.config.prometheus.relabeling import check_labels
 from prom_operator.config.prometheus.scrape_config import name_schemes
+from prom_operator.config.prometheus.storage import agent_storage, server_storage
 from prom_operator.config.prometheus.telemetry import otlp, tracing
 from prom_operator.config.references import Resolver, check_variables
 from prom_operator.config.yaml_text import dump_items, dump_yaml
@@ -24,6 +25,9 @@ from prom_operator.config.yaml_text import dump_items, dump_yaml
 LOG_DIR = "/var/log/prometheus"
 RUNTIME_SINCE = (2, 53)
 """First version with the `runtime` section."""
+LOG_LEVEL_SINCE = (3, 15)
+MIN_RULE_DIRECTORIES = 3
+"""As many as the pods of prometheus-operator mount. Prometheus ignores a pattern that matches no file."""
 
 
 def server_config(
@@ -40,14 +44,14 @@ def server_config(
     before = _header(name, context)
     server_globals = {
         "evaluation_interval": spec.evaluation_interval or "30s",
-        "rule_query_offset": spec.rule_query_offset,
+        "rule_query_offset": spec.rule_query_offset or None,
         "query_log_file": log_file(spec.query_log_file),
     }
     before["global"] |= compat.supported(server_globals, compat.GLOBAL, context.version)
     if spec.rule_selector is not None:
         before["rule_files"] = list(rule_files)
     after: dict[str, Any] = {
-        "storage": _storage(spec, context, retention),
+        "storage": server_storage(spec, context, retention),
         "alerting": alerting(
             spec.alerting,
             context,
@@ -71,7 +75,7 @@ def agent_config(name: str, context: PrometheusContext, fragments: Sequence[Scra
     """
     check_scrape_classes(context, values)
     after = {
-        "storage": _out_of_order(context) if context.at_least(2, 54) else None,
+        "storage": agent_storage(context),
         "remote_write": _remote_write(context, values),
         **_telemetry(context, values),
     }
@@ -109,6 +113,10 @@ def _header(name: str, context: PrometheusContext) -> dict[str, Any]:
     runtime = context.spec.runtime
     if runtime is not None and context.at_least(*RUNTIME_SINCE):
         config["runtime"] = {} if runtime.go_gc is None else {"gogc": check_int64(runtime.go_gc, "runtime.goGC")}
+    level = getattr(context.spec, "log_level", "")
+    # Adopted pods have no flag for the level. It is omitted during an upgrade, as older pods would reject the file.
+    if level and min(context.version, context.oldest_running or context.version) >= LOG_LEVEL_SINCE:
+        config["runtime"] = {**config.get("runtime", {}), "log_level": level}
     return config
 
 
@@ -125,6 +133,8 @@ def _global(name: str, context: PrometheusContext) -> dict[str, Any]:
         **name_schemes(spec, context),
         "convert_classic_histograms_to_nhcb": spec.convert_classic_histograms_to_nhcb,
         "always_scrape_classic_histograms": spec.scrape_classic_histograms,
+        "scrape_native_histograms": spec.scrape_native_histograms,
+        "extra_scrape_metrics": spec.extra_scrape_metrics or None,
     }
     return compat.supported(config, compat.GLOBAL, context.version)
 
@@ -152,10 +162,10 @@ def _external_labels(name: str, context: PrometheusContext) -> dict[str, str]:
         labels["prometheus" if own is None else own] = f"{context.namespace}/{name}"
     if replica is None or replica:
         labels[REPLICA_LABEL if replica is None else replica] = "$(POD_NAME)"
-    for label in labels:
-        if not label or (not context.at_least(3, 0) and not LABEL_NAME.fullmatch(label)):
-            raise ConfigError("InvalidLabelName", f"externalLabels: {label!r} is not a valid label name")
-    return dict(sorted(labels.items()))
+    zone = sharding.zone_label(context)
+    check_labels(labels, "externalLabels", legacy_names=context.legacy_names())
+    check_labels(zone, "shardingStrategy.topology.externalLabelName", legacy_names=context.legacy_names())
+    return dict(sorted((labels | zone).items()))
 
 
 def _additional_jobs(context: PrometheusContext, fragments: Sequence[ScrapeFragment], values: Resolver) -> str:
@@ -182,26 +192,7 @@ def _additional_entries(key: SecretKey | None, path: str, values: Resolver) -> l
 def _remote_write(context: PrometheusContext, values: Resolver) -> list[dict[str, Any]] | None:
     endpoints = context.spec.remote_write
     remote.check_names(endpoints, "remoteWrite")
-    return [remote.write_config(item, i, context, values) for i, item in enumerate(endpoints)] or None
-
-
-def _storage(
-    spec: PrometheusSpec, context: PrometheusContext, retention: dict[str, Any] | None
-) -> dict[str, Any] | None:
-    max_size = spec.exemplars.max_size if spec.exemplars is not None else None
-    config = {
-        "exemplars": None if max_size is None else {"max_exemplars": check_int64(max_size, "exemplars.maxSize")},
-        **(_out_of_order(context) or {}),
-    }
-    storage = compat.supported(config, compat.STORAGE, context.version)
-    if retention is not None:
-        storage["tsdb"] = {**storage.get("tsdb", {}), "retention": retention}
-    return storage or None
-
-
-def _out_of_order(context: PrometheusContext) -> dict[str, Any] | None:
-    window = context.spec.tsdb.out_of_order_time_window if context.spec.tsdb is not None else None
-    return {"tsdb": {"out_of_order_time_window": window}} if window else None
+    return [remote.prometheus_write_config(item, i, context, values) for i, item in enumerate(endpoints)] or None
 
 
 def _telemetry(context: PrometheusContext, values: Resolver) -> dict[str, Any]:

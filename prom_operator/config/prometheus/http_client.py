@@ -201,12 +201,22 @@ def check_url(text: str, path: str) -> str:
     return text
 
 
-def sigv4(spec: Sigv4, values: Resolver, path: str) -> dict[str, str]:
+def sigv4(spec: Sigv4, context: PrometheusContext, values: Resolver, path: str) -> dict[str, Any]:
     """Return a `sigv4` section. Without keys, Prometheus uses the credentials from its environment."""
     if (spec.access_key is None) != (spec.secret_key is None):
         raise ConfigError("ConflictingCredentials", f"{path}: accessKey and secretKey must be set together")
-    config = {"region": spec.region, "profile": spec.profile, "role_arn": spec.role_arn}
+    if spec.external_id and not spec.role_arn:
+        raise ConfigError("ConflictingCredentials", f"{path}.externalId: requires roleArn")
+    config = {
+        "region": spec.region,
+        "profile": spec.profile,
+        "role_arn": spec.role_arn,
+        "external_id": spec.external_id,
+    }
     if spec.access_key is not None and spec.secret_key is not None:
         config["access_key"] = values.secret(spec.access_key, f"{path}.accessKey")
         config["secret_key"] = values.secret(spec.secret_key, f"{path}.secretKey")
-    return {name: value for name, value in config.items() if value}
+    given = {name: value or None for name, value in config.items()}
+    return compat.supported(
+        given | {"use_fips_sts_endpoint": spec.use_fips_sts_endpoint}, compat.SIGV4, context.version
+    )

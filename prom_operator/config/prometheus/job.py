@@ -40,15 +40,15 @@ def intervals(interval: str | None, timeout: str | None, context: PrometheusCont
 
 def _milliseconds(text: str, path: str) -> int:
     length = duration_ms(text)
-    if not length:
+    if length is None:
         raise ConfigError("InvalidDuration", f"{path}: {text!r} is not a duration such as 30s")
     return length
 
 
-def scheme(spec: str | None) -> str | None:
+def scheme(spec: str | None, path: str = "scheme") -> str | None:
     """Validate and return the lowercase URL scheme."""
     if spec and spec.lower() not in ("http", "https"):
-        raise ConfigError("InvalidScheme", f"scheme: {spec!r} must be http or https")
+        raise ConfigError("InvalidScheme", f"{path}: {spec!r} must be http or https")
     return spec.lower() if spec else None
 
 
@@ -131,9 +131,10 @@ def complete_job(
 ) -> dict[str, Any]:
     """Add limits and relabelings to a job, and drop the fields that the Prometheus version does not support."""
     context = source.context
-    relabeling.check_generated(targets, context.version)
-    metric_steps = context.relabelings(scrape_class.metric_relabelings, "scrapeClass.metricRelabelings")
-    metric_steps += context.relabelings(series, path)
+    names = getattr(spec, "name_validation_scheme", None)
+    relabeling.check_generated(targets, context.version, legacy_names=context.legacy_names(names))
+    metric_steps = context.relabelings(scrape_class.metric_relabelings, "scrapeClass.metricRelabelings", names)
+    metric_steps += context.relabelings(series, path, names)
     config |= limits(spec, context, scrape_class.fallback_scrape_protocol)
     config["relabel_configs"] = list(targets)
     config["metric_relabel_configs"] = [*metric_steps, *source.enforced_namespace] or None

@@ -8,7 +8,7 @@ from typing import Any
 
 from prom_operator.api.monitors import MonitorSpec
 from prom_operator.api.scraping import ScrapeClass
-from prom_operator.api.shared import LabelSelector, NamespaceSelector
+from prom_operator.api.shared import AttachMetadata, LabelSelector, NamespaceSelector
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus import relabeling
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
@@ -42,6 +42,8 @@ def monitor_sd_configs(
     """Return the discovery section of a monitor. `since` is the first version that can attach node metadata."""
     context = source.context
     attached = spec.attach_metadata or scrape_class.attach_metadata
+    if context.zones and not context.pods_have_zones:
+        attached = AttachMetadata(node=True)  # sharding reads the zone from the node's labels
     node = None if attached is None or context.version < since else bool(attached.node)
     selectors = role_selectors(spec.selector, selected_roles) if _uses_role_selector(spec, context) else ()
     names = namespaces(spec.namespace_selector, source.namespace, context)

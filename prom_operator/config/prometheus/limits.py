@@ -34,6 +34,7 @@ def limits(spec: ScrapeSpec, context: PrometheusContext, fallback: str | None) -
     fallback = spec.fallback_scrape_protocol or fallback
     if fallback is not None and context.at_least(3, 0):
         config["fallback_scrape_protocol"] = protocols((fallback,), context)[0]
+    config["extra_scrape_metrics"] = spec.extra_scrape_metrics
     return config | _histograms(spec, context)
 
 
@@ -58,6 +59,7 @@ def _histograms(spec: Histograms, context: PrometheusContext) -> dict[str, Any]:
         raise ConfigError("InvalidLimit", "nativeHistogramBucketLimit is out of range")
     classic = "always_scrape_classic_histograms" if context.at_least(3, 0) else "scrape_classic_histograms"
     return {
+        "scrape_native_histograms": spec.scrape_native_histograms,
         "native_histogram_bucket_limit": buckets,
         "native_histogram_min_bucket_factor": parse_number(
             spec.native_histogram_min_bucket_factor, "nativeHistogramMinBucketFactor"
@@ -84,7 +86,7 @@ def parse_number(quantity: int | str | None, path: str) -> float | None:
         raise ConfigError("InvalidNumber", f"{path}: {error}") from None
     if math.isinf(value):
         raise ConfigError("InvalidNumber", f"{path}: {quantity} is out of range")
-    return value
+    return int(value) if value.is_integer() and abs(value) <= MAX_INT64 else value
 
 
 def protocols(spec: tuple[str, ...], context: PrometheusContext) -> list[str]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from prom_operator.api.monitors import PodEndpoint, PodMonitorSpec
-from prom_operator.config.prometheus import job, kubernetes_sd, relabeling
+from prom_operator.config.prometheus import job, kubernetes_sd, relabeling, sharding
 from prom_operator.config.prometheus.context import JobSource
 
 RESOURCE = "podmonitors"
@@ -30,7 +30,7 @@ def _job(spec: PodMonitorSpec, source: JobSource, i: int, endpoint: PodEndpoint)
     targets = [
         *_targets(spec, endpoint, source),
         *job.final_steps(endpoint.relabelings, source, scrape_class, f"{path}.relabelings"),
-        *relabeling.sharding(context.shards),
+        *sharding.steps(context),
     ]
     return job.complete_job(
         config, spec, source, scrape_class, targets, endpoint.metric_relabelings, f"{path}.metricRelabelings"

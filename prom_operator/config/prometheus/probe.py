@@ -8,7 +8,7 @@ from typing import Any
 from prom_operator.api.monitors import IngressTargets, Prober, ProbeSpec, StaticTargets
 from prom_operator.api.scraping import ScrapeClass
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.prometheus import http_client, job, kubernetes_sd, relabeling
+from prom_operator.config.prometheus import http_client, job, kubernetes_sd, relabeling, sharding
 from prom_operator.config.prometheus.context import JobSource
 
 RESOURCE = "probes"
@@ -37,7 +37,7 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
         targets.append(relabeling.set_label("job", spec.job_name))
     static, ingress = spec.targets.static_config, spec.targets.ingress
     if static is not None:
-        config["static_configs"] = [_static(static, source.namespace)]
+        config["static_configs"] = [_static(static, source)]
         targets += _static_steps(static, prober.url, source, scrape_class)
     elif ingress is not None:
         names = kubernetes_sd.namespaces(ingress.namespace_selector, source.namespace, context)
@@ -47,7 +47,7 @@ def jobs(spec: ProbeSpec, source: JobSource) -> list[dict[str, Any]]:
         targets += _ingress_steps(ingress, prober.url, source, scrape_class)
     else:
         raise ConfigError("NoTargets", "targets: staticConfig or ingress is required")
-    targets += relabeling.sharding(context.shards, "__param_target")
+    targets += sharding.steps(context, "__param_target")
     return [job.complete_job(config, spec, source, scrape_class, targets, spec.metric_relabelings, "metricRelabelings")]
 
 
@@ -65,9 +65,9 @@ def _parameters(spec: ProbeSpec) -> dict[str, list[str]]:
     return config | {item.name: list(item.values) for item in spec.params if item.name not in config}
 
 
-def _static(spec: StaticTargets, namespace: str) -> dict[str, Any]:
-    labels = {"namespace": namespace, **spec.labels}
-    relabeling.check_labels(labels, "targets.staticConfig.labels")
+def _static(spec: StaticTargets, source: JobSource) -> dict[str, Any]:
+    labels = {"namespace": source.namespace, **spec.labels}
+    relabeling.check_labels(labels, "targets.staticConfig.labels", legacy_names=not source.context.at_least(3, 0))
     return {"targets": list(spec.static), "labels": dict(sorted(labels.items()))}
 
 

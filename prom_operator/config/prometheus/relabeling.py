@@ -66,49 +66,35 @@ def set_label(target: str, value: str) -> Step:
     return {"target_label": target, "replacement": value}
 
 
-def sharding(shards: int, source: str = "__address__") -> list[Step]:
-    """Keep the targets that belong to this shard.
-
-    A target's own `__tmp_hash` overrides `source`. A target with `__tmp_disable_sharding` is on every shard.
-    """
-    return [
-        {"source_labels": [source, "__tmp_hash"], "target_label": "__tmp_hash", "regex": "(.+);",
-         "replacement": "$1", "action": "replace"},
-        {"source_labels": ["__tmp_hash"], "target_label": "__tmp_hash", "modulus": shards, "action": "hashmod"},
-        {"source_labels": ["__tmp_hash", "__tmp_disable_sharding"], "regex": "$(SHARD);|.+;.+", "action": "keep"},
-    ]  # fmt: skip
-
-
-def check_generated(generated: Iterable[Step], version: Version) -> None:
+def check_generated(generated: Iterable[Step], version: Version, *, legacy_names: bool = False) -> None:
     """Validate generated steps, which embed the monitor's port names, labels and selector values.
 
     A port named `(` would otherwise prevent Prometheus from loading its configuration.
     """
+    legacy_names = legacy_names or version < UTF8_NAMES_SINCE
     for step in generated:
         regex, target = step.get("regex"), step.get("target_label")
         if isinstance(regex, str) and (problem := regex_error(regex, prometheus_go(version))) is not None:
             raise ConfigError("InvalidRelabeling", f"invalid port name, label or selector: {problem}")
-        if target is not None and (
-            not target or (version < UTF8_NAMES_SINCE and not _TARGET_TEMPLATE.fullmatch(target))
-        ):
+        if target is not None and (not target or (legacy_names and not _TARGET_TEMPLATE.fullmatch(target))):
             raise ConfigError("InvalidLabelName", f"{target!r} is not a valid label name")
 
 
-def check_labels(names: Iterable[str], path: str) -> None:
-    """Raise ConfigError for a target label name that is not a valid legacy (non-UTF-8) name."""
-    bad = next((name for name in names if not LABEL_NAME.fullmatch(name)), None)
+def check_labels(names: Iterable[str], path: str, *, legacy_names: bool) -> None:
+    """Raise ConfigError for an invalid label name."""
+    bad = next((name for name in names if not name or (legacy_names and not LABEL_NAME.fullmatch(name))), None)
     if bad is not None:
         raise ConfigError("InvalidLabelName", f"{path}: {bad!r} is not a valid label name")
 
 
-def steps(spec: Iterable[RelabelConfig], version: Version, path: str) -> list[Step]:
+def steps(spec: Iterable[RelabelConfig], version: Version, path: str, *, legacy_names: bool = False) -> list[Step]:
     """Convert user-defined relabelings, or raise ConfigError if Prometheus would reject one."""
-    return [_step(item, version, f"{path}[{i}]") for i, item in enumerate(spec)]
+    return [_step(item, version, f"{path}[{i}]", legacy_names) for i, item in enumerate(spec)]
 
 
-def _step(spec: RelabelConfig, version: Version, path: str) -> Step:
+def _step(spec: RelabelConfig, version: Version, path: str, legacy_names: bool) -> Step:
     action = spec.action.lower()
-    _check(spec, action or "replace", version, path)
+    _check(spec, action or "replace", version, path, legacy_names)
     step: Step = {}
     if spec.source_labels:
         step["source_labels"] = list(spec.source_labels)
@@ -127,10 +113,10 @@ def _step(spec: RelabelConfig, version: Version, path: str) -> Step:
     return step
 
 
-def _check(spec: RelabelConfig, action: str, version: Version, path: str) -> None:
+def _check(spec: RelabelConfig, action: str, version: Version, path: str, legacy_names: bool) -> None:
     problem = (
         _action_error(spec, action, version)
-        or _label_name_error(spec, action, version)
+        or _label_name_error(spec, action, version, legacy_names)
         or _unused_field_error(spec, action)
     )
     if problem is None and spec.regex:
@@ -153,19 +139,24 @@ def _action_error(spec: RelabelConfig, action: str, version: Version) -> str | N
     return None
 
 
-def _label_name_error(spec: RelabelConfig, action: str, version: Version) -> str | None:
+def _label_name_error(spec: RelabelConfig, action: str, version: Version, legacy_names: bool) -> str | None:
     if "" in spec.source_labels:
         return "sourceLabels contains an empty name"
-    if version >= UTF8_NAMES_SINCE:
-        return _template_error(spec, action) if version < UTF8_TEMPLATES_SINCE else None
-    bad = next((name for name in spec.source_labels if not LABEL_NAME.fullmatch(name)), None)
-    if bad is not None:
-        return f"{bad!r} is not a valid label name in Prometheus {version}"
+    if version < UTF8_NAMES_SINCE:
+        bad = next((name for name in spec.source_labels if not LABEL_NAME.fullmatch(name)), None)
+        bad = bad or _non_legacy_target(spec, action)
+        return None if bad is None else f"{bad!r} is not a valid label name in Prometheus {version}"
+    if legacy_names and (bad := _non_legacy_target(spec, action)) is not None:
+        return f"{bad!r} is not a valid label name with nameValidationScheme Legacy"
+    return _template_error(spec, action) if version < UTF8_TEMPLATES_SINCE else None
+
+
+def _non_legacy_target(spec: RelabelConfig, action: str) -> str | None:
     pattern = _TARGET_TEMPLATE if action == "replace" else LABEL_NAME
     if action in _WITH_TARGET and not pattern.fullmatch(spec.target_label):
-        return f"{spec.target_label!r} is not a valid label name in Prometheus {version}"
+        return spec.target_label
     if action == "labelmap" and not _TARGET_TEMPLATE.fullmatch(spec.replacement or "$1"):
-        return f"{spec.replacement!r} is not a valid label name in Prometheus {version}"
+        return spec.replacement
     return None
 
 

@@ -13,13 +13,17 @@ from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.prometheus.http_client import check_url, client_config, sigv4
 from prom_operator.config.prometheus.limits import check_int64
 from prom_operator.config.references import Resolver
+from prom_operator.config.syntax import duration_ms
 
 _PROTOBUF_MESSAGES = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
 _QUEUE_FIELDS = (
     "capacity", "min_shards", "max_shards", "max_samples_per_send", "batch_send_deadline", "min_backoff", "max_backoff",
 )  # fmt: skip
+QUEUE_CHECKED_SINCE = (3, 12)
+"""First version that rejects a file with contradictory queue settings."""
 
 UUID = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}")
+_AZURE_SCOPE = re.compile(r"[\w\t\n\f\r :/.\\-]+", re.ASCII)
 RESERVED_HEADERS = frozenset({
     "authorization", "host", "content-encoding", "content-length", "content-type", "user-agent", "connection",
     "keep-alive", "proxy-authenticate", "proxy-authorization", "www-authenticate", "accept-encoding",
@@ -53,7 +57,7 @@ def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: 
         "send_exemplars": spec.send_exemplars,
         "send_native_histograms": spec.send_native_histograms,
         "write_relabel_configs": context.relabelings(spec.write_relabel_configs, f"{path}.writeRelabelConfigs") or None,
-        "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, values, f"{path}.sigv4"),
+        "sigv4": None if spec.sigv4 is None else sigv4(spec.sigv4, context, values, f"{path}.sigv4"),
         "azuread": None if spec.azure_ad is None else _azure(spec.azure_ad, f"{path}.azureAd", context, values),
         "queue_config": None
         if spec.queue_config is None
@@ -62,6 +66,19 @@ def write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: 
         "round_robin_dns": spec.round_robin_dns,
     }
     return compat.supported(config, compat.REMOTE_WRITE, context.version)
+
+
+def prometheus_write_config(spec: RemoteWrite, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
+    """Return one `remote_write` entry without settings that have no effect.
+
+    A ThanosRuler keeps those settings, because any change of its file restarts the pods.
+    """
+    config = write_config(spec, i, context, values)
+    if spec.message_version == "V2.0" and "metadata_config" in config:
+        config["metadata_config"]["send"] = False  # the messages carry the metadata
+    if config.get("azuread", {}).get("managed_identity") == {"client_id": ""}:
+        config["azuread"]["managed_identity"] = {}
+    return config
 
 
 def read_config(spec: RemoteRead, i: int, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
@@ -91,10 +108,25 @@ def _queue(spec: QueueConfig, path: str, context: PrometheusContext) -> dict[str
         name: _check_range(getattr(spec, name), f"{path}.{crd_name(spec, name)}") or None for name in _QUEUE_FIELDS
     }
     config["retry_on_http_429"] = spec.retry_on_rate_limit or None
-    config["sample_age_limit"] = spec.sample_age_limit
+    config["sample_age_limit"] = spec.sample_age_limit or None
+    if context.version >= QUEUE_CHECKED_SINCE:
+        _check_queue(spec, path)
     if not context.at_least(2, 11):
         config["max_retries"] = spec.max_retries or None
     return compat.supported(config, compat.QUEUE, context.version)
+
+
+def _check_queue(spec: QueueConfig, path: str) -> None:
+    """Unset fields count with their defaults. Source: prometheus/prometheus, config/config.go, QueueConfig.Validate."""
+    for name in ("capacity", "min_shards", "max_shards", "max_samples_per_send"):
+        if (getattr(spec, name) or 0) < 0:
+            raise ConfigError("InvalidRemote", f"{path}.{crd_name(spec, name)}: must be positive")
+    fewest, most = spec.min_shards or 1, spec.max_shards or 50
+    if fewest > most:
+        raise ConfigError("InvalidRemote", f"{path}: minShards {fewest} exceeds maxShards {most}")
+    shortest, longest = spec.min_backoff or "30ms", spec.max_backoff or "5s"
+    if (duration_ms(shortest) or 0) > (duration_ms(longest) or 0):
+        raise ConfigError("InvalidRemote", f"{path}: minBackoff {shortest} exceeds maxBackoff {longest}")
 
 
 def _metadata(spec: MetadataConfig, remote_path: str, context: PrometheusContext) -> dict[str, Any]:
@@ -113,16 +145,8 @@ def _check_range(value: Any, path: str) -> Any:
 
 
 def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolver) -> dict[str, Any]:
-    oauth, identity, sdk = spec.oauth, spec.managed_identity, spec.sdk
-    if sum(item is not None for item in (oauth, identity, sdk)) != 1:
-        raise ConfigError("ConflictingCredentials", f"{path}: set exactly one of managedIdentity, oauth and sdk")
-    if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
-        raise ConfigError("InvalidRemote", f"{path}.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
-    client = (oauth and oauth.client_id) or (identity and identity.client_id)
-    if client and not UUID.fullmatch(client):
-        raise ConfigError("InvalidRemote", f"{path}: clientId {client!r} must be a UUID")
-    if identity is not None and not identity.client_id and not context.at_least(3, 5):
-        raise ConfigError("InvalidRemote", f"{path}.managedIdentity.clientId: required before Prometheus 3.5")
+    _check_azure(spec, path, context)
+    oauth, identity, sdk, workload = spec.oauth, spec.managed_identity, spec.sdk, spec.workload_identity
     config = {
         "cloud": spec.cloud,
         "managed_identity": None if identity is None else {"client_id": identity.client_id or ""},
@@ -132,5 +156,29 @@ def _azure(spec: AzureAd, path: str, context: PrometheusContext, values: Resolve
             "tenant_id": oauth.tenant_id,
         },
         "sdk": None if sdk is None else {"tenant_id": sdk.tenant_id or ""},
+        "workload_identity": workload and {"client_id": workload.client_id, "tenant_id": workload.tenant_id},
+        "scope": spec.scope or None,
     }  # fmt: skip
     return compat.supported(config, compat.AZURE, context.version)
+
+
+def _check_azure(spec: AzureAd, path: str, context: PrometheusContext) -> None:
+    methods = [name for name in ("managed_identity", "oauth", "sdk", "workload_identity") if getattr(spec, name)]
+    if len(methods) != 1:
+        problem = "set exactly one of managedIdentity, oauth, sdk and workloadIdentity"
+        raise ConfigError("ConflictingCredentials", f"{path}: {problem}")
+    method, at = getattr(spec, methods[0]), f"{path}.{crd_name(spec, methods[0])}"
+    since = compat.AZURE.get(methods[0], ())
+    if context.version < since:
+        raise ConfigError("InvalidRemote", f"{at}: requires Prometheus {since[0]}.{since[1]} or later")
+    if spec.cloud not in (None, "AzureChina", "AzureGovernment", "AzurePublic"):
+        raise ConfigError("InvalidRemote", f"{path}.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
+    if spec.scope and not _AZURE_SCOPE.fullmatch(spec.scope):
+        raise ConfigError("InvalidRemote", f"{path}.scope: must be a scope such as https://monitor.azure.com/.default")
+    if method is spec.managed_identity and not method.client_id:
+        if not context.at_least(3, 5):
+            raise ConfigError("InvalidRemote", f"{at}.clientId: required before Prometheus 3.5")
+    elif method is not spec.sdk and not UUID.fullmatch(method.client_id):
+        raise ConfigError("InvalidRemote", f"{at}.clientId: {method.client_id!r} must be a UUID")
+    if method is spec.workload_identity and not UUID.fullmatch(method.tenant_id):
+        raise ConfigError("InvalidRemote", f"{at}.tenantId: {method.tenant_id!r} must be a UUID")

@@ -7,7 +7,7 @@ from typing import Any
 from prom_operator.api.scrape_configs import Discoveries, ScrapeConfigSpec
 from prom_operator.api.v1 import ScrapingSpec
 from prom_operator.config.errors import ConfigError, crd_name
-from prom_operator.config.prometheus import job, relabeling
+from prom_operator.config.prometheus import job, relabeling, sharding
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.sd_config import sd_config
 
@@ -29,7 +29,7 @@ def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
         "enable_compression": spec.enable_compression,
         **job.intervals(spec.scrape_interval, spec.scrape_timeout, context),
         "scheme": job.scheme(spec.scheme),
-        "body_size_limit": context.spec.enforced_body_size_limit or None,
+        "body_size_limit": job.body_size(spec.body_size_limit, context),
         **name_schemes(spec, context),
         **job.client_config(spec, source, scrape_class),
     }
@@ -37,25 +37,19 @@ def jobs(spec: ScrapeConfigSpec, source: JobSource) -> list[dict[str, Any]]:
         if configured := getattr(spec, name):
             path = crd_name(spec, name)
             config[name] = [sd_config(name, item, f"{path}[{i}]", source) for i, item in enumerate(configured)]
-    targets = [job.SAVE_JOB_NAME, *context.relabelings(scrape_class.relabelings, "scrapeClass.relabelings")]
+    names = spec.name_validation_scheme
+    targets = [job.SAVE_JOB_NAME, *context.relabelings(scrape_class.relabelings, "scrapeClass.relabelings", names)]
     if spec.job_name is not None:
         targets.append({**relabeling.set_label("job", spec.job_name), "action": "replace"})
-    targets += [*context.relabelings(spec.relabelings, "relabelings"), *source.enforced_namespace]
-    targets += sharding(targets, context)
+    targets += [*context.relabelings(spec.relabelings, "relabelings", names), *source.enforced_namespace]
+    targets += sharding.optional_steps(targets, context)
     return [job.complete_job(config, spec, source, scrape_class, targets, spec.metric_relabelings, "metricRelabelings")]
-
-
-def sharding(steps: list[relabeling.Step], context: PrometheusContext) -> list[relabeling.Step]:
-    """Return the sharding steps, unless there is only one shard or the user already shards with `hashmod`."""
-    if context.shards == 1 or any(step.get("action") == "hashmod" for step in steps):
-        return []
-    return relabeling.sharding(context.shards)
 
 
 def name_schemes(spec: ScrapeConfigSpec | ScrapingSpec, context: PrometheusContext) -> dict[str, str | None]:
     """Return the metric name validation and escaping schemes, or raise ConfigError if they conflict.
 
-    Escaping defaults to `allow-utf-8`, which Prometheus rejects with legacy validation, so such jobs use underscores.
+    Older versions reject legacy validation with the inherited escaping `allow-utf-8`, so such jobs use underscores.
     """
     validation, escaping = spec.name_validation_scheme, spec.name_escaping_scheme
     shared = context.spec
@@ -64,7 +58,8 @@ def name_schemes(spec: ScrapeConfigSpec | ScrapingSpec, context: PrometheusConte
     if (validation or shared.name_validation_scheme) == "Legacy" and context.at_least(3, 4):
         if escaping == "AllowUTF8":
             raise ConfigError("InvalidNames", "nameEscapingScheme: AllowUTF8 requires nameValidationScheme UTF8")
-        if shared.name_validation_scheme != "Legacy" and shared.name_escaping_scheme in (None, "AllowUTF8"):
+        inherits_utf8 = shared.name_validation_scheme != "Legacy" and shared.name_escaping_scheme in (None, "AllowUTF8")
+        if inherits_utf8 and not context.at_least(3, 14):
             escaping = escaping or "Underscores"
     return {
         "metric_name_validation_scheme": validation.lower() if validation else None,

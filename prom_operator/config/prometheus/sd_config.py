@@ -82,7 +82,7 @@ def _plain(value: Any, path: str, source: JobSource) -> Any:
 
 
 def _static(spec: sd.StaticConfig, config: dict[str, Any], source: JobSource) -> dict[str, Any]:
-    relabeling.check_labels(spec.labels, "staticConfigs.labels")
+    relabeling.check_labels(spec.labels, "staticConfigs.labels", legacy_names=not source.context.at_least(3, 0))
     return {"targets": list(spec.targets), "labels": dict(sorted(spec.labels.items()))}
 
 

@@ -11,11 +11,13 @@ from urllib.parse import urlsplit
 
 from common.workload.version import Version
 from prom_operator.api import discoveries as sd
+from prom_operator.api.shared import SafeTlsConfig
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus.http_client import check_url
 from prom_operator.config.prometheus.kubernetes_sd import LABEL_KEY, LABEL_VALUE
 
 _FILE = re.compile(r"[^*]*(\*[^/]*)?\.(json|yml|yaml|JSON|YML|YAML)")
+_HOST_AND_PORT = re.compile(r"[A-Za-z][-A-Za-z0-9.]*(?::[0-9]+)?")
 _TERM = (
     rf"\s*(?:!\s*{LABEL_KEY}|{LABEL_KEY}\s*(?:(?:==|!=|=)\s*{LABEL_VALUE}|[<>]\s*\d+"
     rf"|\s(?:in|notin)\s*\(\s*{LABEL_VALUE}\s*(?:,\s*{LABEL_VALUE}\s*)*\))?)\s*"
@@ -29,6 +31,10 @@ _ROLES = {
     "openstack": ("instance", "hypervisor", "loadbalancer"),
     "scaleway": ("instance", "baremetal"),
 }
+_CONSUL_SINCE = {
+    "path_prefix": (2, 45), "namespace": (2, 28), "partition": (2, 40), "filter": (3, 0), "health_filter": (3, 11, 2),
+}  # fmt: skip
+_AZURE_METHODS = {"OAuth": (), "ManagedIdentity": (), "SDK": (2, 52), "WorkloadIdentity": (3, 11)}
 _ENDPOINT_ROLES = ("endpoints", "endpointslice")
 
 
@@ -49,9 +55,9 @@ def _require_fields(spec: Any, path: str, *names: str) -> None:
             raise _invalid(path, f"{crd_name(spec, name)} is required")
 
 
-def _require_version(version: Version, release: tuple[int, int], path: str, what: str) -> None:
+def _require_version(version: Version, release: tuple[int, ...], path: str, what: str) -> None:
     if version < release:
-        raise _invalid(path, f"{what} requires Prometheus {release[0]}.{release[1]} or later")
+        raise _invalid(path, f"{what} requires Prometheus {'.'.join(map(str, release))} or later")
 
 
 def _check_http_url(text: str, path: str) -> None:
@@ -77,7 +83,8 @@ def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Versi
     if own is not None:
         _require_version(version, (2, 33), path, "namespaces.ownNamespace")
     if spec.api_server is not None:
-        check_url(spec.api_server, f"{path}.apiServer")
+        if not _HOST_AND_PORT.fullmatch(spec.api_server):
+            check_url(spec.api_server, f"{path}.apiServer")
         if own:
             raise _invalid(path, "apiServer and namespaces.ownNamespace are mutually exclusive")
     elif _has_client_settings(spec):
@@ -93,7 +100,8 @@ def kubernetes_sd_configs(spec: sd.KubernetesSdConfig, path: str, version: Versi
 
 def _has_client_settings(spec: sd.SdClient) -> bool:
     """Whether any HTTP client setting differs from its default."""
-    own = (spec.tls_config, spec.basic_auth, spec.authorization, spec.oauth2)
+    tls = None if spec.tls_config == SafeTlsConfig() else spec.tls_config
+    own = (tls, spec.basic_auth, spec.authorization, spec.oauth2)
     proxied = spec.proxy_url or spec.proxy_from_environment
     return any(item is not None for item in own) or bool(proxied) or False in (spec.follow_redirects, spec.enable_http2)
 
@@ -101,7 +109,7 @@ def _has_client_settings(spec: sd.SdClient) -> bool:
 def consul_sd_configs(spec: sd.ConsulSdConfig, path: str, version: Version) -> None:
     """Check the server, the version-dependent fields and conflicting credentials."""
     _require_fields(spec, path, "server")
-    for name, release in (("path_prefix", (2, 45)), ("namespace", (2, 28)), ("partition", (2, 40)), ("filter", (3, 0))):
+    for name, release in _CONSUL_SINCE.items():
         if getattr(spec, name) is not None:
             _require_version(version, release, path, crd_name(spec, name))
     if spec.token is not None and (spec.authorization is not None or spec.oauth2 is not None):
@@ -122,29 +130,28 @@ def dns_sd_configs(spec: sd.DnsSdConfig, path: str, version: Version) -> None:
 
 def ec2_sd_configs(spec: sd.Ec2SdConfig, path: str, version: Version) -> None:
     """Require a region, and values for every filter."""
-    _require_region(spec, path)
+    _require_region(spec, path, version)
     if any(not item.values for item in spec.filters):
         raise _invalid(f"{path}.filters", "each filter requires at least one value")
 
 
-def _require_region(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str) -> None:
-    """Without a region, Prometheus queries instance metadata and rejects the whole file if that is unreachable."""
-    if not spec.region:
-        raise _invalid(path, "region is required because Prometheus may be unable to detect it")
+def _require_region(spec: sd.Ec2SdConfig | sd.LightSailSdConfig, path: str, version: Version) -> None:
+    """Without a region, older versions query instance metadata and reject the whole file if that is unreachable."""
+    if not spec.region and version < (3, 14):
+        raise _invalid(path, "region is required before Prometheus 3.14")
 
 
 def lightsail_sd_configs(spec: sd.LightSailSdConfig, path: str, version: Version) -> None:
     """Require a region."""
-    _require_region(spec, path)
+    _require_region(spec, path, version)
 
 
 def azure_sd_configs(spec: sd.AzureSdConfig, path: str, version: Version) -> None:
     """Check the authentication method and the fields that it requires."""
     method = spec.authentication_method or "OAuth"
-    if method not in ("OAuth", "ManagedIdentity", "SDK"):
-        raise _invalid(f"{path}.authenticationMethod", f"{method!r} must be OAuth, ManagedIdentity or SDK")
-    if method == "SDK":
-        _require_version(version, (2, 52), path, "authenticationMethod SDK")
+    if method not in _AZURE_METHODS:
+        raise _invalid(f"{path}.authenticationMethod", f"{method!r} must be one of {', '.join(_AZURE_METHODS)}")
+    _require_version(version, _AZURE_METHODS[method], path, f"authenticationMethod {method}")
     if spec.resource_group is not None:
         _require_version(version, (2, 35), path, "resourceGroup")
     _require_fields(spec, path, "subscription_id")

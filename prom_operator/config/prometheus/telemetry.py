@@ -14,10 +14,12 @@ from prom_operator.config.prometheus.remote import check_headers
 from prom_operator.config.references import Resolver
 
 _STRATEGIES = {
-    "UnderscoreEscapingWithSuffixes": (3, 0),
-    "NoUTF8EscapingWithSuffixes": (3, 0),
+    "UnderscoreEscapingWithSuffixes": (2, 55),
+    "NoUTF8EscapingWithSuffixes": (2, 55),
     "NoTranslation": (3, 4),
+    "UnderscoreEscapingWithoutSuffixes": (3, 6),
 }
+"""The first version for which each strategy is accepted. Prometheus 2.55 has no such setting, so it is omitted."""
 
 
 def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, Any] | None:
@@ -25,11 +27,11 @@ def otlp(spec: Otlp, context: PrometheusContext) -> dict[str, Any] | None:
     if not context.at_least(2, 55):
         raise ConfigError("InvalidOTLP", f"otlp: requires Prometheus 2.55 or later, not {context.version}")
     strategy = spec.translation_strategy
-    if strategy is not None and context.version < _STRATEGIES.get(strategy, (10**6,)) and context.at_least(3, 0):
+    if strategy is not None and context.version < _STRATEGIES.get(strategy, (10**6,)):
         raise ConfigError(
             "InvalidOTLP", f"otlp.translationStrategy: Prometheus {context.version} does not support {strategy!r}"
         )
-    if strategy == "NoUTF8EscapingWithSuffixes" and context.spec.name_validation_scheme == "Legacy":
+    if strategy in ("NoUTF8EscapingWithSuffixes", "NoTranslation") and context.spec.name_validation_scheme == "Legacy":
         raise ConfigError("InvalidOTLP", f"otlp.translationStrategy: {strategy} requires nameValidationScheme UTF8")
     if spec.promote_all_resource_attributes and spec.promote_resource_attributes:
         raise ConfigError("InvalidOTLP", "otlp: promoteAllResourceAttributes conflicts with promoteResourceAttributes")
@@ -44,19 +46,20 @@ def tracing(spec: Tracing, context: PrometheusContext, values: Resolver) -> dict
     """Return the `tracing` section."""
     if not spec.endpoint:
         raise ConfigError("InvalidTracing", "tracingConfig.endpoint: Required, but missing")
-    if spec.client_type not in (None, "http", "grpc"):
+    client_type, compression = (spec.client_type or "").lower(), (spec.compression or "").lower()
+    if client_type not in ("", "http", "grpc"):
         raise ConfigError("InvalidTracing", f"tracingConfig.clientType: {spec.client_type!r} must be http or grpc")
-    if spec.compression not in (None, "", "gzip"):
+    if compression not in ("", "gzip"):
         raise ConfigError("InvalidTracing", f"tracingConfig.compression: {spec.compression!r} must be gzip or empty")
     check_headers(spec.headers, "tracingConfig")
     tls_path = "tracingConfig.tlsConfig"
     config = {
         "endpoint": spec.endpoint,
-        "client_type": spec.client_type,
+        "client_type": client_type or None,
         "sampling_fraction": parse_number(spec.sampling_fraction, "tracingConfig.samplingFraction"),
         "insecure": spec.insecure,
         "headers": dict(sorted(spec.headers.items())) or None,
-        "compression": spec.compression or None,
+        "compression": compression or None,
         "timeout": spec.timeout or None,
         "tls_config": None if spec.tls_config is None else tls(spec.tls_config, context, values, tls_path),
     }

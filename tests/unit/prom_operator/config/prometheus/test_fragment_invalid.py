@@ -58,9 +58,11 @@ def test_empty_authorization_does_not_conflict_with_other_credentials() -> None:
 def test_legacy_name_validation_escapes_with_underscores() -> None:
     """The default escaping scheme would make Prometheus reject the whole file."""
     old = {"nameValidationScheme": "Legacy"}
-    assert job_of(scrape_config(**old))["metric_name_escaping_scheme"] == "underscores"
+    assert job_of(scrape_config(**old), version="v3.5.0")["metric_name_escaping_scheme"] == "underscores"
     assert "metric_name_escaping_scheme" not in job_of(scrape_config(**old), version="v3.3.0")
-    assert "metric_name_escaping_scheme" not in job_of(scrape_config(**old), nameEscapingScheme="Dots")
+    assert "metric_name_escaping_scheme" not in job_of(
+        scrape_config(**old), version="v3.5.0", nameEscapingScheme="Dots"
+    )
     contrary = {**old, "nameEscapingScheme": "AllowUTF8"}
     assert "AllowUTF8 requires nameValidationScheme UTF8" in skipped_message(scrape_config(**contrary))
     assert "AllowUTF8 requires nameValidationScheme UTF8" in refusal(**contrary)

@@ -7,6 +7,8 @@ import pytest
 from tests.support.prom.observations import job_of, pod_monitor, service_monitor, skipped_message
 
 SHARDING = [
+    {"target_label": "__tmp_current_shard", "replacement": "$(SHARD)", "action": "replace"},
+    {"source_labels": ["__tmp_current_shard"], "regex": "0", "action": "keep"},
     {
         "source_labels": ["__address__", "__tmp_hash"],
         "target_label": "__tmp_hash",
@@ -224,7 +226,7 @@ def test_enforced_namespace_label_cannot_be_overridden() -> None:
         "metricRelabelings": [{"targetLabel": "tenant", "replacement": "other"}],
     }
     job = job_of(service_monitor(endpoints=[end]), enforcedNamespaceLabel="tenant")
-    assert format_step(job["relabel_configs"][-4]) == "tenant default"
+    assert format_step(job["relabel_configs"][-len(SHARDING) - 1]) == "tenant default"
     assert format_step(job["metric_relabel_configs"][-1]) == "tenant default"
     excluded = [{"resource": "servicemonitors", "namespace": "default"}]
     job = job_of(service_monitor(endpoints=[end]), enforcedNamespaceLabel="tenant", excludedFromEnforcement=excluded)

@@ -1,16 +1,21 @@
-"""Run `python -m tests.parity record` or `compare` against the API server in KUBECONFIG, which has no nodes."""
+"""Run `python -m tests.parity record` or `compare` against the API server in KUBECONFIG, which has no nodes.
+
+CASES selects cases with a regular expression: `CASES='^remote: .*azure' make parity-record`.
+"""
 
 from __future__ import annotations
 
 import os
+import re
 import sys
 from collections.abc import Mapping
 from pathlib import Path
 
-from tests.parity import fields
+from deploy.local.builds import OLDER_PROMETHEUS_OPERATOR, PROMETHEUS_OPERATOR_VERSION
+from tests.parity import schemas
 from tests.parity.cases import Case, cases
 from tests.parity.explained import explained
-from tests.parity.live import Server, our_operator, prometheus_operator, types
+from tests.parity.live import OLDER_ORACLE, Server, our_operator, prometheus_operator, types
 from tests.parity.outputs import Output, differences, record
 
 LOGS = Path(".out") / "parity"
@@ -21,7 +26,7 @@ def main(task: str) -> int:
     kubeconfig = os.environ["KUBECONFIG"]
     server = Server(kubeconfig)
     server.install_types()
-    desired = [case for case in cases() if task == "record" or not case.of_agents]
+    desired = [case for case in cases() if re.search(os.environ.get("CASES", ""), str(case))]
     server.create(desired)
     try:
         with prometheus_operator(kubeconfig, LOGS / "prometheus-operator.log"):
@@ -29,7 +34,7 @@ def main(task: str) -> int:
         theirs = server.outputs(desired)
         if task == "record":
             record(theirs)
-            fields.record([crd for crd in types() if len(crd["spec"]["versions"]) == 1])
+            schemas.record({OLDER_PROMETHEUS_OPERATOR: types(OLDER_ORACLE), PROMETHEUS_OPERATOR_VERSION: types()})
             print(f"recorded {sum(map(len, theirs.values()))} configurations")
             return 0
         server.forget()

@@ -15,8 +15,10 @@ from typing import Any
 
 import yaml
 
+from deploy.local.builds import NEWEST_PROMETHEUS
+
 FOLDER = Path(__file__).parent / "cases"
-LATEST = "v3.5.0"
+LATEST = f"v{NEWEST_PROMETHEUS}"
 API = "monitoring.coreos.com"
 SECRET, CONFIG_MAP = "credentials", "settings"
 """The Secret and the ConfigMap that exist in every case's namespace."""

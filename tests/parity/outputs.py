@@ -11,7 +11,8 @@ from typing import Any
 import promql_parser
 import yaml
 
-from tests.parity.cases import Case
+from deploy.local.builds import PROMETHEUS_OPERATOR_VERSION
+from tests.parity.cases import Case, cases
 
 RECORDED = Path(__file__).parents[1] / "golden" / "prom" / "parity"
 _UID = re.compile(r"-[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}(?=\.yaml$)")
@@ -64,16 +65,20 @@ def recorded() -> dict[str, dict[str, Any]]:
 
 
 def record(outputs: Mapping[Case, Mapping[str, Output]]) -> None:
-    """Write the outputs, one file per subject."""
+    """Write the outputs, one file per subject. Other cases keep their recording."""
+    known = recorded() | {str(case): {n: o.parsed() for n, o in by_name.items()} for case, by_name in outputs.items()}
     subjects: dict[str, dict[str, Any]] = {}
-    for case, by_name in outputs.items():
-        subjects.setdefault(case.subject, {})[case.title] = {name: o.parsed() for name, o in by_name.items()}
+    for case in cases():
+        if str(case) in known:
+            subjects.setdefault(case.subject, {})[case.title] = known[str(case)]
     RECORDED.mkdir(parents=True, exist_ok=True)
     for path in RECORDED.glob("*.yaml"):
         path.unlink()
     for subject, result in subjects.items():
         with (RECORDED / f"{subject}.yaml").open("w") as file:
-            file.write("# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.\n")
+            file.write(
+                f"# Written by `make parity-record`: the output of prometheus-operator {PROMETHEUS_OPERATOR_VERSION}.\n"
+            )
             yaml.dump(result, file, yaml.CSafeDumper, sort_keys=False, width=120, default_flow_style=None)
 
 

@@ -1,13 +1,13 @@
 # Where alerts go.
 plain:
-  versions: [v2.30.0, v3.5.0]
+  versions: [v2.30.0, v3.5.0, v3.16.0]
   Prometheus: {alerting: {alertmanagers: [{name: main, port: web}]}}
 port by number:
   Prometheus: {alerting: {alertmanagers: [{name: main, namespace: monitoring, port: 9093}]}}
 endpoint slices:
   Prometheus: {serviceDiscoveryRole: EndpointSlice, alerting: {alertmanagers: [{name: main, port: web}]}}
 every field:
-  versions: [v2.30.0, v2.34.0, v2.50.0, v2.51.0, v3.5.0]
+  versions: [v2.30.0, v2.34.0, v2.50.0, v2.51.0, v3.5.0, v3.16.0]
   Prometheus:
     alerting:
       alertmanagers:
@@ -24,10 +24,10 @@ every field:
           relabelings: [{sourceLabels: [a], targetLabel: b}]
           alertRelabelings: [{sourceLabels: [c], targetLabel: d}]
 api version 1:
-  versions: [v2.55.0, v3.5.0]
+  versions: [v2.55.0, v3.5.0, v3.16.0]
   Prometheus: {alerting: {alertmanagers: [{name: main, port: web, apiVersion: v1}]}}
 credentials:
-  versions: [v2.30.0, v2.47.0, v2.48.0, v3.5.0]
+  versions: [v2.30.0, v2.47.0, v2.48.0, v3.5.0, v3.16.0]
   Prometheus:
     alerting:
       alertmanagers:
@@ -45,3 +45,9 @@ api server elsewhere:
   Prometheus:
     apiserverConfig: {host: 'https://api:6443'}
     alerting: {alertmanagers: [{name: main, port: web}]}
+scheme in upper case:
+  Prometheus: {alerting: {alertmanagers: [{name: a, port: web, scheme: HTTPS}]}}
+assumed role:
+  versions: [v2.53.0, v2.54.0, v3.10.0, v3.11.0]
+  Prometheus:
+    alerting: {alertmanagers: [{name: a, port: web, sigv4: {region: eu, roleArn: r, externalId: x, useFIPSSTSEndpoint: true}}]}

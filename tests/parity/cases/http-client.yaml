@@ -12,7 +12,8 @@ authorization of a type:
   ServiceMonitor:
     - endpoints: [{port: web, authorization: {type: ApiKey, credentials: {name: credentials, key: token}}}]
     - endpoints: [{port: web, authorization: {type: basic, credentials: {name: credentials, key: token}}}]
-    - endpoints: [{port: web, authorization: {type: Bearer}}]
+authorization without credentials:
+  ServiceMonitor: {endpoints: [{port: web, authorization: {type: Bearer}}]}
 bearer tokens:
   ServiceMonitor:
     - endpoints: [{port: web, bearerTokenSecret: {name: credentials, key: token}}]
@@ -51,6 +52,13 @@ tls versions:
   versions: [v2.34.0, v2.35.0, v2.41.0]
   ServiceMonitor:
     endpoints: [{port: web, tlsConfig: {minVersion: TLS11, maxVersion: TLS13}}]
+every tls version:
+  ServiceMonitor:
+    endpoints:
+      - {port: web, tlsConfig: {minVersion: TLS10, maxVersion: TLS10}}
+      - {port: web, tlsConfig: {minVersion: TLS11, maxVersion: TLS11}}
+      - {port: web, tlsConfig: {minVersion: TLS12, maxVersion: TLS12}}
+      - {port: web, tlsConfig: {minVersion: TLS13, maxVersion: TLS13}}
 tls that says nothing:
   ServiceMonitor: {endpoints: [{port: web, tlsConfig: {}}]}
 tls that cannot be:

@@ -1,6 +1,6 @@
 # What differs from ServiceMonitors.
 plain:
-  versions: [v2.30.0, v2.45.0, v3.5.0]
+  versions: [v2.30.0, v2.45.0, v3.5.0, v3.16.0]
   PodMonitor: {}
 every simple field:
   PodMonitor:

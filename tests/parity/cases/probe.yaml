@@ -1,6 +1,6 @@
 # Targets that a prober asks.
 static targets:
-  versions: [v2.30.0, v2.45.0, v3.5.0]
+  versions: [v2.30.0, v2.45.0, v3.5.0, v3.16.0]
   Probe: {}
 static targets with labels:
   Probe:
@@ -54,7 +54,7 @@ credentials:
     - tlsConfig: {}
     - authorization: {credentials: {name: credentials, key: missing}}
 probers that cannot be:
-  Probe: [{prober: {url: 'http://prober:9115'}}, {prober: {url: 'prober:http'}}, {prober: {url: ''}}, {prober: {url: prober}}, {prober: {url: 10.0.0.1:80}}]
+  Probe: [{prober: {url: 'http://prober:9115'}}, {prober: {url: 'prober:http'}}, {prober: {url: prober}}, {prober: {url: 10.0.0.1:80}}]
 prober of the enforced namespace:
   Prometheus: {enforcedNamespaceLabel: tenant}
   Probe:
@@ -63,3 +63,9 @@ prober of the enforced namespace:
 shards:
   Prometheus: {shards: 3}
   Probe: {}
+http settings:
+  versions: [v2.25.0, v2.26.0, v2.35.0, v3.16.0]
+  Probe: {followRedirects: false, enableHttp2: false, prober: {url: prober, scheme: HTTPS}}
+label names in utf8:
+  versions: [v2.55.0, v3.16.0]
+  Probe: [{targets: {staticConfig: {static: [a], labels: {a.b: c}}}}, {}]

@@ -2,7 +2,7 @@
 write in short:
   Prometheus: {remoteWrite: [{url: 'http://remote/write'}]}
 write with every field:
-  versions: [v2.10.0, v2.15.0, v2.26.0, v2.35.0, v2.40.0, v2.50.0, v2.54.0, v3.0.0, v3.1.0, v3.5.0]
+  versions: [v2.10.0, v2.15.0, v2.26.0, v2.35.0, v2.40.0, v2.50.0, v2.54.0, v3.0.0, v3.1.0, v3.5.0, v3.16.0]
   Prometheus:
     remoteWrite:
       - url: http://remote/write
@@ -34,7 +34,7 @@ write with numbers of zero:
 write with an empty queue:
   Prometheus: {remoteWrite: [{url: 'http://remote/write', queueConfig: {}, metadataConfig: {}, name: ''}]}
 write with credentials:
-  versions: [v2.27.0, v3.5.0]
+  versions: [v2.27.0, v3.5.0, v3.16.0]
   Prometheus:
     remoteWrite:
       - {url: 'http://a', basicAuth: {username: {name: credentials, key: user}, password: {name: credentials, key: password}}}
@@ -46,7 +46,7 @@ write with credentials:
       - {url: 'http://g', tlsConfig: {cert: {secret: {name: credentials, key: cert}}, keySecret: {name: credentials, key: key}}}
       - {url: 'http://h', sigv4: {region: eu, accessKey: {name: credentials, key: id}, secretKey: {name: credentials, key: secret}}}
 write to azure:
-  versions: [v2.44.0, v2.45.0, v2.48.0, v2.52.0, v3.5.0]
+  versions: [v2.44.0, v2.45.0, v2.48.0, v2.52.0, v3.5.0, v3.16.0]
   Prometheus:
     remoteWrite:
       - {url: 'http://a', azureAd: {cloud: AzurePublic, managedIdentity: {clientId: 00000000-0000-0000-0000-000000000000}}}
@@ -59,7 +59,7 @@ write with a missing secret:
 read in short:
   Prometheus: {remoteRead: [{url: 'http://remote/read'}]}
 read with every field:
-  versions: [v2.14.0, v2.26.0, v2.34.0, v3.5.0]
+  versions: [v2.14.0, v2.26.0, v2.34.0, v3.5.0, v3.16.0]
   Prometheus:
     remoteRead:
       - url: http://remote/read
@@ -79,3 +79,42 @@ read with credentials:
       - {url: 'http://b', bearerToken: abc}
       - {url: 'http://c', bearerTokenFile: /token}
       - {url: 'http://d', authorization: {credentials: {name: credentials, key: token}}, tlsConfig: {caFile: /ca}}
+write with an assumed role:
+  versions: [v2.53.0, v2.54.0, v3.10.0, v3.11.0, v3.16.0]
+  Prometheus:
+    remoteWrite:
+      - {url: 'http://a', sigv4: {region: eu, roleArn: r, externalId: x, useFIPSSTSEndpoint: true}}
+      - {url: 'http://b', sigv4: {region: eu, useFIPSSTSEndpoint: false}}
+write to azure with a managed identity:
+  versions: [v2.44.0, v2.45.0]
+  Prometheus:
+    remoteWrite: [{url: 'http://a', azureAd: {cloud: AzureChina, managedIdentity: {clientId: 00000000-0000-0000-0000-000000000000}}}]
+write to azure with the identity of the system:
+  versions: [v3.4.0, v3.5.0]
+  Prometheus: {remoteWrite: [{url: 'http://a', azureAd: {cloud: AzureGovernment, managedIdentity: {}}}]}
+write to azure with a workload identity:
+  versions: [v3.6.0, v3.7.0, v3.8.0, v3.9.0, v3.16.0]
+  Prometheus:
+    remoteWrite:
+      - url: http://a
+        azureAd:
+          scope: https://monitor.example.com/.default
+          workloadIdentity: {clientId: 00000000-0000-0000-0000-000000000000, tenantId: 00000000-0000-0000-0000-000000000001}
+write to azure with a tenant that cannot be:
+  Prometheus:
+    remoteWrite: [{url: 'http://a', azureAd: {workloadIdentity: {clientId: 00000000-0000-0000-0000-000000000000, tenantId: t}}}]
+write to azure with two identities:
+  Prometheus:
+    remoteWrite:
+      - url: http://a
+        azureAd: {sdk: {}, workloadIdentity: {clientId: 00000000-0000-0000-0000-000000000000, tenantId: 00000000-0000-0000-0000-000000000001}}
+write with the second protocol:
+  versions: [v2.53.0, v2.54.0, v3.16.0]
+  Prometheus:
+    remoteWrite:
+      - {url: 'http://a', messageVersion: V2.0}
+      - {url: 'http://b', messageVersion: V2.0, metadataConfig: {sendInterval: 1m}}
+      - {url: 'http://c', messageVersion: V1.0}
+write with backoffs in the wrong order:
+  versions: [v3.11.0, v3.12.0]
+  Prometheus: {remoteWrite: [{url: 'http://a', queueConfig: {minBackoff: 1m}}]}

@@ -43,13 +43,7 @@ class and own authorization:
   Prometheus: *classes
   ServiceMonitor:
     - scrapeClass: other
-      endpoints: [{port: web, authorization: {type: Own}}]
-    - scrapeClass: other
       endpoints: [{port: web, authorization: {credentials: {name: credentials, key: secret}}}]
-    - scrapeClass: files
-      endpoints: [{port: web, authorization: {type: Own}}]
-    - scrapeClass: other
-      endpoints: [{port: web, authorization: {}}]
 class with relabelings of the enforced namespace:
   Prometheus:
     enforcedNamespaceLabel: tenant

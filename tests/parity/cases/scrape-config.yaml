@@ -1,11 +1,11 @@
 # Scrape jobs of any discovery.
 static targets:
-  versions: [v2.30.0, v3.5.0]
+  versions: [v2.30.0, v3.5.0, v3.16.0]
   ScrapeConfig: {staticConfigs: [{targets: ['b:1', 'a:1'], labels: {x: 'yes'}}, {targets: [c]}]}
 no discovery:
   ScrapeConfig: {staticConfigs: null}
 every simple field:
-  versions: [v2.40.0, v2.49.0, v3.4.0, v3.5.0]
+  versions: [v2.40.0, v2.49.0, v3.4.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     jobName: mine
     metricsPath: /m
@@ -47,18 +47,19 @@ credentials:
     - tlsConfig: {}
     - {proxyUrl: http://proxy:3128, noProxy: a, proxyConnectHeader: {X-A: [{name: credentials, key: token}]}}
 label names that cannot be:
+  versions: [v2.55.0]
   ScrapeConfig: [{staticConfigs: [{targets: [a], labels: {a-b: c}}]}, {}]
 files:
   ScrapeConfig: {staticConfigs: null, fileSDConfigs: [{files: [/a/*.yaml, b.json], refreshInterval: 1m}, {files: [c.yml]}]}
 http:
-  versions: [v2.40.0, v3.5.0]
+  versions: [v2.40.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     staticConfigs: null
     httpSDConfigs:
       - {url: 'http://a', refreshInterval: 1m, followRedirects: true, enableHTTP2: false, basicAuth: {username: {name: credentials, key: user}, password: {name: credentials, key: password}}, tlsConfig: {insecureSkipVerify: true}}
       - {url: 'https://b', proxyUrl: http://proxy:3128, authorization: {credentials: {name: credentials, key: token}}}
 kubernetes:
-  versions: [v2.40.0, v3.5.0]
+  versions: [v2.40.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     staticConfigs: null
     kubernetesSDConfigs:
@@ -68,6 +69,8 @@ kubernetes:
       - {role: Node, attachMetadata: {node: true}}
       - {role: Service, apiServer: 'https://api:6443', tlsConfig: {insecureSkipVerify: true}, followRedirects: true, enableHTTP2: true, authorization: {credentials: {name: credentials, key: token}}}
       - {role: Ingress, apiServer: 'https://api:6443', basicAuth: {username: {name: credentials, key: user}, password: {name: credentials, key: password}}, namespaces: {names: [a]}}
+kubernetes with the least settings:
+  ScrapeConfig: {kubernetesSDConfigs: [{role: Pod, apiServer: 'api:6443'}, {role: Pod, tlsConfig: {}}]}
 kubernetes that cannot be:
   ScrapeConfig:
     - {kubernetesSDConfigs: [{role: Pod, selectors: [{role: Node}]}]}
@@ -76,7 +79,7 @@ kubernetes that cannot be:
     - {kubernetesSDConfigs: [{role: Pod, apiServer: 'https://a', namespaces: {ownNamespace: true}}]}
     - {}
 consul:
-  versions: [v2.45.0, v3.5.0]
+  versions: [v2.45.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     staticConfigs: null
     consulSDConfigs:
@@ -106,7 +109,7 @@ consul that is too new:
 consul with a filter:
   ScrapeConfig: {consulSDConfigs: [{server: a, filter: 'Service == "x"'}]}
 dns:
-  versions: [v2.49.0, v3.5.0]
+  versions: [v2.49.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     staticConfigs: null
     dnsSDConfigs: [{names: [b, a]}, {names: [a], type: A, port: 9100, refreshInterval: 1m}, {names: [a], type: MX, port: 1}, {names: [a], type: NS, port: 1}, {names: [a], type: SRV}]
@@ -133,7 +136,8 @@ ec2:
         proxyUrl: http://proxy:3128
       - {region: us}
 ec2 without a region:
-  ScrapeConfig: {ec2SDConfigs: [{}]}
+  versions: [v3.13.0, v3.14.0]
+  ScrapeConfig: {ec2SDConfigs: [{}], lightSailSDConfigs: [{}]}
 azure:
   ScrapeConfig:
     staticConfigs: null
@@ -142,7 +146,7 @@ azure:
       - {subscriptionID: s, authenticationMethod: ManagedIdentity}
       - {subscriptionID: s, authenticationMethod: SDK}
 azure that cannot be:
-  versions: [v2.40.0, v3.5.0]
+  versions: [v2.40.0, v3.5.0, v3.16.0]
   ScrapeConfig:
     - {azureSDConfigs: [{subscriptionID: s}]}
     - {azureSDConfigs: [{subscriptionID: s, authenticationMethod: SDK}]}
@@ -178,8 +182,8 @@ digital ocean:
   ScrapeConfig: {staticConfigs: null, digitalOceanSDConfigs: [{authorization: {credentials: {name: credentials, key: token}}, port: 1, refreshInterval: 1m, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}, proxyUrl: http://proxy:3128}, {}]}
 kuma:
   ScrapeConfig: {staticConfigs: null, kumaSDConfigs: [{server: 'http://a', refreshInterval: 1m, fetchTimeout: 2m, clientID: c, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}}, {server: 'http://b', basicAuth: {username: {name: credentials, key: user}, password: {name: credentials, key: password}}}]}
-kuma without a scheme:
-  ScrapeConfig: [{kumaSDConfigs: [{server: a}]}, {}]
+kuma without a host:
+  ScrapeConfig: [{kumaSDConfigs: [{server: 'http:///a'}]}, {}]
 eureka:
   ScrapeConfig: {staticConfigs: null, eurekaSDConfigs: [{server: 'http://a', refreshInterval: 1m, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}}]}
 docker:
@@ -190,7 +194,7 @@ docker swarm:
 linode:
   ScrapeConfig: {staticConfigs: null, linodeSDConfigs: [{region: r, port: 1, tagSeparator: ;, refreshInterval: 1m, followRedirects: true, enableHTTP2: true, authorization: {credentials: {name: credentials, key: token}}}]}
 hetzner:
-  versions: [v3.4.0, v3.5.0]
+  versions: [v3.4.0, v3.5.0, v3.16.0]
   ScrapeConfig: {staticConfigs: null, hetznerSDConfigs: [{role: Hcloud, port: 1, labelSelector: a=b, refreshInterval: 1m, followRedirects: true, enableHTTP2: true, authorization: {credentials: {name: credentials, key: token}}}]}
 nomad:
   ScrapeConfig: {staticConfigs: null, nomadSDConfigs: [{server: 'http://a', allowStale: true, namespace: n, region: r, tagSeparator: ;, refreshInterval: 1m, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}}]}
@@ -204,3 +208,30 @@ scaleway:
   ScrapeConfig: {staticConfigs: null, scalewaySDConfigs: [{accessKey: SCW00000000000000000, secretKey: {name: credentials, key: uuid}, projectID: 00000000-0000-0000-0000-000000000000, role: Baremetal, port: 1, apiURL: 'http://a', zone: fr-par-1, nameFilter: n, tagsFilter: [b, a], refreshInterval: 1m, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}}]}
 ionos:
   ScrapeConfig: {staticConfigs: null, ionosSDConfigs: [{datacenterID: d, authorization: {credentials: {name: credentials, key: token}}, port: 1, refreshInterval: 1m, followRedirects: true, enableHTTP2: true, tlsConfig: {serverName: x}}]}
+body size:
+  versions: [v2.40.0, v3.16.0]
+  ScrapeConfig: {bodySizeLimit: 7MB}
+body size with an enforced limit:
+  Prometheus: {enforcedBodySizeLimit: 70MB}
+  ScrapeConfig: [{bodySizeLimit: 69MB}, {bodySizeLimit: 71MB}, {bodySizeLimit: '0'}]
+consul with a health filter:
+  versions: [v3.10.0, v3.11.0, v3.11.1, v3.11.2, v3.16.0]
+  ScrapeConfig: [{scheme: https, consulSDConfigs: [{server: a, scheme: https, healthFilter: 'Service.Port == 80'}]}, {}]
+azure with a workload identity:
+  versions: [v3.10.0, v3.11.0, v3.16.0]
+  ScrapeConfig: [{azureSDConfigs: [{subscriptionID: s, authenticationMethod: WorkloadIdentity}]}, {}]
+label names in utf8:
+  versions: [v2.55.0, v3.0.0]
+  ScrapeConfig: &utf8
+    - {staticConfigs: [{targets: [a], labels: {a.b: c}}]}
+    - {nameValidationScheme: Legacy, staticConfigs: [{targets: [a], labels: {a.b: c}}]}
+    - {nameValidationScheme: Legacy, relabelings: [{targetLabel: a.b, replacement: c}]}
+    - {nameValidationScheme: UTF8, relabelings: [{targetLabel: a.b, replacement: c}]}
+label names in utf8 by job:
+  ScrapeConfig: *utf8
+label names in utf8 with legacy names:
+  Prometheus: {nameValidationScheme: Legacy}
+  ScrapeConfig: *utf8
+legacy names:
+  versions: [v3.5.0, v3.14.0]
+  ScrapeConfig: {nameValidationScheme: Legacy}

@@ -1,6 +1,6 @@
 # What an endpoint of a ServiceMonitor can say.
 plain:
-  versions: [v2.30.0, v2.45.0, v2.55.0, v3.0.0, v3.5.0]
+  versions: [v2.30.0, v2.45.0, v2.55.0, v3.0.0, v3.5.0, v3.16.0]
   ServiceMonitor: {}
 no endpoints:
   ServiceMonitor: {endpoints: []}
@@ -63,7 +63,7 @@ selector with expressions:
 empty selector:
   ServiceMonitor: {selector: {}}
 selection by role:
-  versions: [v2.16.0, v2.17.0, v3.5.0]
+  versions: [v2.16.0, v2.17.0, v3.5.0, v3.16.0]
   ServiceMonitor:
     selectorMechanism: RoleSelector
     selector:
@@ -77,7 +77,7 @@ selection by role with endpoint slices:
   Prometheus: {serviceDiscoveryRole: EndpointSlice}
   ServiceMonitor: {selectorMechanism: RoleSelector}
 endpoint slices:
-  versions: [v2.20.0, v2.21.0, v3.5.0]
+  versions: [v2.20.0, v2.21.0, v3.5.0, v3.16.0]
   Prometheus: {serviceDiscoveryRole: EndpointSlice}
   ServiceMonitor: {}
 all namespaces:
@@ -119,7 +119,7 @@ timeout longer than interval:
     - endpoints: [{port: web, interval: 5s, scrapeTimeout: 6s}]
     - endpoints: [{port: web, interval: 1m, scrapeTimeout: 20s}]
 limits:
-  versions: [v2.20.0, v2.26.0, v2.27.0, v2.28.0, v2.45.0, v2.47.0, v3.5.0]
+  versions: [v2.20.0, v2.26.0, v2.27.0, v2.28.0, v2.45.0, v2.47.0, v3.5.0, v3.16.0]
   ServiceMonitor:
     sampleLimit: 1
     targetLimit: 2
@@ -129,7 +129,7 @@ limits:
     keepDroppedTargets: 6
     bodySizeLimit: 7MB
 histograms and protocols:
-  versions: [v2.44.0, v2.45.0, v2.49.0, v2.50.0, v3.0.0, v3.5.0]
+  versions: [v2.44.0, v2.45.0, v2.49.0, v2.50.0, v3.0.0, v3.5.0, v3.16.0]
   ServiceMonitor:
     scrapeProtocols: [PrometheusText1.0.0, PrometheusProto]
     fallbackScrapeProtocol: PrometheusText0.0.4
@@ -139,3 +139,23 @@ histograms and protocols:
     convertClassicHistogramsToNHCB: true
 unknown scrape class:
   ServiceMonitor: [{scrapeClass: nobody}, {}]
+role of its own:
+  versions: [v2.20.0, v3.16.0]
+  ServiceMonitor: [{serviceDiscoveryRole: EndpointSlice}, {serviceDiscoveryRole: EndpointSlice, selectorMechanism: RoleSelector}]
+role of its own against that of the prometheus:
+  Prometheus: {serviceDiscoveryRole: EndpointSlice}
+  ServiceMonitor: {serviceDiscoveryRole: Endpoints}
+label names in utf8:
+  versions: [v2.55.0, v3.0.0, v3.16.0]
+  ServiceMonitor: &utf8
+    - endpoints: [{port: web, relabelings: [{sourceLabels: [a.b], targetLabel: c}]}]
+    - endpoints: [{port: web, relabelings: [{sourceLabels: [a], targetLabel: c.d}]}]
+    - endpoints: [{port: web, metricRelabelings: [{action: labelmap, regex: a(.*), replacement: c.$1}]}]
+    - endpoints: [{port: web, scheme: HTTPS}]
+label names in utf8 with legacy names:
+  Prometheus: {nameValidationScheme: Legacy}
+  ServiceMonitor: *utf8
+durations of zero:
+  ServiceMonitor:
+    - endpoints: [{port: web, interval: '0', scrapeTimeout: 20s}]
+    - endpoints: [{port: web, interval: 0s}, {port: web, scrapeTimeout: '0'}]

@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 plain:
   v2-30-0:
     configuration:
@@ -6,15 +6,14 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-plain/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-plain]
@@ -31,15 +30,41 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-plain/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-plain]
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: main
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-plain/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-plain]
@@ -51,21 +76,23 @@ plain:
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
 port by number:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: alerting-port-by-number/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: alerting-port-by-number/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [monitoring]
@@ -77,21 +104,23 @@ port by number:
             source_labels: [__meta_kubernetes_pod_container_port_number]
             regex: '9093'
 endpoint slices:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: alerting-endpoint-slices/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: alerting-endpoint-slices/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpointslice
             namespaces:
               names: [alerting-endpoint-slices]
@@ -109,14 +138,15 @@ every field:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-every-field/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /am
-          scheme: https
+        - scheme: https
+          path_prefix: /am
           timeout: 5s
           tls_config: {insecure_skip_verify: true, ca_file: /ca}
           proxy_url: http://proxy:3128
@@ -141,14 +171,15 @@ every field:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-every-field/v2-34-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /am
-          scheme: https
+        - scheme: https
+          path_prefix: /am
           timeout: 5s
           tls_config: {insecure_skip_verify: true, ca_file: /ca}
           proxy_url: http://proxy:3128
@@ -173,14 +204,15 @@ every field:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-every-field/v2-50-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-50-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-50-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-50-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-50-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /am
-          scheme: https
+        - scheme: https
+          path_prefix: /am
           timeout: 5s
           enable_http2: false
           tls_config: {insecure_skip_verify: true, ca_file: /ca}
@@ -206,14 +238,15 @@ every field:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-every-field/v2-51-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-51-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-51-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-51-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-51-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /am
-          scheme: https
+        - scheme: https
+          path_prefix: /am
           timeout: 5s
           enable_http2: false
           tls_config: {insecure_skip_verify: true, ca_file: /ca}
@@ -243,14 +276,56 @@ every field:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-every-field/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /am
-          scheme: https
+        - scheme: https
+          path_prefix: /am
+          timeout: 5s
+          enable_http2: false
+          tls_config: {insecure_skip_verify: true, ca_file: /ca}
+          proxy_url: http://proxy:3128
+          kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [monitoring]
+          api_version: v2
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: main
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+          - source_labels: [a]
+            target_label: b
+            action: replace
+          alert_relabel_configs:
+          - source_labels: [c]
+            target_label: d
+            action: replace
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-every-field/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - scheme: https
+          path_prefix: /am
           timeout: 5s
           enable_http2: false
           tls_config: {insecure_skip_verify: true, ca_file: /ca}
@@ -281,15 +356,14 @@ api version 1:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-api-version-1/v2-55-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-api-version-1]
@@ -307,15 +381,41 @@ api version 1:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-api-version-1/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-api-version-1]
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: main
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-api-version-1/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-api-version-1]
@@ -333,15 +433,14 @@ credentials:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-credentials/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -353,9 +452,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -367,9 +464,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -381,9 +476,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -394,9 +487,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -413,15 +504,14 @@ credentials:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-credentials/v2-47-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -433,9 +523,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -447,9 +535,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -461,9 +547,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -474,9 +558,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -493,15 +575,14 @@ credentials:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-credentials/v2-48-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -513,9 +594,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -527,9 +606,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -541,9 +618,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -555,9 +630,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -575,15 +648,14 @@ credentials:
         scrape_interval: 30s
         external_labels: {prometheus: alerting-credentials/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs: []
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -595,9 +667,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -609,9 +679,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -623,9 +691,7 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -637,9 +703,83 @@ credentials:
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-credentials]
+          sigv4: {}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: e
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-credentials/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-credentials]
+          basic_auth: {username: admin, password: 'p"a: #ss'}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-credentials]
+          bearer_token_file: /token
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: b
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-credentials]
+          authorization: {type: Bearer, credentials: t0ken}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: c
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-credentials]
+          sigv4: {region: eu, access_key: client, secret_key: s3cret, profile: p, role_arn: r}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: d
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-credentials]
@@ -652,36 +792,42 @@ credentials:
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web
 two credentials:
-  v3-5-0: {configuration: null}
+  v3-16-0: {configuration: null}
 no alertmanagers:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: alerting-no-alertmanagers/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: alerting-no-alertmanagers/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers: []
 api server elsewhere:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: alerting-api-server-elsewhere/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: alerting-api-server-elsewhere/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
       alerting:
         alert_relabel_configs:
         - {action: labeldrop, regex: prometheus_replica}
         alertmanagers:
-        - path_prefix: /
-          scheme: http
-          kubernetes_sd_configs:
+        - kubernetes_sd_configs:
           - role: endpoints
             namespaces:
               names: [alerting-api-server-elsewhere]
@@ -690,6 +836,139 @@ api server elsewhere:
           - action: keep
             source_labels: [__meta_kubernetes_service_name]
             regex: main
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+scheme in upper case:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-scheme-in-upper-case/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - scheme: https
+          kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-scheme-in-upper-case]
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+assumed role:
+  v2-53-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-assumed-role/v2-53-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-53-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-53-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-53-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-assumed-role]
+          sigv4: {region: eu, role_arn: r}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v2-54-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-assumed-role/v2-54-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-54-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-54-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-54-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-assumed-role]
+          sigv4: {region: eu, role_arn: r, use_fips_sts_endpoint: true}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v3-10-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-assumed-role/v3-10-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-10-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-assumed-role]
+          sigv4: {region: eu, role_arn: r, use_fips_sts_endpoint: true}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
+          - action: keep
+            source_labels: [__meta_kubernetes_endpoint_port_name]
+            regex: web
+  v3-11-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: alerting-assumed-role/v3-11-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-11-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+      alerting:
+        alert_relabel_configs:
+        - {action: labeldrop, regex: prometheus_replica}
+        alertmanagers:
+        - kubernetes_sd_configs:
+          - role: endpoints
+            namespaces:
+              names: [alerting-assumed-role]
+          sigv4: {region: eu, role_arn: r, external_id: x, use_fips_sts_endpoint: true}
+          relabel_configs:
+          - action: keep
+            source_labels: [__meta_kubernetes_service_name]
+            regex: a
           - action: keep
             source_labels: [__meta_kubernetes_endpoint_port_name]
             regex: web

@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 limits without limits of their own:
   v2-40-0:
     configuration:
@@ -6,7 +6,8 @@ limits without limits of their own:
         scrape_interval: 30s
         external_labels: {prometheus: enforced-limits-without-limits-of-their-own/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-without-limits-of-their-own/m0/0
         honor_labels: false
@@ -48,6 +49,10 @@ limits without limits of their own:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -92,6 +97,10 @@ limits without limits of their own:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-without-limits-of-their-own/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -130,6 +139,10 @@ limits without limits of their own:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -161,7 +174,8 @@ limits without limits of their own:
         scrape_interval: 30s
         external_labels: {prometheus: enforced-limits-without-limits-of-their-own/v2-44-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-without-limits-of-their-own/m0/0
         honor_labels: false
@@ -203,6 +217,10 @@ limits without limits of their own:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -247,6 +265,10 @@ limits without limits of their own:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-without-limits-of-their-own/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -285,6 +307,10 @@ limits without limits of their own:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -322,7 +348,8 @@ limits without limits of their own:
         label_name_length_limit: 40
         label_value_length_limit: 50
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-without-limits-of-their-own/m0/0
         honor_labels: false
@@ -364,6 +391,10 @@ limits without limits of their own:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -403,6 +434,10 @@ limits without limits of their own:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-without-limits-of-their-own/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -431,6 +466,10 @@ limits without limits of their own:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -464,7 +503,8 @@ limits without limits of their own:
         label_value_length_limit: 50
         keep_dropped_targets: 60
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-without-limits-of-their-own/m0/0
         honor_labels: false
@@ -506,6 +546,10 @@ limits without limits of their own:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -545,6 +589,10 @@ limits without limits of their own:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-without-limits-of-their-own/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -573,6 +621,10 @@ limits without limits of their own:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -606,7 +658,8 @@ limits without limits of their own:
         label_value_length_limit: 50
         keep_dropped_targets: 60
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-without-limits-of-their-own/m0/0
         honor_labels: false
@@ -648,6 +701,10 @@ limits without limits of their own:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -687,6 +744,10 @@ limits without limits of their own:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-without-limits-of-their-own/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -715,6 +776,10 @@ limits without limits of their own:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -742,7 +807,8 @@ limits above and below:
         scrape_interval: 30s
         external_labels: {prometheus: enforced-limits-above-and-below/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-above-and-below/m0/0
         honor_labels: false
@@ -784,6 +850,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -842,6 +912,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -900,6 +974,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -944,6 +1022,10 @@ limits above and below:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-above-and-below/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -982,6 +1064,10 @@ limits above and below:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1020,7 +1106,8 @@ limits above and below:
         label_value_length_limit: 50
         keep_dropped_targets: 60
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-above-and-below/m0/0
         honor_labels: false
@@ -1062,6 +1149,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1121,6 +1212,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1180,6 +1275,10 @@ limits above and below:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1219,6 +1318,10 @@ limits above and below:
           target_label: pod
         - {target_label: job, replacement: enforced-limits-above-and-below/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1249,6 +1352,10 @@ limits above and below:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1277,7 +1384,8 @@ limits of the global section:
         scrape_interval: 30s
         external_labels: {prometheus: enforced-limits-of-the-global-section/v2-44-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-of-the-global-section/m0/0
         honor_labels: false
@@ -1319,6 +1427,10 @@ limits of the global section:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1343,7 +1455,8 @@ limits of the global section:
         label_name_length_limit: 4
         label_value_length_limit: 5
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-of-the-global-section/m0/0
         honor_labels: false
@@ -1385,6 +1498,10 @@ limits of the global section:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1410,7 +1527,8 @@ limits of the global section:
         label_value_length_limit: 5
         keep_dropped_targets: 6
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-of-the-global-section/m0/0
         honor_labels: false
@@ -1452,6 +1570,10 @@ limits of the global section:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1477,7 +1599,8 @@ limits of the global section:
         label_value_length_limit: 5
         keep_dropped_targets: 6
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-of-the-global-section/m0/0
         honor_labels: false
@@ -1519,6 +1642,10 @@ limits of the global section:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1532,11 +1659,11 @@ limits of the global section:
           regex: $(SHARD);|.+;.+
           action: keep
 global limits below the enforced:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-global-limits-below-the-enforced/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-global-limits-below-the-enforced/v3-16-0, prometheus_replica: $(POD_NAME)}
         body_size_limit: 7MB
         sample_limit: 1
         target_limit: 2
@@ -1545,7 +1672,8 @@ global limits below the enforced:
         label_value_length_limit: 5
         keep_dropped_targets: 6
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-global-limits-below-the-enforced/m0/0
         honor_labels: false
@@ -1587,6 +1715,10 @@ global limits below the enforced:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1600,12 +1732,15 @@ global limits below the enforced:
           regex: $(SHARD);|.+;.+
           action: keep
         body_size_limit: 70MB
+      storage:
+        tsdb:
+          retention: {time: 24h}
 global limits above the enforced:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-global-limits-above-the-enforced/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-global-limits-above-the-enforced/v3-16-0, prometheus_replica: $(POD_NAME)}
         body_size_limit: 700MB
         sample_limit: 10
         target_limit: 20
@@ -1614,7 +1749,8 @@ global limits above the enforced:
         label_value_length_limit: 50
         keep_dropped_targets: 60
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-global-limits-above-the-enforced/m0/0
         honor_labels: false
@@ -1656,6 +1792,10 @@ global limits above the enforced:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1669,14 +1809,18 @@ global limits above the enforced:
           regex: $(SHARD);|.+;.+
           action: keep
         body_size_limit: 70MB
+      storage:
+        tsdb:
+          retention: {time: 24h}
 limits of zero:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-limits-of-zero/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-limits-of-zero/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-limits-of-zero/m0/0
         honor_labels: false
@@ -1718,6 +1862,10 @@ limits of zero:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1732,14 +1880,18 @@ limits of zero:
           action: keep
         sample_limit: 0
         target_limit: 5
+      storage:
+        tsdb:
+          retention: {time: 24h}
 namespace label:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-namespace-label/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-namespace-label/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-namespace-label/m0/0
         honor_labels: false
@@ -1785,6 +1937,10 @@ namespace label:
           target_label: tenant
           action: replace
         - {target_label: tenant, replacement: enforced-namespace-label}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1843,6 +1999,10 @@ namespace label:
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
         - {target_label: tenant, replacement: enforced-namespace-label}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1884,6 +2044,10 @@ namespace label:
         - {target_label: job, replacement: enforced-namespace-label/m0}
         - {target_label: endpoint, replacement: web}
         - {target_label: tenant, replacement: enforced-namespace-label}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1913,6 +2077,10 @@ namespace label:
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
         - {target_label: tenant, replacement: enforced-namespace-label}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1940,14 +2108,18 @@ namespace label:
         - {target_label: tenant, replacement: enforced-namespace-label}
         metric_relabel_configs:
         - {target_label: tenant, replacement: enforced-namespace-label}
+      storage:
+        tsdb:
+          retention: {time: 24h}
 namespace label of a scrape config without relabelings:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-namespace-label-of-a-scrape-config-without-relabelings/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-namespace-label-of-a-scrape-config-without-relabelings/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/enforced-namespace-label-of-a-scrape-config-without-relabelings/m0
         static_configs:
@@ -1958,14 +2130,18 @@ namespace label of a scrape config without relabelings:
           target_label: __tmp_prometheus_job_name
         metric_relabel_configs:
         - {target_label: tenant, replacement: enforced-namespace-label-of-a-scrape-config-without-relabelings}
+      storage:
+        tsdb:
+          retention: {time: 24h}
 namespace label with exceptions:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: enforced-namespace-label-with-exceptions/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: enforced-namespace-label-with-exceptions/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/enforced-namespace-label-with-exceptions/m0/0
         honor_labels: false
@@ -2008,6 +2184,10 @@ namespace label with exceptions:
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
         - {target_label: tenant, replacement: enforced-namespace-label-with-exceptions}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2062,6 +2242,10 @@ namespace label with exceptions:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2100,6 +2284,10 @@ namespace label with exceptions:
           target_label: pod
         - {target_label: job, replacement: enforced-namespace-label-with-exceptions/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2127,6 +2315,10 @@ namespace label with exceptions:
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
         - {target_label: tenant, replacement: enforced-namespace-label-with-exceptions}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2141,6 +2333,9 @@ namespace label with exceptions:
           action: keep
         metric_relabel_configs:
         - {target_label: tenant, replacement: enforced-namespace-label-with-exceptions}
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       enforced-namespace-label-with-exceptions-m0.yaml:
         groups:

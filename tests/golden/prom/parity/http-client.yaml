@@ -1,12 +1,13 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 basic auth:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-basic-auth/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-basic-auth/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-basic-auth/m0/0
         honor_labels: false
@@ -49,6 +50,10 @@ basic auth:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -61,14 +66,18 @@ basic auth:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 basic auth without a password:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-basic-auth-without-a-password/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-basic-auth-without-a-password/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-basic-auth-without-a-password/m1/0
         honor_labels: false
@@ -110,6 +119,10 @@ basic auth without a password:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -122,6 +135,9 @@ basic auth without a password:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 authorization:
   v2-26-0:
     configuration:
@@ -129,7 +145,8 @@ authorization:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-authorization/v2-26-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-authorization/m0/0
         honor_labels: false
@@ -172,6 +189,10 @@ authorization:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -190,7 +211,8 @@ authorization:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-authorization/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-authorization/m0/0
         honor_labels: false
@@ -233,6 +255,10 @@ authorization:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -246,13 +272,14 @@ authorization:
           regex: $(SHARD);|.+;.+
           action: keep
 authorization of a type:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-authorization-of-a-type/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-authorization-of-a-type/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-authorization-of-a-type/m0/0
         honor_labels: false
@@ -295,6 +322,10 @@ authorization of a type:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -307,67 +338,31 @@ authorization of a type:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-      - job_name: serviceMonitor/http-client-authorization-of-a-type/m2/0
-        honor_labels: false
-        kubernetes_sd_configs:
-        - role: endpoints
-          namespaces:
-            names: [http-client-authorization-of-a-type]
-        authorization: {type: Bearer}
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
-        - action: keep
-          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
-          regex: (a);true
-        - action: keep
-          source_labels: [__meta_kubernetes_endpoint_port_name]
-          regex: web
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Node;(.*)
-          replacement: ${1}
-          target_label: node
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Pod;(.*)
-          replacement: ${1}
-          target_label: pod
-        - source_labels: [__meta_kubernetes_namespace]
-          target_label: namespace
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: service
-        - source_labels: [__meta_kubernetes_pod_name]
-          target_label: pod
-        - source_labels: [__meta_kubernetes_pod_container_name]
-          target_label: container
-        - action: drop
-          source_labels: [__meta_kubernetes_pod_phase]
-          regex: (Failed|Succeeded)
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: job
-          replacement: ${1}
-        - {target_label: endpoint, replacement: web}
-        - source_labels: [__address__, __tmp_hash]
-          target_label: __tmp_hash
-          regex: (.+);
-          replacement: $1
-          action: replace
-        - source_labels: [__tmp_hash]
-          target_label: __tmp_hash
-          modulus: 1
-          action: hashmod
-        - source_labels: [__tmp_hash, __tmp_disable_sharding]
-          regex: $(SHARD);|.+;.+
-          action: keep
-bearer tokens:
-  v3-5-0:
+      storage:
+        tsdb:
+          retention: {time: 24h}
+authorization without credentials:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-bearer-tokens/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-authorization-without-credentials/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
+bearer tokens:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: http-client-bearer-tokens/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-bearer-tokens/m0/0
         honor_labels: false
@@ -410,6 +405,10 @@ bearer tokens:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -463,6 +462,10 @@ bearer tokens:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -515,6 +518,10 @@ bearer tokens:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -527,6 +534,9 @@ bearer tokens:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 oauth2:
   v2-26-0:
     configuration:
@@ -534,7 +544,8 @@ oauth2:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-oauth2/v2-26-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-oauth2/m0/0
         honor_labels: false
@@ -576,6 +587,10 @@ oauth2:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -594,7 +609,8 @@ oauth2:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-oauth2/v2-27-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-27-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-27-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-27-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-27-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-oauth2/m0/0
         honor_labels: false
@@ -642,6 +658,10 @@ oauth2:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -660,7 +680,8 @@ oauth2:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-oauth2/v2-43-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-oauth2/m0/0
         honor_labels: false
@@ -713,6 +734,10 @@ oauth2:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -731,7 +756,8 @@ oauth2:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-oauth2/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-oauth2/m0/0
         honor_labels: false
@@ -784,6 +810,10 @@ oauth2:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -797,13 +827,14 @@ oauth2:
           regex: $(SHARD);|.+;.+
           action: keep
 tls with files from references:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-tls-with-files-from-references/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-tls-with-files-from-references/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-with-files-from-references/m0/0
         honor_labels: false
@@ -849,6 +880,10 @@ tls with files from references:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -861,14 +896,18 @@ tls with files from references:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 tls with files of the container:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-tls-with-files-of-the-container/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-tls-with-files-of-the-container/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-with-files-of-the-container/m0/0
         honor_labels: false
@@ -911,6 +950,10 @@ tls with files of the container:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -923,6 +966,9 @@ tls with files of the container:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 tls versions:
   v2-34-0:
     configuration:
@@ -930,7 +976,8 @@ tls versions:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-tls-versions/v2-34-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-versions/m0/0
         honor_labels: false
@@ -973,6 +1020,10 @@ tls versions:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -991,7 +1042,8 @@ tls versions:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-tls-versions/v2-35-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-versions/m0/0
         honor_labels: false
@@ -1034,6 +1086,10 @@ tls versions:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1052,7 +1108,8 @@ tls versions:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-tls-versions/v2-41-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-versions/m0/0
         honor_labels: false
@@ -1095,6 +1152,10 @@ tls versions:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1107,14 +1168,256 @@ tls versions:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-tls that says nothing:
-  v3-5-0:
+every tls version:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-tls-that-says-nothing/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-every-tls-version/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/http-client-every-tls-version/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [http-client-every-tls-version]
+        tls_config: {min_version: TLS10, max_version: TLS10}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/http-client-every-tls-version/m0/1
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [http-client-every-tls-version]
+        tls_config: {min_version: TLS11, max_version: TLS11}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/http-client-every-tls-version/m0/2
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [http-client-every-tls-version]
+        tls_config: {min_version: TLS12, max_version: TLS12}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/http-client-every-tls-version/m0/3
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [http-client-every-tls-version]
+        tls_config: {min_version: TLS13, max_version: TLS13}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+tls that says nothing:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: http-client-tls-that-says-nothing/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-that-says-nothing/m0/0
         honor_labels: false
@@ -1157,6 +1460,10 @@ tls that says nothing:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1169,14 +1476,18 @@ tls that says nothing:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 tls that cannot be:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-tls-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-tls-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-tls-that-cannot-be/m7/0
         honor_labels: false
@@ -1218,6 +1529,10 @@ tls that cannot be:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1230,14 +1545,18 @@ tls that cannot be:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 missing references:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-missing-references/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-missing-references/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-missing-references/m3/0
         honor_labels: false
@@ -1279,6 +1598,10 @@ missing references:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1291,6 +1614,9 @@ missing references:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 proxies:
   v2-42-0:
     configuration:
@@ -1298,7 +1624,8 @@ proxies:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-proxies/v2-42-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-42-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-42-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-42-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-42-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-proxies/m0/0
         honor_labels: false
@@ -1341,6 +1668,10 @@ proxies:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1393,6 +1724,10 @@ proxies:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1411,7 +1746,8 @@ proxies:
         scrape_interval: 30s
         external_labels: {prometheus: http-client-proxies/v2-43-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-proxies/m0/0
         honor_labels: false
@@ -1458,6 +1794,10 @@ proxies:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1511,6 +1851,10 @@ proxies:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1524,13 +1868,14 @@ proxies:
           regex: $(SHARD);|.+;.+
           action: keep
 files denied:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: http-client-files-denied/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: http-client-files-denied/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/http-client-files-denied/m2/0
         honor_labels: false
@@ -1573,6 +1918,10 @@ files denied:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1585,3 +1934,6 @@ files denied:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}

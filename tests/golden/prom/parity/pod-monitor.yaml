@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 plain:
   v2-30-0:
     configuration:
@@ -6,7 +6,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: pod-monitor-plain/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-plain/m0/0
         honor_labels: false
@@ -34,6 +35,10 @@ plain:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-plain/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -52,7 +57,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: pod-monitor-plain/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-plain/m0/0
         honor_labels: false
@@ -80,6 +86,10 @@ plain:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-plain/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -98,7 +108,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: pod-monitor-plain/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-plain/m0/0
         honor_labels: false
@@ -126,6 +137,10 @@ plain:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-plain/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -138,14 +153,69 @@ plain:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-every simple field:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-every-simple-field/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-plain/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: podMonitor/pod-monitor-plain/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: pod
+          namespaces:
+            names: [pod-monitor-plain]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - action: keep
+          source_labels: [__meta_kubernetes_pod_label_app, __meta_kubernetes_pod_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_pod_container_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - {target_label: job, replacement: pod-monitor-plain/m0}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+every simple field:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: pod-monitor-every-simple-field/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-every-simple-field/m0/0
         honor_labels: true
@@ -182,6 +252,10 @@ every simple field:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-every-simple-field/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -194,14 +268,18 @@ every simple field:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 port by number:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-port-by-number/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-port-by-number/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-port-by-number/m0/0
         honor_labels: false
@@ -228,6 +306,10 @@ port by number:
         - source_labels: [__meta_kubernetes_pod_name]
           target_label: pod
         - {target_label: job, replacement: pod-monitor-port-by-number/m0}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -240,14 +322,18 @@ port by number:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 target port by number:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-target-port-by-number/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-target-port-by-number/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-target-port-by-number/m0/0
         honor_labels: false
@@ -275,6 +361,10 @@ target port by number:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-target-port-by-number/m0}
         - {target_label: endpoint, replacement: '8080'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -287,14 +377,18 @@ target port by number:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 target port by name:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-target-port-by-name/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-target-port-by-name/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-target-port-by-name/m0/0
         honor_labels: false
@@ -322,6 +416,10 @@ target port by name:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-target-port-by-name/m0}
         - {target_label: endpoint, replacement: metrics}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -334,14 +432,18 @@ target port by name:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 no port:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-no-port/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-no-port/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-no-port/m0/0
         honor_labels: false
@@ -366,6 +468,10 @@ no port:
         - source_labels: [__meta_kubernetes_pod_name]
           target_label: pod
         - {target_label: job, replacement: pod-monitor-no-port/m0}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -378,14 +484,18 @@ no port:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 labels:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-labels/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-labels/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-labels/m0/0
         honor_labels: false
@@ -425,6 +535,10 @@ labels:
           regex: (.+)
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -437,14 +551,18 @@ labels:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 selector with expressions:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-selector-with-expressions/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-selector-with-expressions/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-selector-with-expressions/m0/0
         honor_labels: false
@@ -487,6 +605,10 @@ selector with expressions:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-selector-with-expressions/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -499,14 +621,18 @@ selector with expressions:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 selection by role:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-selection-by-role/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-selection-by-role/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-selection-by-role/m0/0
         honor_labels: false
@@ -533,6 +659,10 @@ selection by role:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-selection-by-role/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -545,6 +675,9 @@ selection by role:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 nodes attached:
   v2-34-0:
     configuration:
@@ -552,7 +685,8 @@ nodes attached:
         scrape_interval: 30s
         external_labels: {prometheus: pod-monitor-nodes-attached/v2-34-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-34-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-34-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-nodes-attached/m0/0
         honor_labels: false
@@ -580,6 +714,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -618,6 +756,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -656,6 +798,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m2}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -674,7 +820,8 @@ nodes attached:
         scrape_interval: 30s
         external_labels: {prometheus: pod-monitor-nodes-attached/v2-35-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-nodes-attached/m0/0
         honor_labels: false
@@ -703,6 +850,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -742,6 +893,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -781,6 +936,10 @@ nodes attached:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-nodes-attached/m2}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -794,13 +953,14 @@ nodes attached:
           regex: $(SHARD);|.+;.+
           action: keep
 relabelings:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-relabelings/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-relabelings/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-relabelings/m0/0
         honor_labels: false
@@ -831,6 +991,10 @@ relabelings:
         - source_labels: [a]
           target_label: b
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -847,14 +1011,18 @@ relabelings:
         - source_labels: [__name__]
           regex: go_.*
           action: drop
+      storage:
+        tsdb:
+          retention: {time: 24h}
 limits and histograms:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-limits-and-histograms/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-limits-and-histograms/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-limits-and-histograms/m0/0
         honor_labels: false
@@ -882,6 +1050,10 @@ limits and histograms:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-limits-and-histograms/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -906,14 +1078,18 @@ limits and histograms:
         convert_classic_histograms_to_nhcb: false
         fallback_scrape_protocol: PrometheusText1.0.0
         body_size_limit: 7MB
+      storage:
+        tsdb:
+          retention: {time: 24h}
 credentials:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: pod-monitor-credentials/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: pod-monitor-credentials/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: podMonitor/pod-monitor-credentials/m0/0
         honor_labels: false
@@ -942,6 +1118,10 @@ credentials:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-credentials/m0}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -981,6 +1161,10 @@ credentials:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-credentials/m1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1020,6 +1204,10 @@ credentials:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-credentials/m2}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1058,6 +1246,10 @@ credentials:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-credentials/m3}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1097,6 +1289,10 @@ credentials:
           target_label: pod
         - {target_label: job, replacement: pod-monitor-credentials/m4}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1109,3 +1305,6 @@ credentials:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}

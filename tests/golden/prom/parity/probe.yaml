@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 static targets:
   v2-30-0:
     configuration:
@@ -6,7 +6,8 @@ static targets:
         scrape_interval: 30s
         external_labels: {prometheus: probe-static-targets/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-static-targets/m0
         honor_timestamps: true
@@ -22,6 +23,10 @@ static targets:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -40,7 +45,8 @@ static targets:
         scrape_interval: 30s
         external_labels: {prometheus: probe-static-targets/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-static-targets/m0
         honor_timestamps: true
@@ -56,6 +62,10 @@ static targets:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -74,7 +84,8 @@ static targets:
         scrape_interval: 30s
         external_labels: {prometheus: probe-static-targets/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-static-targets/m0
         honor_timestamps: true
@@ -90,6 +101,10 @@ static targets:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -102,14 +117,57 @@ static targets:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-static targets with labels:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-static-targets-with-labels/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-static-targets/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-static-targets/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-static-targets}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+static targets with labels:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-static-targets-with-labels/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-static-targets-with-labels/m0
         honor_timestamps: true
@@ -128,6 +186,10 @@ static targets with labels:
         - source_labels: [a]
           target_label: b
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -154,6 +216,10 @@ static targets with labels:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -166,14 +232,18 @@ static targets with labels:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 no targets:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-no-targets/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-no-targets/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-no-targets/m0
         honor_timestamps: true
@@ -189,6 +259,10 @@ no targets:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -201,14 +275,18 @@ no targets:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 ingresses:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-ingresses/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-ingresses/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-ingresses/m0
         honor_timestamps: true
@@ -258,6 +336,10 @@ ingresses:
         - source_labels: [a]
           target_label: b
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -270,14 +352,18 @@ ingresses:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 static targets win over ingresses:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-static-targets-win-over-ingresses/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-static-targets-win-over-ingresses/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-static-targets-win-over-ingresses/m0
         honor_timestamps: true
@@ -293,6 +379,10 @@ static targets win over ingresses:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -305,14 +395,18 @@ static targets win over ingresses:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 every field:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-every-field/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-every-field/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-every-field/m0
         honor_timestamps: true
@@ -348,6 +442,10 @@ every field:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober.example.com:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -364,14 +462,18 @@ every field:
         - source_labels: [__name__]
           regex: a
           action: drop
+      storage:
+        tsdb:
+          retention: {time: 24h}
 parameters without a module:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-parameters-without-a-module/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-parameters-without-a-module/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-parameters-without-a-module/m0
         honor_timestamps: true
@@ -390,6 +492,10 @@ parameters without a module:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -402,14 +508,18 @@ parameters without a module:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 credentials:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-credentials/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-credentials/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-credentials/m0
         honor_timestamps: true
@@ -425,6 +535,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -452,6 +566,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -479,6 +597,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -506,6 +628,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -522,6 +648,7 @@ credentials:
       - job_name: probe/probe-credentials/m4
         honor_timestamps: true
         metrics_path: /probe
+        tls_config: {ca_file: /etc/prometheus/certs/0_probe-credentials_credentials_ca}
         static_configs:
         - targets: [example.com]
           labels: {namespace: probe-credentials}
@@ -533,6 +660,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -545,7 +676,6 @@ credentials:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-        tls_config: {ca_file: /etc/prometheus/certs/0_probe-credentials_credentials_ca}
       - job_name: probe/probe-credentials/m5
         honor_timestamps: true
         metrics_path: /probe
@@ -560,6 +690,10 @@ credentials:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -572,16 +706,20 @@ credentials:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 probers that cannot be:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-probers-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-probers-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
-      - job_name: probe/probe-probers-that-cannot-be/m3
+      - job_name: probe/probe-probers-that-cannot-be/m2
         honor_timestamps: true
         metrics_path: /probe
         static_configs:
@@ -595,6 +733,10 @@ probers that cannot be:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: prober}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -607,7 +749,7 @@ probers that cannot be:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-      - job_name: probe/probe-probers-that-cannot-be/m4
+      - job_name: probe/probe-probers-that-cannot-be/m3
         honor_timestamps: true
         metrics_path: /probe
         static_configs:
@@ -621,6 +763,10 @@ probers that cannot be:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: '10.0.0.1:80'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -633,14 +779,18 @@ probers that cannot be:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 prober of the enforced namespace:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-prober-of-the-enforced-namespace/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-prober-of-the-enforced-namespace/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-prober-of-the-enforced-namespace/m0
         honor_timestamps: true
@@ -660,6 +810,10 @@ prober of the enforced namespace:
           target_label: tenant
           action: replace
         - {target_label: tenant, replacement: probe-prober-of-the-enforced-namespace}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -704,6 +858,10 @@ prober of the enforced namespace:
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
         - {target_label: tenant, replacement: probe-prober-of-the-enforced-namespace}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -718,14 +876,18 @@ prober of the enforced namespace:
           action: keep
         metric_relabel_configs:
         - {target_label: tenant, replacement: probe-prober-of-the-enforced-namespace}
+      storage:
+        tsdb:
+          retention: {time: 24h}
 shards:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: probe-shards/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: probe-shards/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: probe/probe-shards/m0
         honor_timestamps: true
@@ -741,6 +903,10 @@ shards:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: 0|1|2
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -753,3 +919,287 @@ shards:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+http settings:
+  v2-25-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-http-settings/v2-25-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-25-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-25-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-25-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-http-settings/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        scheme: https
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-http-settings}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: prober}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v2-26-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-http-settings/v2-26-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-http-settings/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        scheme: https
+        follow_redirects: false
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-http-settings}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: prober}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v2-35-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-http-settings/v2-35-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-http-settings/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        scheme: https
+        follow_redirects: false
+        enable_http2: false
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-http-settings}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: prober}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-http-settings/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-http-settings/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        scheme: https
+        follow_redirects: false
+        enable_http2: false
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-http-settings}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: prober}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+label names in utf8:
+  v2-55-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-label-names-in-utf8/v2-55-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-label-names-in-utf8/m1
+        honor_timestamps: true
+        metrics_path: /probe
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-label-names-in-utf8}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: probe-label-names-in-utf8/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: probe/probe-label-names-in-utf8/m0
+        honor_timestamps: true
+        metrics_path: /probe
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c, namespace: probe-label-names-in-utf8}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: probe/probe-label-names-in-utf8/m1
+        honor_timestamps: true
+        metrics_path: /probe
+        static_configs:
+        - targets: [example.com]
+          labels: {namespace: probe-label-names-in-utf8}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - source_labels: [__address__]
+          target_label: __param_target
+        - source_labels: [__param_target]
+          target_label: instance
+        - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__param_target, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}

@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 recording and alerting:
   v2-30-0:
     configuration:
@@ -6,7 +6,8 @@ recording and alerting:
         scrape_interval: 30s
         external_labels: {prometheus: rules-recording-and-alerting/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs: []
     rules:
       rules-recording-and-alerting-m0.yaml:
@@ -31,7 +32,8 @@ recording and alerting:
         scrape_interval: 30s
         external_labels: {prometheus: rules-recording-and-alerting/v2-42-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-42-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-42-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-42-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-42-0-rulefiles-2/*.yaml]
       scrape_configs: []
     rules:
       rules-recording-and-alerting-m0.yaml:
@@ -58,7 +60,8 @@ recording and alerting:
         scrape_interval: 30s
         external_labels: {prometheus: rules-recording-and-alerting/v2-53-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-53-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-53-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-53-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-53-0-rulefiles-2/*.yaml]
       scrape_configs: []
     rules:
       rules-recording-and-alerting-m0.yaml:
@@ -86,7 +89,8 @@ recording and alerting:
         scrape_interval: 30s
         external_labels: {prometheus: rules-recording-and-alerting/v3-0-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-2/*.yaml]
       scrape_configs: []
     rules:
       rules-recording-and-alerting-m0.yaml:
@@ -110,14 +114,18 @@ recording and alerting:
           rules:
           - {expr: '1', record: one}
 durations that say nothing:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: rules-durations-that-say-nothing/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: rules-durations-that-say-nothing/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       rules-durations-that-say-nothing-m0.yaml:
         groups:
@@ -126,14 +134,18 @@ durations that say nothing:
           rules:
           - {expr: '1', for: '', record: one}
 no groups:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: rules-no-groups/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: rules-no-groups/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       rules-no-groups-m0.yaml: {}
       rules-no-groups-m1.yaml: {}
@@ -141,29 +153,49 @@ no groups:
         groups:
         - {name: a}
 rules that cannot be:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: rules-rules-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: rules-rules-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
+      rules-rules-that-cannot-be-m5.yaml:
+        groups:
+        - name: a
+          rules:
+          - alert: x
+            expr: up{}
+            labels: {a-b: c}
+      rules-rules-that-cannot-be-m6.yaml:
+        groups:
+        - name: a
+          rules:
+          - {expr: 'up{}', record: a-b}
       rules-rules-that-cannot-be-m7.yaml:
         groups:
         - name: a
           rules:
           - {expr: 'up{}', record: fine}
 enforced namespace:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: rules-enforced-namespace/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: rules-enforced-namespace/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       rules-enforced-namespace-m0.yaml:
         groups:
@@ -209,14 +241,18 @@ enforced namespace:
             labels: {tenant: rules-enforced-namespace}
             record: l
 enforced namespace and rules that cannot be:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: rules-enforced-namespace-and-rules-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: rules-enforced-namespace-and-rules-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       rules-enforced-namespace-and-rules-that-cannot-be-m1.yaml:
         groups:

@@ -1,12 +1,13 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 default class:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-default-class/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-default-class/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/scrape-class-default-class/m0/0
         honor_labels: false
@@ -56,6 +57,10 @@ default class:
         - source_labels: [c]
           target_label: own
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -121,6 +126,10 @@ default class:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -169,6 +178,10 @@ default class:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -190,6 +203,7 @@ default class:
         honor_timestamps: true
         metrics_path: /probe
         fallback_scrape_protocol: PrometheusText0.0.4
+        tls_config: {insecure_skip_verify: true, ca_file: /class/ca, cert_file: /class/cert, key_file: /class/key}
         static_configs:
         - targets: [example.com]
           labels: {namespace: scrape-class-default-class}
@@ -204,6 +218,10 @@ default class:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -216,7 +234,6 @@ default class:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-        tls_config: {insecure_skip_verify: true, ca_file: /class/ca, cert_file: /class/cert, key_file: /class/key}
         metric_relabel_configs:
         - source_labels: [__name__]
           regex: class_.*
@@ -237,14 +254,18 @@ default class:
         - source_labels: [__name__]
           regex: class_.*
           action: drop
+      storage:
+        tsdb:
+          retention: {time: 24h}
 named class:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-named-class/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-named-class/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/scrape-class-named-class/m0/0
         honor_labels: false
@@ -290,6 +311,10 @@ named class:
         - source_labels: [b]
           target_label: other
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -344,6 +369,10 @@ named class:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -386,6 +415,10 @@ named class:
         - source_labels: [b]
           target_label: other
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -426,6 +459,10 @@ named class:
           target_label: pod
         - {target_label: job, replacement: scrape-class-named-class/m1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -455,6 +492,10 @@ named class:
         - source_labels: [b]
           target_label: other
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -471,6 +512,7 @@ named class:
       - job_name: probe/scrape-class-named-class/m1
         honor_timestamps: true
         metrics_path: /probe
+        tls_config: {ca_file: /etc/prometheus/certs/1_scrape-class-named-class_settings_ca, server_name: class}
         static_configs:
         - targets: [example.com]
           labels: {namespace: scrape-class-named-class}
@@ -482,6 +524,10 @@ named class:
         - source_labels: [__param_target]
           target_label: instance
         - {target_label: __address__, replacement: 'prober:9115'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -494,7 +540,6 @@ named class:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-        tls_config: {ca_file: /etc/prometheus/certs/1_scrape-class-named-class_settings_ca, server_name: class}
         authorization: {type: Bearer, credentials_file: /class/token}
       - job_name: scrapeConfig/scrape-class-named-class/m0
         authorization: {type: Class}
@@ -516,14 +561,18 @@ named class:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 class and own tls:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-class-and-own-tls/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-class-and-own-tls/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/scrape-class-class-and-own-tls/m0/0
         honor_labels: false
@@ -570,6 +619,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -632,6 +685,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -695,6 +752,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -757,6 +818,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -805,6 +870,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -853,6 +922,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -874,6 +947,7 @@ class and own tls:
         honor_timestamps: true
         metrics_path: /probe
         fallback_scrape_protocol: PrometheusText0.0.4
+        tls_config: {server_name: own, ca_file: /class/ca, cert_file: /class/cert, key_file: /class/key}
         static_configs:
         - targets: [example.com]
           labels: {namespace: scrape-class-class-and-own-tls}
@@ -888,6 +962,10 @@ class and own tls:
         - source_labels: [a]
           target_label: from_class
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__param_target, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -900,7 +978,6 @@ class and own tls:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-        tls_config: {server_name: own, ca_file: /class/ca, cert_file: /class/cert, key_file: /class/key}
         metric_relabel_configs:
         - source_labels: [__name__]
           regex: class_.*
@@ -921,72 +998,20 @@ class and own tls:
         - source_labels: [__name__]
           regex: class_.*
           action: drop
+      storage:
+        tsdb:
+          retention: {time: 24h}
 class and own authorization:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-class-and-own-authorization/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-class-and-own-authorization/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/scrape-class-class-and-own-authorization/m0/0
-        honor_labels: false
-        kubernetes_sd_configs:
-        - role: endpoints
-          namespaces:
-            names: [scrape-class-class-and-own-authorization]
-        authorization: {type: Own, credentials: t0ken}
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
-        - action: keep
-          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
-          regex: (a);true
-        - action: keep
-          source_labels: [__meta_kubernetes_endpoint_port_name]
-          regex: web
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Node;(.*)
-          replacement: ${1}
-          target_label: node
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Pod;(.*)
-          replacement: ${1}
-          target_label: pod
-        - source_labels: [__meta_kubernetes_namespace]
-          target_label: namespace
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: service
-        - source_labels: [__meta_kubernetes_pod_name]
-          target_label: pod
-        - source_labels: [__meta_kubernetes_pod_container_name]
-          target_label: container
-        - action: drop
-          source_labels: [__meta_kubernetes_pod_phase]
-          regex: (Failed|Succeeded)
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: job
-          replacement: ${1}
-        - {target_label: endpoint, replacement: web}
-        - source_labels: [b]
-          target_label: other
-          action: replace
-        - source_labels: [__address__, __tmp_hash]
-          target_label: __tmp_hash
-          regex: (.+);
-          replacement: $1
-          action: replace
-        - source_labels: [__tmp_hash]
-          target_label: __tmp_hash
-          modulus: 1
-          action: hashmod
-        - source_labels: [__tmp_hash, __tmp_disable_sharding]
-          regex: $(SHARD);|.+;.+
-          action: keep
-      - job_name: serviceMonitor/scrape-class-class-and-own-authorization/m1/0
         honor_labels: false
         kubernetes_sd_configs:
         - role: endpoints
@@ -1030,6 +1055,10 @@ class and own authorization:
         - source_labels: [b]
           target_label: other
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1042,124 +1071,18 @@ class and own authorization:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-      - job_name: serviceMonitor/scrape-class-class-and-own-authorization/m2/0
-        honor_labels: false
-        kubernetes_sd_configs:
-        - role: endpoints
-          namespaces:
-            names: [scrape-class-class-and-own-authorization]
-        tls_config: {ca_file: /etc/prometheus/certs/1_scrape-class-class-and-own-authorization_settings_ca, server_name: class}
-        authorization: {type: Own, credentials_file: /class/token}
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
-        - action: keep
-          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
-          regex: (a);true
-        - action: keep
-          source_labels: [__meta_kubernetes_endpoint_port_name]
-          regex: web
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Node;(.*)
-          replacement: ${1}
-          target_label: node
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Pod;(.*)
-          replacement: ${1}
-          target_label: pod
-        - source_labels: [__meta_kubernetes_namespace]
-          target_label: namespace
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: service
-        - source_labels: [__meta_kubernetes_pod_name]
-          target_label: pod
-        - source_labels: [__meta_kubernetes_pod_container_name]
-          target_label: container
-        - action: drop
-          source_labels: [__meta_kubernetes_pod_phase]
-          regex: (Failed|Succeeded)
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: job
-          replacement: ${1}
-        - {target_label: endpoint, replacement: web}
-        - source_labels: [__address__, __tmp_hash]
-          target_label: __tmp_hash
-          regex: (.+);
-          replacement: $1
-          action: replace
-        - source_labels: [__tmp_hash]
-          target_label: __tmp_hash
-          modulus: 1
-          action: hashmod
-        - source_labels: [__tmp_hash, __tmp_disable_sharding]
-          regex: $(SHARD);|.+;.+
-          action: keep
-      - job_name: serviceMonitor/scrape-class-class-and-own-authorization/m3/0
-        honor_labels: false
-        kubernetes_sd_configs:
-        - role: endpoints
-          namespaces:
-            names: [scrape-class-class-and-own-authorization]
-        authorization: {type: Class, credentials: t0ken}
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
-        - action: keep
-          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
-          regex: (a);true
-        - action: keep
-          source_labels: [__meta_kubernetes_endpoint_port_name]
-          regex: web
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Node;(.*)
-          replacement: ${1}
-          target_label: node
-        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
-          separator: ;
-          regex: Pod;(.*)
-          replacement: ${1}
-          target_label: pod
-        - source_labels: [__meta_kubernetes_namespace]
-          target_label: namespace
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: service
-        - source_labels: [__meta_kubernetes_pod_name]
-          target_label: pod
-        - source_labels: [__meta_kubernetes_pod_container_name]
-          target_label: container
-        - action: drop
-          source_labels: [__meta_kubernetes_pod_phase]
-          regex: (Failed|Succeeded)
-        - source_labels: [__meta_kubernetes_service_name]
-          target_label: job
-          replacement: ${1}
-        - {target_label: endpoint, replacement: web}
-        - source_labels: [b]
-          target_label: other
-          action: replace
-        - source_labels: [__address__, __tmp_hash]
-          target_label: __tmp_hash
-          regex: (.+);
-          replacement: $1
-          action: replace
-        - source_labels: [__tmp_hash]
-          target_label: __tmp_hash
-          modulus: 1
-          action: hashmod
-        - source_labels: [__tmp_hash, __tmp_disable_sharding]
-          regex: $(SHARD);|.+;.+
-          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 class with relabelings of the enforced namespace:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-class-with-relabelings-of-the-enforced-namespace/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-class-with-relabelings-of-the-enforced-namespace/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/scrape-class-class-with-relabelings-of-the-enforced-namespace/m0/0
         honor_labels: false
@@ -1203,6 +1126,10 @@ class with relabelings of the enforced namespace:
         - {target_label: endpoint, replacement: web}
         - {target_label: tenant, replacement: class, action: replace}
         - {target_label: tenant, replacement: scrape-class-class-with-relabelings-of-the-enforced-namespace}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1229,16 +1156,20 @@ class with relabelings of the enforced namespace:
         - {target_label: tenant, replacement: scrape-class-class-with-relabelings-of-the-enforced-namespace}
         metric_relabel_configs:
         - {target_label: tenant, replacement: scrape-class-class-with-relabelings-of-the-enforced-namespace}
+      storage:
+        tsdb:
+          retention: {time: 24h}
 two defaults:
-  v3-5-0: {configuration: null}
+  v3-16-0: {configuration: null}
 secrets of a class for monitors elsewhere:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-class-secrets-of-a-class-for-monitors-elsewhere/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-class-secrets-of-a-class-for-monitors-elsewhere/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/class-elsewhere/a/0
         honor_labels: false
@@ -1278,6 +1209,10 @@ secrets of a class for monitors elsewhere:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1290,3 +1225,6 @@ secrets of a class for monitors elsewhere:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}

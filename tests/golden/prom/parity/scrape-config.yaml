@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 static targets:
   v2-30-0:
     configuration:
@@ -6,7 +6,8 @@ static targets:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-static-targets/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs: []
   v3-5-0:
     configuration:
@@ -14,7 +15,8 @@ static targets:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-static-targets/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-static-targets/m0
         static_configs:
@@ -25,19 +27,44 @@ static targets:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-no discovery:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-no-discovery/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-static-targets/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-static-targets/m0
+        static_configs:
+        - targets: ['b:1', 'a:1']
+          labels: {x: 'yes'}
+        - targets: [c]
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+no discovery:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-no-discovery/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-no-discovery/m0
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 every simple field:
   v2-40-0:
     configuration:
@@ -45,7 +72,8 @@ every simple field:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-every-simple-field/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-every-simple-field/m0
         honor_timestamps: true
@@ -83,7 +111,8 @@ every simple field:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-every-simple-field/v2-49-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-every-simple-field/m0
         honor_timestamps: true
@@ -127,7 +156,8 @@ every simple field:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-every-simple-field/v3-4-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-4-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-4-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-4-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-4-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-every-simple-field/m0
         honor_timestamps: true
@@ -176,7 +206,8 @@ every simple field:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-every-simple-field/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-every-simple-field/m0
         honor_timestamps: true
@@ -219,14 +250,68 @@ every simple field:
           action: drop
         metric_name_validation_scheme: utf8
         metric_name_escaping_scheme: allow-utf-8
-timestamps overridden:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-timestamps-overridden/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-every-simple-field/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-every-simple-field/m0
+        honor_timestamps: true
+        track_timestamps_staleness: true
+        honor_labels: true
+        metrics_path: /m
+        params:
+          a: [x]
+          b: ['1', '2']
+        enable_compression: false
+        enable_http2: false
+        scrape_interval: 20s
+        scrape_timeout: 10s
+        scrape_protocols: [PrometheusProto]
+        fallback_scrape_protocol: PrometheusText0.0.4
+        scheme: https
+        sample_limit: 1
+        target_limit: 2
+        label_limit: 3
+        label_name_length_limit: 4
+        label_value_length_limit: 5
+        keep_dropped_targets: 6
+        native_histogram_bucket_limit: 100
+        native_histogram_min_bucket_factor: 1.5
+        always_scrape_classic_histograms: true
+        convert_classic_histograms_to_nhcb: true
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: job, action: replace, replacement: mine}
+        - source_labels: [a]
+          target_label: b
+          action: replace
+        metric_relabel_configs:
+        - source_labels: [__name__]
+          regex: a
+          action: drop
+        metric_name_validation_scheme: utf8
+        metric_name_escaping_scheme: allow-utf-8
+      storage:
+        tsdb:
+          retention: {time: 24h}
+timestamps overridden:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-timestamps-overridden/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-timestamps-overridden/m0
         static_configs:
@@ -244,14 +329,18 @@ timestamps overridden:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 credentials:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-credentials/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-credentials/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-credentials/m0
         basic_auth: {username: admin, password: 'p"a: #ss'}
@@ -303,14 +392,18 @@ credentials:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 label names that cannot be:
-  v3-5-0:
+  v2-55-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-label-names-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-label-names-that-cannot-be/v2-55-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-label-names-that-cannot-be/m1
         static_configs:
@@ -320,13 +413,14 @@ label names that cannot be:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 files:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-files/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-files/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-files/m0
         file_sd_configs:
@@ -336,6 +430,9 @@ files:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 http:
   v2-40-0:
     configuration:
@@ -343,7 +440,8 @@ http:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-http/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-http/m0
         http_sd_configs:
@@ -365,7 +463,8 @@ http:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-http/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-http/m0
         http_sd_configs:
@@ -381,6 +480,32 @@ http:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-http/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-http/m0
+        http_sd_configs:
+        - basic_auth: {username: admin, password: 'p"a: #ss'}
+          tls_config: {insecure_skip_verify: true}
+          url: http://a
+          refresh_interval: 1m
+          follow_redirects: true
+          enable_http2: false
+        - authorization: {type: Bearer, credentials: t0ken}
+          proxy_url: http://proxy:3128
+          url: https://b
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 kubernetes:
   v2-40-0:
     configuration:
@@ -388,7 +513,8 @@ kubernetes:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-kubernetes/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-kubernetes/m0
         kubernetes_sd_configs:
@@ -427,7 +553,8 @@ kubernetes:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-kubernetes/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-kubernetes/m0
         kubernetes_sd_configs:
@@ -460,14 +587,82 @@ kubernetes:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-kubernetes that cannot be:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-kubernetes-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-kubernetes/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-kubernetes/m0
+        kubernetes_sd_configs:
+        - role: pod
+          namespaces:
+            names: [b, a]
+            own_namespace: true
+          selectors:
+          - {role: pod, label: a=b, field: spec.nodeName=x}
+          attach_metadata: {node: true}
+        - role: endpointslice
+          selectors:
+          - {role: service, label: a in (b)}
+          - {role: endpointslice}
+          attach_metadata: {node: true}
+        - role: endpoints
+          attach_metadata: {node: null}
+        - {role: node}
+        - api_server: https://api:6443
+          role: service
+          authorization: {type: Bearer, credentials: t0ken}
+          follow_redirects: true
+          enable_http2: true
+          tls_config: {insecure_skip_verify: true}
+        - api_server: https://api:6443
+          role: ingress
+          basic_auth: {username: admin, password: 'p"a: #ss'}
+          namespaces:
+            names: [a]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+kubernetes with the least settings:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-kubernetes-with-the-least-settings/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-kubernetes-with-the-least-settings/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        kubernetes_sd_configs:
+        - {api_server: 'api:6443', role: pod}
+        - role: pod
+          tls_config: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+kubernetes that cannot be:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-kubernetes-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-kubernetes-that-cannot-be/m4
         static_configs:
@@ -476,6 +671,9 @@ kubernetes that cannot be:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 consul:
   v2-45-0:
     configuration:
@@ -483,7 +681,8 @@ consul:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-consul/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul/m0
         consul_sd_configs:
@@ -513,7 +712,8 @@ consul:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-consul/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul/m0
         consul_sd_configs:
@@ -537,6 +737,40 @@ consul:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul/m0
+        consul_sd_configs:
+        - tls_config: {server_name: x}
+          server: consul:8500
+          path_prefix: /c
+          token: t0ken
+          datacenter: dc
+          namespace: ns
+          partition: p
+          scheme: https
+          services: [b, a]
+          tags: [d, c]
+          tag_separator: ;
+          node_meta: {a: '2', b: '1'}
+          allow_stale: true
+          refresh_interval: 1m
+          follow_redirects: true
+          enable_http2: true
+        - {server: consul}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 consul that is too new:
   v2-40-0:
     configuration:
@@ -544,7 +778,8 @@ consul that is too new:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-consul-that-is-too-new/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul-that-is-too-new/m1
         static_configs:
@@ -561,7 +796,8 @@ consul that is too new:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-consul-that-is-too-new/v2-44-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul-that-is-too-new/m1
         static_configs:
@@ -578,7 +814,8 @@ consul that is too new:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-consul-that-is-too-new/v2-55-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul-that-is-too-new/m0
         static_configs:
@@ -599,13 +836,14 @@ consul that is too new:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 consul with a filter:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-consul-with-a-filter/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-consul-with-a-filter/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-consul-with-a-filter/m0
         static_configs:
@@ -616,6 +854,9 @@ consul with a filter:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 dns:
   v2-49-0:
     configuration:
@@ -623,7 +864,8 @@ dns:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-dns/v2-49-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-dns/m0
         dns_sd_configs:
@@ -649,7 +891,8 @@ dns:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-dns/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-dns/m0
         dns_sd_configs:
@@ -669,6 +912,36 @@ dns:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-dns/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-dns/m0
+        dns_sd_configs:
+        - names: [b, a]
+        - names: [a]
+          refresh_interval: 1m
+          type: A
+          port: 9100
+        - names: [a]
+          type: MX
+          port: 1
+        - names: [a]
+          type: NS
+          port: 1
+        - names: [a]
+          type: SRV
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 dns records that are too new:
   v2-48-0:
     configuration:
@@ -676,7 +949,8 @@ dns records that are too new:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-dns-records-that-are-too-new/v2-48-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-dns-records-that-are-too-new/m0
         static_configs:
@@ -696,13 +970,14 @@ dns records that are too new:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 dns without a port:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-dns-without-a-port/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-dns-without-a-port/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-dns-without-a-port/m1
         static_configs:
@@ -711,6 +986,9 @@ dns without a port:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 ec2:
   v2-40-0:
     configuration:
@@ -718,7 +996,8 @@ ec2:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-ec2/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-ec2/m0
         ec2_sd_configs:
@@ -744,7 +1023,8 @@ ec2:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-ec2/v2-41-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-ec2/m0
         ec2_sd_configs:
@@ -768,13 +1048,14 @@ ec2:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 ec2 without a region:
-  v3-5-0:
+  v3-13-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-ec2-without-a-region/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-ec2-without-a-region/v3-13-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-13-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-13-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-13-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-ec2-without-a-region/m0
         static_configs:
@@ -782,17 +1063,46 @@ ec2 without a region:
           labels: {}
         ec2_sd_configs:
         - {}
+        lightsail_sd_configs:
+        - {}
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-azure:
-  v3-5-0:
+      storage:
+        tsdb:
+          retention: {time: 24h}
+  v3-14-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-azure/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-ec2-without-a-region/v3-14-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-14-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-14-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-14-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-ec2-without-a-region/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        ec2_sd_configs:
+        - {}
+        lightsail_sd_configs:
+        - {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+azure:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-azure/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-azure/m0
         azure_sd_configs:
@@ -803,6 +1113,9 @@ azure:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 azure that cannot be:
   v2-40-0:
     configuration:
@@ -810,7 +1123,8 @@ azure that cannot be:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-azure-that-cannot-be/v2-40-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-azure-that-cannot-be/m2
         static_configs:
@@ -827,7 +1141,8 @@ azure that cannot be:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-azure-that-cannot-be/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-azure-that-cannot-be/m1
         static_configs:
@@ -847,14 +1162,45 @@ azure that cannot be:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-gce:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-gce/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-azure-that-cannot-be/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-azure-that-cannot-be/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        azure_sd_configs:
+        - {authentication_method: SDK, subscription_id: s}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-azure-that-cannot-be/m2
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        azure_sd_configs:
+        - {authentication_method: ManagedIdentity, subscription_id: s, resource_group: g}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+gce:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-gce/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-gce/m0
         gce_sd_configs:
@@ -863,6 +1209,9 @@ gce:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 openstack:
   v3-1-0:
     configuration:
@@ -870,7 +1219,8 @@ openstack:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-openstack/v3-1-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-1-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-1-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-1-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-1-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-openstack/m0
         openstack_sd_configs:
@@ -890,7 +1240,7 @@ openstack:
           all_tenants: true
           refresh_interval: 1m
           port: 1
-          availability: Public
+          availability: public
           tls_config: {server_name: x}
         - {role: hypervisor, region: r}
         relabel_configs:
@@ -902,7 +1252,8 @@ openstack:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-openstack/v3-2-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-2-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-2-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-2-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-2-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-openstack/m0
         openstack_sd_configs:
@@ -922,7 +1273,7 @@ openstack:
           all_tenants: true
           refresh_interval: 1m
           port: 1
-          availability: Public
+          availability: public
           tls_config: {server_name: x}
         - {role: hypervisor, region: r}
         relabel_configs:
@@ -938,13 +1289,14 @@ openstack:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 digital ocean:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-digital-ocean/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-digital-ocean/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-digital-ocean/m0
         digitalocean_sd_configs:
@@ -959,14 +1311,18 @@ digital ocean:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 kuma:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-kuma/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-kuma/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-kuma/m0
         kuma_sd_configs:
@@ -982,30 +1338,38 @@ kuma:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-kuma without a scheme:
-  v3-5-0:
+      storage:
+        tsdb:
+          retention: {time: 24h}
+kuma without a host:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-kuma-without-a-scheme/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-kuma-without-a-host/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
-      - job_name: scrapeConfig/scrape-config-kuma-without-a-scheme/m1
+      - job_name: scrapeConfig/scrape-config-kuma-without-a-host/m1
         static_configs:
         - targets: ['example.com:9100']
           labels: {}
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 eureka:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-eureka/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-eureka/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-eureka/m0
         eureka_sd_configs:
@@ -1017,6 +1381,9 @@ eureka:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 docker:
   v2-54-0:
     configuration:
@@ -1024,32 +1391,17 @@ docker:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-docker/v2-54-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-54-0-rulefiles-0/*.yaml]
-      scrape_configs:
-      - job_name: scrapeConfig/scrape-config-docker/m0
-        docker_sd_configs:
-        - filters:
-          - name: a
-            values: [x]
-          - name: b
-            values: ['1']
-          host: unix:///var/run/docker.sock
-          tls_config: {server_name: x}
-          port: 1
-          host_networking_host: h
-          refresh_interval: 1m
-          follow_redirects: true
-          enable_http2: true
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
+      rule_files: [/etc/prometheus/rules/prometheus-v2-54-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-54-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-54-0-rulefiles-2/*.yaml]
+      scrape_configs: []
   v2-54-1:
     configuration:
       global:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-docker/v2-54-1, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-54-1-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-54-1-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-54-1-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-54-1-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-docker/m0
         docker_sd_configs:
@@ -1070,13 +1422,14 @@ docker:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
 docker swarm:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-docker-swarm/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-docker-swarm/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-docker-swarm/m0
         dockerswarm_sd_configs:
@@ -1093,14 +1446,18 @@ docker swarm:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 linode:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-linode/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-linode/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-linode/m0
         linode_sd_configs:
@@ -1114,6 +1471,9 @@ linode:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 hetzner:
   v3-4-0:
     configuration:
@@ -1121,26 +1481,17 @@ hetzner:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-hetzner/v3-4-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-4-0-rulefiles-0/*.yaml]
-      scrape_configs:
-      - job_name: scrapeConfig/scrape-config-hetzner/m0
-        hetzner_sd_configs:
-        - authorization: {type: Bearer, credentials: t0ken}
-          role: hcloud
-          follow_redirects: true
-          enable_http2: true
-          port: 1
-          refresh_interval: 1m
-        relabel_configs:
-        - source_labels: [job]
-          target_label: __tmp_prometheus_job_name
+      rule_files: [/etc/prometheus/rules/prometheus-v3-4-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-4-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-4-0-rulefiles-2/*.yaml]
+      scrape_configs: []
   v3-5-0:
     configuration:
       global:
         scrape_interval: 30s
         external_labels: {prometheus: scrape-config-hetzner/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-hetzner/m0
         hetzner_sd_configs:
@@ -1154,14 +1505,39 @@ hetzner:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
-nomad:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-nomad/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-hetzner/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-hetzner/m0
+        hetzner_sd_configs:
+        - authorization: {type: Bearer, credentials: t0ken}
+          role: hcloud
+          follow_redirects: true
+          enable_http2: true
+          port: 1
+          refresh_interval: 1m
+          label_selector: a=b
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+nomad:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-nomad/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-nomad/m0
         nomad_sd_configs:
@@ -1177,14 +1553,18 @@ nomad:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 puppetdb:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-puppetdb/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-puppetdb/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-puppetdb/m0
         puppetdb_sd_configs:
@@ -1199,14 +1579,18 @@ puppetdb:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 lightsail:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-lightsail/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-lightsail/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-lightsail/m0
         lightsail_sd_configs:
@@ -1223,14 +1607,18 @@ lightsail:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 ovhcloud:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-ovhcloud/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-ovhcloud/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-ovhcloud/m0
         ovhcloud_sd_configs:
@@ -1239,14 +1627,18 @@ ovhcloud:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 scaleway:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-scaleway/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-scaleway/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-scaleway/m0
         scaleway_sd_configs:
@@ -1266,14 +1658,18 @@ scaleway:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
 ionos:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: scrape-config-ionos/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: scrape-config-ionos/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: scrapeConfig/scrape-config-ionos/m0
         ionos_sd_configs:
@@ -1287,3 +1683,451 @@ ionos:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+body size:
+  v2-40-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-body-size/v2-40-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-40-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-40-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-body-size/m0
+        body_size_limit: 7MB
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-body-size/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-body-size/m0
+        body_size_limit: 7MB
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+body size with an enforced limit:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-body-size-with-an-enforced-limit/v3-16-0, prometheus_replica: $(POD_NAME)}
+        body_size_limit: 70MB
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-body-size-with-an-enforced-limit/m0
+        body_size_limit: 69MB
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-body-size-with-an-enforced-limit/m1
+        body_size_limit: 70MB
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-body-size-with-an-enforced-limit/m2
+        body_size_limit: '0'
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+consul with a health filter:
+  v3-10-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul-with-a-health-filter/v3-10-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-10-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+  v3-11-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul-with-a-health-filter/v3-11-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-11-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+  v3-11-1:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul-with-a-health-filter/v3-11-1, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-11-1-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-11-1-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-11-1-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+  v3-11-2:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul-with-a-health-filter/v3-11-2, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-11-2-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-11-2-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-11-2-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m0
+        scheme: https
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        consul_sd_configs:
+        - {server: a, scheme: https, health_filter: Service.Port == 80}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-consul-with-a-health-filter/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m0
+        scheme: https
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        consul_sd_configs:
+        - {server: a, scheme: https, health_filter: Service.Port == 80}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-consul-with-a-health-filter/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+azure with a workload identity:
+  v3-10-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-azure-with-a-workload-identity/v3-10-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-10-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-10-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-azure-with-a-workload-identity/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+  v3-11-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-azure-with-a-workload-identity/v3-11-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-11-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-11-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-azure-with-a-workload-identity/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        azure_sd_configs:
+        - {authentication_method: WorkloadIdentity, subscription_id: s}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-azure-with-a-workload-identity/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-azure-with-a-workload-identity/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-azure-with-a-workload-identity/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        azure_sd_configs:
+        - {authentication_method: WorkloadIdentity, subscription_id: s}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-azure-with-a-workload-identity/m1
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
+label names in utf8:
+  v2-55-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-label-names-in-utf8/v2-55-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
+      scrape_configs: []
+  v3-0-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-label-names-in-utf8/v3-0-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8/m0
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8/m1
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8/m2
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8/m3
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: utf8
+label names in utf8 by job:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-label-names-in-utf8-by-job/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-by-job/m0
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-by-job/m1
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-by-job/m2
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-by-job/m3
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: utf8
+      storage:
+        tsdb:
+          retention: {time: 24h}
+label names in utf8 with legacy names:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-label-names-in-utf8-with-legacy-names/v3-16-0, prometheus_replica: $(POD_NAME)}
+        metric_name_validation_scheme: legacy
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-with-legacy-names/m0
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-with-legacy-names/m1
+        static_configs:
+        - targets: [a]
+          labels: {a.b: c}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-with-legacy-names/m2
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: legacy
+      - job_name: scrapeConfig/scrape-config-label-names-in-utf8-with-legacy-names/m3
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - {target_label: a.b, replacement: c, action: replace}
+        metric_name_validation_scheme: utf8
+      storage:
+        tsdb:
+          retention: {time: 24h}
+legacy names:
+  v3-5-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-legacy-names/v3-5-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-legacy-names/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        metric_name_validation_scheme: legacy
+  v3-14-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: scrape-config-legacy-names/v3-14-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-14-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-14-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-14-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: scrapeConfig/scrape-config-legacy-names/m0
+        static_configs:
+        - targets: ['example.com:9100']
+          labels: {}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        metric_name_validation_scheme: legacy
+      storage:
+        tsdb:
+          retention: {time: 24h}

@@ -1,12 +1,13 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 labels of monitors:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: selection-labels-of-monitors/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: selection-labels-of-monitors/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/selection-labels-of-monitors/in/0
         honor_labels: false
@@ -45,6 +46,10 @@ labels of monitors:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -80,6 +85,10 @@ labels of monitors:
           target_label: pod
         - {target_label: job, replacement: selection-labels-of-monitors/in}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -92,6 +101,9 @@ labels of monitors:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       selection-labels-of-monitors-m0.yaml:
         groups:
@@ -99,13 +111,14 @@ labels of monitors:
           rules:
           - {expr: 'up{}', record: x}
 labels of namespaces:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: selection-labels-of-namespaces/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: selection-labels-of-namespaces/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/selection-elsewhere/a/0
         honor_labels: false
@@ -144,6 +157,10 @@ labels of namespaces:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -193,6 +210,10 @@ labels of namespaces:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -228,6 +249,10 @@ labels of namespaces:
           target_label: pod
         - {target_label: job, replacement: selection-elsewhere/a}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -247,6 +272,9 @@ labels of namespaces:
         relabel_configs:
         - source_labels: [job]
           target_label: __tmp_prometheus_job_name
+      storage:
+        tsdb:
+          retention: {time: 24h}
     rules:
       selection-elsewhere-a.yaml:
         groups:

@@ -1,4 +1,4 @@
-# Written by `make parity-record`: what prometheus-operator v0.85.0 makes of these cases.
+# Written by `make parity-record`: the output of prometheus-operator 0.95.2.
 plain:
   v2-30-0:
     configuration:
@@ -6,7 +6,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-plain/v2-30-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-30-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-30-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-plain/m0/0
         honor_labels: false
@@ -48,6 +49,10 @@ plain:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -66,7 +71,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-plain/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-plain/m0/0
         honor_labels: false
@@ -108,6 +114,10 @@ plain:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -126,7 +136,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-plain/v2-55-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-plain/m0/0
         honor_labels: false
@@ -168,6 +179,10 @@ plain:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -186,7 +201,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-plain/v3-0-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-plain/m0/0
         honor_labels: false
@@ -228,6 +244,10 @@ plain:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -246,7 +266,8 @@ plain:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-plain/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-plain/m0/0
         honor_labels: false
@@ -288,6 +309,10 @@ plain:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -300,23 +325,96 @@ plain:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-plain/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-plain/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-plain]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 no endpoints:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-no-endpoints/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-no-endpoints/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
+      storage:
+        tsdb:
+          retention: {time: 24h}
 two endpoints of one port:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-two-endpoints-of-one-port/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-two-endpoints-of-one-port/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-two-endpoints-of-one-port/m0/0
         honor_labels: false
@@ -358,6 +456,10 @@ two endpoints of one port:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -411,6 +513,10 @@ two endpoints of one port:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -423,14 +529,18 @@ two endpoints of one port:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 several monitors, in order:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-several-monitors-in-order/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-several-monitors-in-order/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-several-monitors-in-order/m0/0
         honor_labels: false
@@ -472,6 +582,10 @@ several monitors, in order:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -528,6 +642,10 @@ several monitors, in order:
           regex: (.+)
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -580,6 +698,10 @@ several monitors, in order:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -592,14 +714,18 @@ several monitors, in order:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 every simple field:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-every-simple-field/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-every-simple-field/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-every-simple-field/m0/0
         honor_labels: true
@@ -649,6 +775,10 @@ every simple field:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -661,6 +791,9 @@ every simple field:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 fields by version:
   v2-20-0:
     configuration:
@@ -668,7 +801,8 @@ fields by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-fields-by-version/v2-20-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-fields-by-version/m0/0
         honor_labels: false
@@ -712,6 +846,10 @@ fields by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -730,7 +868,8 @@ fields by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-fields-by-version/v2-26-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-fields-by-version/m0/0
         honor_labels: false
@@ -775,6 +914,10 @@ fields by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -793,7 +936,8 @@ fields by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-fields-by-version/v2-35-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-fields-by-version/m0/0
         honor_labels: false
@@ -839,6 +983,10 @@ fields by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -857,7 +1005,8 @@ fields by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-fields-by-version/v2-43-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-43-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-43-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-fields-by-version/m0/0
         honor_labels: false
@@ -905,6 +1054,10 @@ fields by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -923,7 +1076,8 @@ fields by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-fields-by-version/v2-48-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-48-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-48-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-fields-by-version/m0/0
         honor_labels: false
@@ -972,6 +1126,10 @@ fields by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -985,13 +1143,14 @@ fields by version:
           regex: $(SHARD);|.+;.+
           action: keep
 target port by number:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-target-port-by-number/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-target-port-by-number/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-target-port-by-number/m0/0
         honor_labels: false
@@ -1033,6 +1192,10 @@ target port by number:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: '8080'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1045,14 +1208,18 @@ target port by number:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 target port by name:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-target-port-by-name/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-target-port-by-name/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-target-port-by-name/m0/0
         honor_labels: false
@@ -1094,6 +1261,10 @@ target port by name:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: metrics}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1106,14 +1277,18 @@ target port by name:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 target port zero:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-target-port-zero/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-target-port-zero/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-target-port-zero/m0/0
         honor_labels: false
@@ -1152,6 +1327,10 @@ target port zero:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: '0'}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1164,14 +1343,18 @@ target port zero:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 port wins over target port:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-port-wins-over-target-port/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-port-wins-over-target-port/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-port-wins-over-target-port/m0/0
         honor_labels: false
@@ -1213,6 +1396,10 @@ port wins over target port:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1225,14 +1412,18 @@ port wins over target port:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 no port:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-no-port/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-no-port/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-no-port/m0/0
         honor_labels: false
@@ -1271,6 +1462,10 @@ no port:
         - source_labels: [__meta_kubernetes_service_name]
           target_label: job
           replacement: ${1}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1283,14 +1478,18 @@ no port:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 timestamps overridden:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-timestamps-overridden/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-timestamps-overridden/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-timestamps-overridden/m0/0
         honor_labels: false
@@ -1333,6 +1532,10 @@ timestamps overridden:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1386,6 +1589,10 @@ timestamps overridden:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: other}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1398,14 +1605,18 @@ timestamps overridden:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 labels of services and pods:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-labels-of-services-and-pods/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-labels-of-services-and-pods/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-labels-of-services-and-pods/m0/0
         honor_labels: false
@@ -1471,6 +1682,10 @@ labels of services and pods:
           regex: (.+)
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1483,14 +1698,18 @@ labels of services and pods:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 selector with expressions:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-selector-with-expressions/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-selector-with-expressions/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-selector-with-expressions/m0/0
         honor_labels: false
@@ -1547,6 +1766,10 @@ selector with expressions:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1559,14 +1782,18 @@ selector with expressions:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 empty selector:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-empty-selector/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-empty-selector/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-empty-selector/m0/0
         honor_labels: false
@@ -1605,6 +1832,10 @@ empty selector:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1617,6 +1848,9 @@ empty selector:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 selection by role:
   v2-16-0:
     configuration:
@@ -1624,7 +1858,8 @@ selection by role:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-selection-by-role/v2-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-16-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-16-0-rulefiles-2/*.yaml]
       scrape_configs: []
   v2-17-0:
     configuration:
@@ -1632,7 +1867,8 @@ selection by role:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-selection-by-role/v2-17-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-17-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-17-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-17-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-17-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-selection-by-role/m0/0
         honor_labels: false
@@ -1674,6 +1910,10 @@ selection by role:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1692,7 +1932,8 @@ selection by role:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-selection-by-role/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-selection-by-role/m0/0
         honor_labels: false
@@ -1734,6 +1975,10 @@ selection by role:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1746,14 +1991,83 @@ selection by role:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-selection by role with endpoint slices:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-selection-by-role-with-endpoint-slices/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-selection-by-role/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-selection-by-role/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-selection-by-role]
+          selectors:
+          - {role: endpoints, label: 'a=y,b=x,env notin (test),monitored,!secret,tier in (back,front)'}
+          - {role: service, label: 'a=y,b=x,env notin (test),monitored,!secret,tier in (back,front)'}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+selection by role with endpoint slices:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-selection-by-role-with-endpoint-slices/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-selection-by-role-with-endpoint-slices/m0/0
         honor_labels: false
@@ -1795,6 +2109,10 @@ selection by role with endpoint slices:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1807,6 +2125,9 @@ selection by role with endpoint slices:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 endpoint slices:
   v2-20-0:
     configuration:
@@ -1814,7 +2135,8 @@ endpoint slices:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-endpoint-slices/v2-20-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-endpoint-slices/m0/0
         honor_labels: false
@@ -1856,6 +2178,10 @@ endpoint slices:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1874,7 +2200,8 @@ endpoint slices:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-endpoint-slices/v2-21-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-21-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-21-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-21-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-21-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-endpoint-slices/m0/0
         honor_labels: false
@@ -1916,6 +2243,10 @@ endpoint slices:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1934,7 +2265,8 @@ endpoint slices:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-endpoint-slices/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-endpoint-slices/m0/0
         honor_labels: false
@@ -1976,6 +2308,10 @@ endpoint slices:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -1988,14 +2324,83 @@ endpoint slices:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
-all namespaces:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-all-namespaces/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-endpoint-slices/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-endpoint-slices/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpointslice
+          namespaces:
+            names: [service-monitor-endpoint-slices]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpointslice_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+all namespaces:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-all-namespaces/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-all-namespaces/m0/0
         honor_labels: false
@@ -2035,6 +2440,10 @@ all namespaces:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2047,14 +2456,18 @@ all namespaces:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 some namespaces:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-some-namespaces/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-some-namespaces/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-some-namespaces/m0/0
         honor_labels: false
@@ -2096,6 +2509,10 @@ some namespaces:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2108,14 +2525,18 @@ some namespaces:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 namespace selectors ignored:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-namespace-selectors-ignored/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-namespace-selectors-ignored/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-namespace-selectors-ignored/m0/0
         honor_labels: false
@@ -2157,6 +2578,10 @@ namespace selectors ignored:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2209,6 +2634,10 @@ namespace selectors ignored:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2221,14 +2650,18 @@ namespace selectors ignored:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 relabelings:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-relabelings/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-relabelings/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-relabelings/m0/0
         honor_labels: false
@@ -2289,6 +2722,10 @@ relabelings:
           target_label: b
           replacement: ''
           action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2305,6 +2742,9 @@ relabelings:
         - source_labels: [__name__]
           regex: up|go_.*
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 relabelings by version:
   v2-35-0:
     configuration:
@@ -2312,7 +2752,8 @@ relabelings by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-relabelings-by-version/v2-35-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-35-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-35-0-rulefiles-2/*.yaml]
       scrape_configs: []
   v2-36-0:
     configuration:
@@ -2320,7 +2761,8 @@ relabelings by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-relabelings-by-version/v2-36-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-36-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-36-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-36-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-36-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-relabelings-by-version/m0/0
         honor_labels: false
@@ -2365,6 +2807,10 @@ relabelings by version:
         - source_labels: [a]
           target_label: a
           action: lowercase
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2383,7 +2829,8 @@ relabelings by version:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-relabelings-by-version/v2-41-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-41-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-41-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-relabelings-by-version/m0/0
         honor_labels: false
@@ -2428,6 +2875,10 @@ relabelings by version:
         - source_labels: [a]
           target_label: a
           action: lowercase
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2480,6 +2931,10 @@ relabelings by version:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2497,13 +2952,14 @@ relabelings by version:
           target_label: b
           action: keepequal
 wrong relabelings are left out:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-wrong-relabelings-are-left-out/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-wrong-relabelings-are-left-out/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-wrong-relabelings-are-left-out/m4/0
         honor_labels: false
@@ -2545,6 +3001,10 @@ wrong relabelings are left out:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2557,14 +3017,18 @@ wrong relabelings are left out:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 timeout longer than interval:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 10s
-        external_labels: {prometheus: service-monitor-timeout-longer-than-interval/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-timeout-longer-than-interval/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-timeout-longer-than-interval/m2/0
         honor_labels: false
@@ -2608,6 +3072,10 @@ timeout longer than interval:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2620,6 +3088,9 @@ timeout longer than interval:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
 limits:
   v2-20-0:
     configuration:
@@ -2627,7 +3098,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-20-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2669,6 +3141,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2688,7 +3164,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-26-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-26-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-26-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2730,6 +3207,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2750,7 +3231,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-27-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-27-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-27-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-27-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-27-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2792,6 +3274,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2815,7 +3301,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-28-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-28-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-28-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-28-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-28-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2857,6 +3344,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2881,7 +3372,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2923,6 +3415,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -2947,7 +3443,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v2-47-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-47-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-47-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -2989,6 +3486,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3014,7 +3515,8 @@ limits:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-limits/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-limits/m0/0
         honor_labels: false
@@ -3056,6 +3558,10 @@ limits:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3075,6 +3581,81 @@ limits:
         label_value_length_limit: 5
         keep_dropped_targets: 6
         body_size_limit: 7MB
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-limits/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-limits/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-limits]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+        sample_limit: 1
+        target_limit: 2
+        label_limit: 3
+        label_name_length_limit: 4
+        label_value_length_limit: 5
+        keep_dropped_targets: 6
+        body_size_limit: 7MB
+      storage:
+        tsdb:
+          retention: {time: 24h}
 histograms and protocols:
   v2-44-0:
     configuration:
@@ -3082,7 +3663,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v2-44-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-44-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-44-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3124,6 +3706,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3142,7 +3728,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v2-45-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-45-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-45-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3184,6 +3771,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3204,7 +3795,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v2-49-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-49-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-49-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3246,6 +3838,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3267,7 +3863,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v2-50-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v2-50-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v2-50-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-50-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-50-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3309,6 +3906,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3331,7 +3932,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v3-0-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3373,6 +3975,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3397,7 +4003,8 @@ histograms and protocols:
         scrape_interval: 30s
         external_labels: {prometheus: service-monitor-histograms-and-protocols/v3-5-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-5-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
         honor_labels: false
@@ -3439,6 +4046,10 @@ histograms and protocols:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3457,14 +4068,89 @@ histograms and protocols:
         convert_classic_histograms_to_nhcb: true
         scrape_protocols: [PrometheusText1.0.0, PrometheusProto]
         fallback_scrape_protocol: PrometheusText0.0.4
-unknown scrape class:
-  v3-5-0:
+  v3-16-0:
     configuration:
       global:
         scrape_interval: 30s
-        external_labels: {prometheus: service-monitor-unknown-scrape-class/v3-5-0, prometheus_replica: $(POD_NAME)}
+        external_labels: {prometheus: service-monitor-histograms-and-protocols/v3-16-0, prometheus_replica: $(POD_NAME)}
         evaluation_interval: 30s
-      rule_files: [/etc/prometheus/rules/prometheus-v3-5-0-rulefiles-0/*.yaml]
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-histograms-and-protocols/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-histograms-and-protocols]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+        native_histogram_bucket_limit: 100
+        native_histogram_min_bucket_factor: 1.5
+        always_scrape_classic_histograms: true
+        convert_classic_histograms_to_nhcb: true
+        scrape_protocols: [PrometheusText1.0.0, PrometheusProto]
+        fallback_scrape_protocol: PrometheusText0.0.4
+      storage:
+        tsdb:
+          retention: {time: 24h}
+unknown scrape class:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-unknown-scrape-class/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
       scrape_configs:
       - job_name: serviceMonitor/service-monitor-unknown-scrape-class/m1/0
         honor_labels: false
@@ -3506,6 +4192,10 @@ unknown scrape class:
           target_label: job
           replacement: ${1}
         - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
         - source_labels: [__address__, __tmp_hash]
           target_label: __tmp_hash
           regex: (.+);
@@ -3518,3 +4208,1308 @@ unknown scrape class:
         - source_labels: [__tmp_hash, __tmp_disable_sharding]
           regex: $(SHARD);|.+;.+
           action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+role of its own:
+  v2-20-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-role-of-its-own/v2-20-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-20-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-20-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-role-of-its-own/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-role-of-its-own]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-role-of-its-own/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-role-of-its-own]
+          selectors:
+          - {role: endpoints, label: app=a}
+          - {role: service, label: app=a}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-role-of-its-own/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-role-of-its-own/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpointslice
+          namespaces:
+            names: [service-monitor-role-of-its-own]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpointslice_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-role-of-its-own/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpointslice
+          namespaces:
+            names: [service-monitor-role-of-its-own]
+          selectors:
+          - {role: endpointslice, label: app=a}
+          - {role: service, label: app=a}
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_endpointslice_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpointslice_address_target_kind, __meta_kubernetes_endpointslice_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+role of its own against that of the prometheus:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-role-of-its-own-against-that-of-the-prometheus/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-role-of-its-own-against-that-of-the-prometheus/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-role-of-its-own-against-that-of-the-prometheus]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+label names in utf8:
+  v2-55-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-label-names-in-utf8/v2-55-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v2-55-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v2-55-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a.b]
+          target_label: c
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m3/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        scheme: https
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v3-0-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-label-names-in-utf8/v3-0-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-0-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-0-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a.b]
+          target_label: c
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a]
+          target_label: c.d
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m2/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+        metric_relabel_configs:
+        - {regex: a(.*), replacement: c.$1, action: labelmap}
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m3/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        scheme: https
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-label-names-in-utf8/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a.b]
+          target_label: c
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a]
+          target_label: c.d
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m2/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+        metric_relabel_configs:
+        - {regex: a(.*), replacement: c.$1, action: labelmap}
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8/m3/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8]
+        scheme: https
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+label names in utf8 with legacy names:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-label-names-in-utf8-with-legacy-names/v3-16-0, prometheus_replica: $(POD_NAME)}
+        metric_name_validation_scheme: legacy
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8-with-legacy-names/m0/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8-with-legacy-names]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a.b]
+          target_label: c
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8-with-legacy-names/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8-with-legacy-names]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - source_labels: [a]
+          target_label: c.d
+          action: replace
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8-with-legacy-names/m2/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8-with-legacy-names]
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+        metric_relabel_configs:
+        - {regex: a(.*), replacement: c.$1, action: labelmap}
+      - job_name: serviceMonitor/service-monitor-label-names-in-utf8-with-legacy-names/m3/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-label-names-in-utf8-with-legacy-names]
+        scheme: https
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}
+durations of zero:
+  v3-16-0:
+    configuration:
+      global:
+        scrape_interval: 30s
+        external_labels: {prometheus: service-monitor-durations-of-zero/v3-16-0, prometheus_replica: $(POD_NAME)}
+        evaluation_interval: 30s
+      rule_files: [/etc/prometheus/rules/prometheus-v3-16-0-rulefiles-0/*.yaml, /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-1/*.yaml,
+        /etc/prometheus/rules/prometheus-v3-16-0-rulefiles-2/*.yaml]
+      scrape_configs:
+      - job_name: serviceMonitor/service-monitor-durations-of-zero/m1/0
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-durations-of-zero]
+        scrape_interval: 0s
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      - job_name: serviceMonitor/service-monitor-durations-of-zero/m1/1
+        honor_labels: false
+        kubernetes_sd_configs:
+        - role: endpoints
+          namespaces:
+            names: [service-monitor-durations-of-zero]
+        scrape_timeout: '0'
+        relabel_configs:
+        - source_labels: [job]
+          target_label: __tmp_prometheus_job_name
+        - action: keep
+          source_labels: [__meta_kubernetes_service_label_app, __meta_kubernetes_service_labelpresent_app]
+          regex: (a);true
+        - action: keep
+          source_labels: [__meta_kubernetes_endpoint_port_name]
+          regex: web
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Node;(.*)
+          replacement: ${1}
+          target_label: node
+        - source_labels: [__meta_kubernetes_endpoint_address_target_kind, __meta_kubernetes_endpoint_address_target_name]
+          separator: ;
+          regex: Pod;(.*)
+          replacement: ${1}
+          target_label: pod
+        - source_labels: [__meta_kubernetes_namespace]
+          target_label: namespace
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: service
+        - source_labels: [__meta_kubernetes_pod_name]
+          target_label: pod
+        - source_labels: [__meta_kubernetes_pod_container_name]
+          target_label: container
+        - action: drop
+          source_labels: [__meta_kubernetes_pod_phase]
+          regex: (Failed|Succeeded)
+        - source_labels: [__meta_kubernetes_service_name]
+          target_label: job
+          replacement: ${1}
+        - {target_label: endpoint, replacement: web}
+        - {target_label: __tmp_current_shard, replacement: $(SHARD), action: replace}
+        - source_labels: [__tmp_current_shard]
+          regex: '0'
+          action: keep
+        - source_labels: [__address__, __tmp_hash]
+          target_label: __tmp_hash
+          regex: (.+);
+          replacement: $1
+          action: replace
+        - source_labels: [__tmp_hash]
+          target_label: __tmp_hash
+          modulus: 1
+          action: hashmod
+        - source_labels: [__tmp_hash, __tmp_disable_sharding]
+          regex: $(SHARD);|.+;.+
+          action: keep
+      storage:
+        tsdb:
+          retention: {time: 24h}

@@ -6,6 +6,7 @@ from typing import Any
 
 from common.resources.fields import Embedded
 from common.resources.shapes import Shapes, ignored_paths
+from prom_operator.api.alertmanager import ClusterTls
 from prom_operator.api.alertmanager_config import Route
 from prom_operator.api.shared import SpecStruct
 from prom_operator.api.thanos import ThanosSidecar
@@ -54,6 +55,7 @@ _GRPC_TLS = tuple(
 SHAPES = Shapes(
     without_effect={
         _Claim: ("status",),
+        ClusterTls: ("client.minVersion", "client.maxVersion"),
         PodMeta: ("name",),
         ThanosSidecar: _GRPC_TLS,
         ThanosRulerSpec: _GRPC_TLS,

@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Iterator
 from functools import cache
-from itertools import islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -57,19 +56,6 @@ class Site(NamedTuple):
     def path(self) -> str:
         """The path without indexes."""
         return ".".join(("spec", *(step for step in self.at if isinstance(step, str))))
-
-
-def unread_fields(name: str) -> list[str]:
-    """Return the paths of the fields of a kind that should have an effect, but change no accepted plan."""
-    kind = KINDS[name]
-    sites: dict[Any, list[Site]] = {}
-    for spec in _examples(name):
-        for identity, site in _sites(Site(spec, (), SHAPES.of(kind.spec), {}, 0), None):
-            sites.setdefault(identity, []).append(site)
-    ranked = (sorted(found, key=lambda site: (site.generated, _get(site) is None)) for found in sites.values())
-    with asyncio.Runner() as runner:
-        planner = _Planner(kind, runner)
-        return sorted(found[0].path for found in ranked if not any(map(planner.reacts, islice(found, MAX_ATTEMPTS))))
 
 
 def _examples(name: str) -> Iterator[dict[str, Any]]:
@@ -132,6 +118,11 @@ def _values(shape: Shape, path: str) -> list[Any]:
     return [value for value in shape.values or values_of(path).accepted if value] or list(texts)
 
 
+def _enum(site: Site) -> list[Any]:
+    values = [value for value in values_of(site.path).accepted if value]
+    return [[value] for value in values] if "array" in site.shape.json_types else values
+
+
 def _get(site: Site) -> Any:
     node: Any = site.spec
     for step in site.at:
@@ -148,19 +139,39 @@ def _with(node: Any, at: Location, value: Any) -> Any:
     return {**node, step: _with(node.get(step), rest, value)}
 
 
-class _Planner:
-    """Plans a resource, under a server that selects it if it is not one itself."""
+class Audit(asyncio.Runner):
+    """Plans the examples of a kind, under a server that selects them if it is not one itself."""
 
-    def __init__(self, kind: Kind, runner: asyncio.Runner) -> None:
-        self._kind, self._runner = kind, runner
-        name = kind.resource.kind
+    def __init__(self, name: str) -> None:
+        super().__init__()
+        self._kind = KINDS[name]
         server = name if name in EXAMPLES["servers"] else EXAMPLES["selected by"].get(name, "Prometheus")
         self._key = Key(KINDS[server].key, "default", "p")
         selected = [_manifest(KINDS[other], spec) for other, spec in EXAMPLES["selected"].items()]
         self._cluster = Cluster(*selected, _manifest(KINDS[server], EXAMPLES["servers"][server]))
-        self._outputs: dict[bytes, Any] = {}
+        self._outputs: dict[bytes, int | None] = {}
+        sites: dict[Any, list[Site]] = {}
+        for spec in _examples(name):
+            for identity, site in _sites(Site(spec, (), SHAPES.of(self._kind.spec), {}, 0), None):
+                sites.setdefault(identity, []).append(site)
+        self._fields = [
+            sorted(found, key=lambda site: (site.generated, _get(site) is None)) for found in sites.values()
+        ]
 
-    def reacts(self, site: Site) -> bool:
+    def unread_fields(self) -> list[str]:
+        """Return the paths of the fields that should have an effect, but change no accepted plan."""
+        return sorted(sites[0].path for sites in self._fields if not any(map(self._reacts, sites[:MAX_ATTEMPTS])))
+
+    def rejected_values(self) -> list[str]:
+        """Return the values of enums that should be accepted, but are in no example."""
+        return [
+            f"{sites[0].path}: {value}"
+            for sites in self._fields
+            for value in _enum(sites[0])
+            if all(self._output(_with(site.spec, site.at, value)) is None for site in sites[:MAX_ATTEMPTS])
+        ]
+
+    def _reacts(self, site: Site) -> bool:
         """Whether two accepted values give different objects. For a reference, whether a missing Secret matters."""
         spec = site.spec
         for sibling in EXAMPLES["needs"].get(site.at[-1], ()):
@@ -176,7 +187,7 @@ class _Planner:
             return False
         return self._output(_with(spec, site.at, _reference(site.shape, "missing", "token"))) is None
 
-    def _output(self, spec: dict[str, Any]) -> Any:
+    def _output(self, spec: dict[str, Any]) -> int | None:
         """Return a digest of the applied objects, or None if the spec is rejected or skipped."""
         text = msgspec.json.encode(spec)
         if text not in self._outputs:
@@ -185,7 +196,7 @@ class _Planner:
             self._cluster.secret(SECRET, **secret["stringData"], url=URLS[0], jobs="[{job_name: a}]")
             self._cluster.config_map(CONFIG_MAP, **config_map["data"])
             self._cluster.put(_manifest(self._kind, spec))
-            plan = self._runner.run(compute_plan(self._cluster.operator, self._key, world.resource(self._key), world))
+            plan = self.run(compute_plan(self._cluster.operator, self._key, world.resource(self._key), world))
             skipped = any((c.type, c.status) == ("ConfigurationComplete", "False") for c in plan.conditions)
             objects = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
             self._outputs[text] = None if plan.refused or skipped or not objects else hash(msgspec.json.encode(objects))
@@ -193,4 +204,4 @@ class _Planner:
 
 
 def _manifest(kind: Kind, spec: dict[str, Any]) -> dict[str, Any]:
-    return {**resource(kind.resource.kind, "p", spec), "apiVersion": kind.resource.api_version}
+    return {**resource(kind.resource.kind, "p", spec, team="a"), "apiVersion": kind.resource.api_version}

@@ -35,6 +35,10 @@ values:  # by the name of the field; the first is used for a parent
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
+  startTime: ["08:00", "09:00"]
+  endTime: ["17:00", "18:00"]
+  spec: [{resources: {requests: {storage: 1Gi}}}, {resources: {requests: {storage: 2Gi}}}]
+  existingSecret: [{name: credentials, key: user}]
   files: [[/a.json], [/b.json]]
   partial_response_strategy: [warn, abort]
 specs:
@@ -48,19 +52,43 @@ specs:
       shards: 2
       shardingStrategy: {mode: Topology, topology: {values: [a, b]}}
       prometheusRulesExcludedFromEnforce: [{ruleNamespace: default, ruleName: p}]
+      serviceMonitorSelector: &selector {matchExpressions: [{key: team, operator: In, values: [a]}]}
+      ruleSelector: *selector
       thanos: {objectStorageConfig: *token, tracingConfig: *token}
     - &files {web: {tlsConfig: {certFile: /c, keyFile: /k}}}
-    - {version: v2.10.0, remoteWrite: [{url: "http://a.example.com"}]}
+    - {version: v2.10.0, remoteWrite: [{url: "http://a.example.com", queueConfig: {maxRetries: 1}}]}
     - {version: v2.30.0}
+    - remoteRead: [{url: "http://a.example.com", authorization: {credentialsFile: /t}}]
+      remoteWrite:
+        - url: "http://a.example.com"
+          azureAd: {oauth: {clientId: 00000000-0000-0000-0000-000000000001, clientSecret: *token, tenantId: a}}
+      scrapeClasses: [{name: c, default: true, authorization: {credentialsFile: /t}}]
   PrometheusAgent: *prometheus
   Alertmanager:
     - {replicas: 2, storage: *storage, web: *web, clusterTLS: {server: *tls, client: *tls}, alertmanagerConfiguration: {name: p}}
-    - *files
-    - {}
+    - {replicas: 2, web: {tlsConfig: &paths {certFile: /c, keyFile: /k}}, clusterTLS: {server: *paths, client: *tls}}
+    - {alertmanagerConfigSelector: *selector}
   ThanosRuler: [*both, *files]
   ServiceMonitor: [{selector: {}, endpoints: [{port: web}]}]
   PodMonitor: [{selector: {}, podMetricsEndpoints: [{port: web}]}]
   Probe: []
   ScrapeConfig: []
   PrometheusRule: []
-  AlertmanagerConfig: []
+  AlertmanagerConfig:
+    - route: {receiver: abc}
+      receivers:
+        - name: abc
+          pushoverConfigs: [{tokenFile: /t, userKeyFile: /u}]
+          telegramConfigs: [{botTokenFile: /t, chatID: 1}]
+        - name: def
+invisible:  # read, but not in a way that changes the objects of one plan; by the end of the path
+  .paused: stops all writes
+  .arbitraryFSAccessThroughSMs.deny: only skips monitors
+  .shardRetentionPolicy.whenScaled: needs a surplus shard
+  .retain.retentionPeriod: needs a surplus shard
+  .alertmanagerConfiguration.name: needs a second AlertmanagerConfig
+  .scrapeClasses.name: needs a monitor that names the class
+  .excludedFromEnforcement.group: has one valid value
+  .volumeClaimTemplate.apiVersion: has one valid value
+  .volumeClaimTemplate.kind: has one valid value
+  spec.mode: has one valid value

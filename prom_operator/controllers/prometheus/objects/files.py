@@ -11,7 +11,7 @@ from common.control.plan import Refused
 from prom_operator.config.errors import ConfigError, Skipped
 from prom_operator.config.packing import pack_files
 from prom_operator.config.prometheus.fragment import Monitor, ReferenceValues, ScrapeFragment, scrape_fragment
-from prom_operator.config.prometheus.generate import agent_config, server_config
+from prom_operator.config.prometheus.generate import MIN_RULE_DIRECTORIES, agent_config, server_config
 from prom_operator.config.prometheus.split import split_config
 from prom_operator.config.references import Reference, Resolver, references_in
 from prom_operator.config.rule_files.generate import rule_files
@@ -46,7 +46,8 @@ def build_files(observed: Observation) -> PrometheusFiles:
     fragments = list(scrape_fragments(observed, skipped))
     rules = () if observed.spec.rule_selector is None else rule_files(observed.rule_sets, observed.context, skipped)
     values = Resolver(observed.meta.namespace, observed.values)
-    directories = [f"{RULES_DIR}/{observed.names.rules_config_map(observed.name, n)}/*.yaml" for n in range(len(rules))]
+    numbers = range(max(len(rules), MIN_RULE_DIRECTORIES))
+    directories = [f"{RULES_DIR}/{observed.names.rules_config_map(observed.name, n)}/*.yaml" for n in numbers]
     web_config = _web_config(observed)
     # Generated even if the user manages the configuration, so that errors show before a selector is added.
     compressed = split_config(

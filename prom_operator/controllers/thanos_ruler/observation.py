@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import cached_property
 
 from common.workload.version import Version
@@ -11,6 +12,7 @@ from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
 from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.promql.dialect import thanos_flags
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.names import RULER, ServerNames
 from prom_operator.server.observation.bindings import BindingState
@@ -54,6 +56,14 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             excluded_from_enforcement=self.spec.excluded_from_enforcement,
             prometheus_rules_excluded_from_enforce=self.spec.prometheus_rules_excluded_from_enforce,
             remote_write=self.spec.remote_write,
-            enable_features=self.spec.enable_features,
+            enable_features=thanos_flags(
+                self.version, self.spec.enable_features, [argument.name for argument in self.spec.additional_args]
+            ),
         )
         return PrometheusContext(self.meta.namespace, as_prometheus, 1, spec)
+
+    @cached_property
+    def rules_context(self) -> PrometheusContext:
+        """The context of the rules. Thanos 0.42 embeds Prometheus 3.9; its remote write fields stay those of 3.5."""
+        newer = self.version is not None and self.version >= (0, 42)
+        return replace(self.context, version=Version(3, 9, 1)) if newer else self.context

@@ -53,7 +53,7 @@ def assert_promtool_agrees(version: str, flags: Sequence[str], count: int) -> No
 def _promtool_knows(program: Path, flag: str) -> bool:
     command = [program, f"--enable-feature={flag}", "check", "rules", os.devnull]
     done = subprocess.run(command, env={"AWS_EC2_METADATA_DISABLED": "true"}, capture_output=True, check=True)
-    return b"Unknown feature" not in done.stdout + done.stderr
+    return b"WARNING" not in done.stdout + done.stderr
 
 
 def assert_server_agrees(version: str, count: int, folder: Path) -> None:

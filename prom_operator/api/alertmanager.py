@@ -80,12 +80,28 @@ class GlobalSmtp(SpecStruct, frozen=True):
     auth_secret: SecretKey | None = None
     require_tls: bool | None = field(default=None, name="requireTLS")
     tls_config: SafeTlsConfig | None = None
+    force_implicit_tls: Annotated[
+        bool | None, doc("Use TLS without STARTTLS. The default is true for port 465 (Alertmanager 0.31+).")
+    ] = field(default=None, name="forceImplicitTLS")
 
 
 class GlobalApi(SpecStruct, frozen=True):
     """Default API URL for receivers of this type."""
 
     api_url: str = field(default="", name="apiURL")
+
+
+class GlobalTelegram(GlobalApi, frozen=True):
+    """Default Telegram settings for receivers."""
+
+    bot_token: Annotated[SecretKey | None, doc("Secret key with the token (Alertmanager 0.31+).")] = None
+    bot_token_file: Annotated[str, doc("Path of the file in the container (Alertmanager 0.31+).")] = ""
+
+
+class GlobalMattermost(SpecStruct, frozen=True):
+    """Default Mattermost settings for receivers (Alertmanager 0.32+)."""
+
+    webhook_url: SecretUrl | None = field(default=None, name="webhookURL")
 
 
 class GlobalVictorOps(GlobalApi, frozen=True):
@@ -121,12 +137,13 @@ class Global(SpecStruct, frozen=True):
     opsgenie_api_key: SecretKey | None = field(default=None, name="opsGenieApiKey")
     pagerduty_url: str = ""
     smtp: GlobalSmtp | None = None
-    telegram: GlobalApi | None = None
+    telegram: GlobalTelegram | None = None
     jira: GlobalApi | None = None
     webex: GlobalApi | None = None
     victorops: GlobalVictorOps | None = None
     rocketchat: GlobalRocketChat | None = field(default=None, name="rocketChat")
     wechat: GlobalWeChat | None = None
+    mattermost: GlobalMattermost | None = None
 
 
 class GlobalConfiguration(SpecStruct, frozen=True):
@@ -182,6 +199,14 @@ class AlertmanagerSpec(PodSettings, frozen=True):
     base_image: Annotated[str, doc("Deprecated: use image.")] = ""
     tag: Annotated[str, doc("Deprecated: use image.")] = ""
     sha: Annotated[str, doc("Deprecated: use image.")] = ""
+    alertmanager_config_file_system_mode: Annotated[
+        Literal["AllowAll", "FromAlertmanagerConfigMatcherStrategy", "DenyAll"] | None,
+        doc("Which AlertmanagerConfigs may read files. By default, those that are not restricted to their namespace."),
+    ] = None
+    cluster_peer_name: Annotated[
+        str, doc("Unique name of each member. Defaults to $(POD_NAME) (Alertmanager 0.30+).")
+    ] = ""
+    host_network: Annotated[bool, doc("Use the network namespace of the node.")] = False
 
     def __post_init__(self) -> None:
         check_number(self.replicas)

@@ -43,6 +43,9 @@ class Route(SpecStruct, frozen=True):
     routes: Annotated[EmbeddedList, doc("Child routes, with the same fields.")] = field(default_factory=list)
     mute_time_intervals: tuple[str, ...] = ()
     active_time_intervals: tuple[str, ...] = ()
+    labels: Annotated[
+        tuple[notifiers.KeyValue, ...], doc("Labels for templates, which child routes inherit (Alertmanager 0.34+).")
+    ] = ()
 
 
 class Receiver(SpecStruct, frozen=True):

@@ -1,12 +1,12 @@
 """The notification integrations of an Alertmanager receiver.
 
 The attribute names are Alertmanager's setting names. prom_operator/config/alertmanager/writer.py generates the
-configuration from these types, so a new setting only needs a field here.
+configuration from these types, so a new setting only needs a field here, and its version in compat.py.
 """
 
 from __future__ import annotations
 
-from typing import Annotated
+from typing import Annotated, Literal
 
 from msgspec import field
 
@@ -45,6 +45,7 @@ class HttpConfig(SpecStruct, frozen=True):
         dict[str, tuple[SecretKey, ...]], doc("Headers for the proxy (Alertmanager 0.26+).")
     ] = field(default_factory=dict)
     follow_redirects: bool | None = None
+    enable_http2: bool | None = None
 
 
 class Notifier(SpecStruct, kw_only=True, frozen=True):
@@ -95,6 +96,7 @@ class PagerDuty(HttpNotifier, kw_only=True, frozen=True):
     images: tuple[PagerDutyImage, ...] = field(default=(), name="pagerDutyImageConfigs")
     links: tuple[PagerDutyLink, ...] = field(default=(), name="pagerDutyLinkConfigs")
     source: str = ""
+    timeout: Annotated[Duration, doc("Request timeout (Alertmanager 0.30+).")] = ""
 
 
 class Discord(HttpNotifier, kw_only=True, frozen=True):
@@ -160,15 +162,19 @@ class Slack(HttpNotifier, kw_only=True, frozen=True):
     link_names: bool = False
     mrkdwn_in: tuple[str, ...] = ()
     actions: tuple[SlackAction, ...] = ()
+    timeout: Annotated[Duration, doc("Request timeout (Alertmanager 0.30+).")] = ""
+    message_text: Annotated[str, doc("Text outside the attachment (Alertmanager 0.31+).")] = ""
+    update_message: Annotated[bool | None, doc("Edit the previous message (Alertmanager 0.32+).")] = None
 
 
 class Webhook(HttpNotifier, kw_only=True, frozen=True):
     """Posts notifications to a URL."""
 
-    url: str = ""
+    url: Annotated[str, doc("From Alertmanager 0.31, this can be a template.")] = ""
     url_secret: Annotated[SecretUrl | None, doc("Secret key with the URL. Takes precedence over url.")] = None
     max_alerts: int = 0
     timeout: Annotated[Duration, doc("Request timeout (Alertmanager 0.28+).")] = ""
+    payload: Annotated[str, doc("Template of the JSON body (Alertmanager 0.32+).")] = ""
 
 
 class OpsGenieResponder(SpecStruct, frozen=True):
@@ -220,6 +226,12 @@ class WeChat(HttpNotifier, kw_only=True, frozen=True):
     message_type: str = ""
 
 
+class EmailThreading(SpecStruct, frozen=True):
+    """Puts the emails of an alert group in one thread (Alertmanager 0.30+)."""
+
+    thread_by_date: Annotated[Literal["Daily", "None"], doc("Daily starts a new thread each day.")]
+
+
 class Email(Notifier, kw_only=True, frozen=True):
     """Sends notifications by email."""
 
@@ -236,6 +248,10 @@ class Email(Notifier, kw_only=True, frozen=True):
     text: str | None = None
     require_tls: bool | None = field(default=None, name="requireTLS")
     tls_config: Annotated[SafeTlsConfig | None, doc("TLS settings, such as ca, cert and keySecret."), SCHEMALESS] = None
+    force_implicit_tls: Annotated[
+        bool | None, doc("Use TLS without STARTTLS. The default is true for port 465 (Alertmanager 0.31+).")
+    ] = field(default=None, name="forceImplicitTLS")
+    threading: EmailThreading | None = None
 
 
 class VictorOps(HttpNotifier, kw_only=True, frozen=True):
@@ -269,6 +285,7 @@ class Pushover(HttpNotifier, kw_only=True, frozen=True):
     retry: str = ""
     expire: str = ""
     html: bool = False
+    monospace: Annotated[bool | None, doc("Conflicts with html (Alertmanager 0.29+).")] = None
 
 
 class Sigv4(SpecStruct, frozen=True):
@@ -279,6 +296,7 @@ class Sigv4(SpecStruct, frozen=True):
     secret_key: SecretKey | None = None
     profile: str = ""
     role_arn: str = ""
+    external_id: Annotated[str, doc("External ID for assuming roleArn (Alertmanager 0.34+).")] = ""
 
 
 class Sns(HttpNotifier, kw_only=True, frozen=True):
@@ -292,6 +310,9 @@ class Sns(HttpNotifier, kw_only=True, frozen=True):
     target_arn: str = field(default="", name="targetARN")
     message: str = ""
     attributes: dict[str, str] = field(default_factory=dict)
+    use_aws_http_client: Annotated[bool, doc("Use the HTTP client of the AWS SDK (Alertmanager 0.33+).")] = field(
+        default=False, name="useAWSHTTPClient"
+    )
 
 
 class Telegram(HttpNotifier, kw_only=True, frozen=True):

@@ -6,8 +6,10 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from prom_operator.api.alertmanager import Global, GlobalConfiguration, HostPort
+from prom_operator.config.alertmanager.compat import requirement
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import SelectedConfig, convert_config
+from prom_operator.config.alertmanager.templates import notification_template_error
 from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Reference, Resolver, Value
@@ -18,7 +20,7 @@ Section = dict[str, Any]
 TEMPLATES_DIR = "/etc/alertmanager/templates"
 _SERVICES_SINCE = {
     "smtp": (0, 0), "victorops": (0, 0), "wechat": (0, 0), "telegram": (0, 24), "webex": (0, 25), "jira": (0, 28),
-    "rocketchat": (0, 28),
+    "rocketchat": (0, 28), "mattermost": (0, 32),
 }  # fmt: skip
 """Prefixes of global settings, with the Alertmanager version that introduced each."""
 
@@ -37,7 +39,8 @@ def base_config(
     settings = (
         {} if spec.global_ is None else _global_section(spec.global_, SectionWriter(context.version, values), context)
     )
-    config = convert_config(am_config, context, settings, resolved)
+    _check_templates(spec, values, context)
+    config = convert_config(am_config, context, settings, resolved, is_base=True)
     full: Section = {
         **({"global": settings} if settings else {}),
         "route": config.route or {},
@@ -53,8 +56,7 @@ def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerCo
     for service, since in _SERVICES_SINCE.items():
         group: Section = config.pop(service, {})
         if group and context.version < since:
-            needed = ".".join(map(str, since))
-            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: requires Alertmanager {needed} or later")
+            raise ConfigError("UnsupportedReceiver", f"{path}.{service}: {requirement(since)} or later")
         if isinstance(smarthost := group.get("smarthost"), Mapping):
             group["smarthost"] = _address(HostPort(**smarthost))
         config |= {f"{service}_{name}": value for name, value in group.items()}
@@ -63,6 +65,20 @@ def _global_section(spec: Global, writer: SectionWriter, context: AlertmanagerCo
 
 def _address(spec: HostPort) -> str:
     return f"[{spec.host}]:{spec.port}" if ":" in spec.host else f"{spec.host}:{spec.port}"
+
+
+def _check_templates(spec: GlobalConfiguration, values: Resolver, context: AlertmanagerContext) -> None:
+    """Alertmanager does not start with an invalid template file. Only the first file with a key is mounted."""
+    seen: set[str] = set()
+    for i, item in enumerate(spec.templates):
+        key = item.config_map or item.secret
+        if key is None or key.key in seen:
+            continue
+        seen.add(key.key)
+        if problem := notification_template_error(values.text(item) or "", context.version):
+            detail = "check it with amtool" if item.secret else problem
+            path = f"spec.alertmanagerConfiguration.templates[{i}]"
+            raise ConfigError("InvalidTemplate", f"{path}: {key.key} is not a valid template: {detail}")
 
 
 def _templates(spec: GlobalConfiguration) -> Iterable[str]:

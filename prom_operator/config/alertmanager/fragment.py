@@ -2,16 +2,19 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from typing import Any
 
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from common.workload.version import Version
 from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiver
+from prom_operator.config.alertmanager.compat import requirement, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext
-from prom_operator.config.alertmanager.routes import equality_matcher, inhibit_rule, route
+from prom_operator.config.alertmanager.file_access import file_references
+from prom_operator.config.alertmanager.routes import equality_matcher, inhibit_rule, route, unsupported_in_children
 from prom_operator.config.alertmanager.time_intervals import time_intervals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_route
 from prom_operator.config.alertmanager.writer import SectionWriter
@@ -20,6 +23,7 @@ from prom_operator.config.references import Reference, Resolver, Value, check_va
 from prom_operator.config.yaml_text import dump_yaml
 
 Section = dict[str, Any]
+Settings = Mapping[str, Any]
 
 NAMESPACE_LABEL = "namespace"
 INTEGRATIONS_SINCE = {
@@ -27,7 +31,6 @@ INTEGRATIONS_SINCE = {
     "sns_configs": (0, 23), "telegram_configs": (0, 24), "webex_configs": (0, 25),
 }  # fmt: skip
 """The Alertmanager version that introduced each integration."""
-ACTIVE_INTERVALS_SINCE = (0, 24)
 
 
 class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
@@ -42,6 +45,17 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
     def references(self) -> tuple[Reference, ...]:
         """The Secret and ConfigMap keys that the resource references."""
         return tuple(sorted(set(references_in(self.spec, self.namespace))))
+
+    def ignored_with(self, version: Version) -> tuple[str, ...]:
+        """Return the fields that have no effect, including those that the version lacks."""
+        if version not in self._unsupported:
+            nested = unsupported_in_children(self.spec.route, version, "spec.route") if self.spec.route else ()
+            self._unsupported[version] = (*unsupported_fields(self.spec, version, "spec"), *nested)
+        return (*self.ignored_fields, *self._unsupported[version])
+
+    @cached_property
+    def _unsupported(self) -> dict[Version, tuple[str, ...]]:
+        return {}
 
     def qualify(self, name: str) -> str:
         """Prefix a receiver or interval name to make it globally unique, as prometheus-operator does."""
@@ -73,7 +87,7 @@ ReferenceValues = Mapping[Reference, Value]
 
 
 def config_fragment(
-    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, resolved: ReferenceValues
+    am_config: SelectedConfig, context: AlertmanagerContext, settings: Settings, resolved: ReferenceValues
 ) -> ConfigFragment:
     """Return the fragment for a selected AlertmanagerConfig. `settings` is the base configuration's global section.
 
@@ -89,7 +103,12 @@ def config_fragment(
 
 
 def convert_config(
-    am_config: SelectedConfig, context: AlertmanagerContext, settings: Section, resolved: ReferenceValues
+    am_config: SelectedConfig,
+    context: AlertmanagerContext,
+    settings: Settings,
+    resolved: ReferenceValues,
+    *,
+    is_base: bool = False,
 ) -> ConfigFragment:
     """Convert the resource to Alertmanager's format, or raise ConfigError if it is invalid."""
     spec, utf8_names = am_config.spec, context.utf8_names
@@ -110,13 +129,12 @@ def convert_config(
         )
         for i, item in enumerate(listed)
     )
-    own = route(spec.route, am_config.qualify, "spec.route", utf8_names=utf8_names)
+    own = route(spec.route, am_config.qualify, "spec.route", context)
     if not own.get("receiver"):
         raise ConfigError("InvalidRoute", "spec.route.receiver: Required, but missing")
-    names = check_receivers(receivers, settings, "spec.receivers")
+    names = check_receivers(receivers, settings, context.version, "spec.receivers")
     check_route(own, names, check_intervals(intervals, "spec.muteTimeIntervals"), "spec.route")
-    if context.version < ACTIVE_INTERVALS_SINCE:
-        own = _without_active_intervals(own)
+    _check_files(receivers, context, am_config.namespace, is_base=is_base)
     config = ConfigFragment(route=own, receivers=receivers, inhibit_rules=rules, mute_time_intervals=intervals)
     return replace(_check_variables(config, context), assets=dict(values.assets))
 
@@ -128,17 +146,16 @@ def _receiver(
     config = writer.section(spec, path)
     for name, since in INTEGRATIONS_SINCE.items():
         if name in config and context.version < since:
-            needed = ".".join(map(str, since))
-            message = f"{path}.{crd_name(spec, name)}: requires Alertmanager {needed}, not {context.version}"
+            message = f"{path}.{crd_name(spec, name)}: {requirement(since)}, not {context.version}"
             raise ConfigError("UnsupportedReceiver", message)
     return {**config, "name": am_config.qualify(spec.name)}
 
 
-def _without_active_intervals(spec: Section) -> Section:
-    config = {name: value for name, value in spec.items() if name != "active_time_intervals"}
-    if "routes" in config:
-        config["routes"] = [_without_active_intervals(child) for child in config["routes"]]
-    return config
+def _check_files(receivers: Iterable[Section], context: AlertmanagerContext, namespace: str, *, is_base: bool) -> None:
+    for path, reference in file_references(receivers):
+        if not context.allows_file(reference, namespace, is_base=is_base):
+            message = f"spec.{path}: the Alertmanager's alertmanagerConfigFileSystemMode forbids files; use a Secret"
+            raise ConfigError("FileAccessDenied", message)
 
 
 def _enforce_namespace(config: ConfigFragment, namespace: str) -> ConfigFragment:

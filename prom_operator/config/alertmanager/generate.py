@@ -7,17 +7,18 @@ and Go interpret `on`, `12:30` and `1e3` differently.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any
+from typing import Any, NamedTuple
 
 import yaml
 
+from common.workload.version import Version
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.fragment import ConfigFragment
 from prom_operator.config.alertmanager.integrations import check_globals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_root_route, check_route
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import check_variables
-from prom_operator.config.yaml_text import dump_yaml, load_yaml
+from prom_operator.config.yaml_text import compose_yaml, dump_yaml, load_yaml
 
 Section = Mapping[str, Any]
 
@@ -39,20 +40,34 @@ _Loader.yaml_implicit_resolvers = {}
 _Dumper.yaml_implicit_resolvers = {}
 
 
-def validate_config(text: str, context: AlertmanagerContext, path: str) -> Section:
-    """Validate a base configuration and return its global section, or raise ConfigError."""
+class BaseConfig(NamedTuple):
+    """The parts of a base configuration that affect the fragments."""
+
+    settings: Section
+    """The global section."""
+    receivers: frozenset[str] = frozenset()
+    intervals: frozenset[str] = frozenset()
+
+    def check_names(self, fragment: ConfigFragment) -> None:
+        """Raise ConfigError if a name in the fragment is taken, as when the base was copied from a generated file."""
+        for entries, taken in ((fragment.receivers, self.receivers), (fragment.mute_time_intervals, self.intervals)):
+            if name := next((entry["name"] for entry in entries if entry["name"] in taken), None):
+                raise ConfigError("InvalidReceiver", f"the base configuration also defines {name!r}; remove it there")
+
+
+def validate_config(text: str, context: AlertmanagerContext, path: str) -> BaseConfig:
+    """Validate a base configuration, or raise ConfigError."""
     parsed = load_yaml(text, path)
     if not isinstance(parsed, dict):
         raise ConfigError("InvalidYAML", f"{path}: must be a YAML mapping")
     try:
-        _check(_with_literal_names(parsed, yaml.load(text, _Loader)))  # noqa: S506 - derives from CSafeLoader
+        base = _check(_with_literal_names(parsed, load_yaml(text, path, _Loader)), context.version)
     except ConfigError as problem:
         raise ConfigError(problem.code, f"{path}: {problem.message}") from None
     except (AttributeError, TypeError):
         raise ConfigError("InvalidYAML", f"{path}: a field has the wrong type; check the lists and mappings") from None
     check_variables(text, context.variables)
-    settings: Section = parsed.get("global") or {}
-    return settings
+    return base
 
 
 def _with_literal_names(parsed: Any, literals: Any, *, is_name: bool = False) -> Any:
@@ -64,12 +79,14 @@ def _with_literal_names(parsed: Any, literals: Any, *, is_name: bool = False) ->
     return literals if is_name and isinstance(parsed, bool | int | float) else parsed
 
 
-def _check(parsed: Section) -> None:
+def _check(parsed: Section, version: Version) -> BaseConfig:
     root, settings = check_root_route(parsed.get("route")), parsed.get("global") or {}
     check_globals(settings)
-    receivers = check_receivers(parsed.get("receivers") or (), settings)
+    receivers = check_receivers(parsed.get("receivers") or (), settings, version)
     intervals = [*(parsed.get("mute_time_intervals") or ()), *(parsed.get("time_intervals") or ())]
-    check_route(root, receivers, check_intervals(intervals, "time_intervals"))
+    base = BaseConfig(settings, receivers, check_intervals(intervals, "time_intervals"))
+    check_route(root, receivers, base.intervals)
+    return base
 
 
 def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
@@ -88,7 +105,7 @@ def merge_config(text: str, fragments: Iterable[ConfigFragment]) -> str:
 
 
 def _compose(text: str) -> yaml.Node:
-    root = yaml.compose(text, _Loader)
+    root = compose_yaml(text, "configuration", _Loader)
     assert root is not None  # noqa: S101 - validate_config has checked that it is a mapping
     return root
 

@@ -1,6 +1,6 @@
 """Validate the integrations of a receiver.
 
-Source: Alertmanager, config/notifiers.go and config.go; prometheus/common, config/http_config.go.
+Source: Alertmanager, config/notifiers.go and config.go.
 """
 
 from __future__ import annotations
@@ -8,9 +8,19 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from common.workload.version import Version
+from prom_operator.config.alertmanager.compat import URL_TEMPLATES_SINCE, requirement
+from prom_operator.config.alertmanager.connections import (
+    check_http,
+    check_tls,
+    check_url,
+    has_authorization,
+    is_url,
+    split_host_port,
+)
+from prom_operator.config.alertmanager.templates import plain_template_error
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
-from prom_operator.config.syntax import parse_url
 
 Section = Mapping[str, Any]
 
@@ -65,57 +75,78 @@ UNREAD_GLOBALS: Section = {
 }
 """Placeholder global section for `plan`, which reads no Secrets: every global default is assumed to be set."""
 _URLS = frozenset({"api_url", "webhook_url"})
-_WITH_URL = frozenset({"pagerduty_configs", "webhook_configs"})
+SLACK_BOT_URL = "https://slack.com/api/chat.postMessage"
 _RESERVED = frozenset({
     "routing_key", "message_type", "state_message", "entity_display_name", "monitoring_tool", "entity_id",
     "entity_state",
 })  # fmt: skip
-_RESPONDERS = frozenset({"team", "teams", "user", "escalation", "schedule"})
+_RESPONDERS = {"team": (0, 0), "teams": (0, 24), "user": (0, 0), "escalation": (0, 0), "schedule": (0, 0)}
+_RESPONDER_TEMPLATES_SINCE = (0, 25)
+_SLACK_INHERITED_UPDATES_SINCE = (0, 35)
 _PARSE_MODES = frozenset({"", "Markdown", "MarkdownV2", "HTML"})
 
 
-def check_integration(kind: str, spec: Section, settings: Section, path: str) -> None:
+def check_integration(kind: str, spec: Section, settings: Section, version: Version, path: str) -> None:
     """Raise ConfigError if Alertmanager would reject the integration."""
     for need in REQUIREMENTS.get(kind, ()):
         shared = (need.global_field, need.alternative)
         if not any(_is_set(spec, name) for name in need.fields) and not any(_is_set(settings, name) for name in shared):
             also = f" unless global.{need.global_field} is set" if need.global_field else ""
             raise ConfigError("InvalidReceiver", f"{path}: {' or '.join(need.fields)} is required{also}")
+    _check_settings(spec, path)
     for name, value in spec.items():
-        if value and spec.get(f"{name}_file"):
-            raise ConfigError("InvalidReceiver", f"{path}: set only one of {name} and {name}_file")
-        if isinstance(value, str) and _is_url(kind, name):
-            # Newer versions allow a template in a webhook URL.
-            check_url(value.partition("{{")[0], f"{path}.{name}")
-    if spec.get("http_config"):
-        check_http(spec["http_config"], f"{path}.http_config")
-    if spec.get("tls_config"):
-        check_tls(spec["tls_config"], f"{path}.tls_config")
-    if problem := _integration_error(kind, spec):
+        if isinstance(value, str) and (kind, name) == ("webhook_configs", "url"):
+            _check_webhook_url(value, version, f"{path}.url")
+        elif isinstance(value, str) and _is_url(kind, name):
+            check_url(value, f"{path}.{name}")
+    if problem := _integration_error(kind, spec, settings, version):
         raise ConfigError("InvalidReceiver", f"{path}{problem}")
 
 
 def check_globals(spec: Section) -> None:
-    """Check that the global section has valid URLs and does not set both a field and its `_file` variant."""
+    """Raise ConfigError if Alertmanager would reject the global section."""
+    _check_settings(spec, "global")
     for name, value in spec.items():
-        if value and spec.get(f"{name}_file"):
-            raise ConfigError("InvalidReceiver", f"global: set only one of {name} and {name}_file")
         if isinstance(value, str) and name.endswith("_url"):
             check_url(value, f"global.{name}")
+    if problem := _smarthost_error(spec, "smtp_smarthost"):
+        raise ConfigError("InvalidReceiver", f"global{problem}")
+
+
+def _check_settings(spec: Section, path: str) -> None:
+    for name, value in spec.items():
+        if value and spec.get(f"{name}_file"):
+            raise ConfigError("InvalidReceiver", f"{path}: set only one of {name} and {name}_file")
+        if value and name == "http_config":
+            check_http(value, f"{path}.{name}")
+        if value and name in ("tls_config", "smtp_tls_config"):
+            check_tls(value, f"{path}.{name}")
+
+
+def _check_webhook_url(text: str, version: Version, path: str) -> None:
+    """Older versions take a template literally. The messages quote nothing, because the URL may be secret."""
+    if "{{" not in text:
+        check_url(text, path)
+    elif version < URL_TEMPLATES_SINCE:
+        if not is_url(text):
+            raise ConfigError("InvalidURL", f"{path}: a template {requirement(URL_TEMPLATES_SINCE)}, not {version}")
+    elif plain_template_error(text, version):
+        advice = "check its syntax, and use only Go's own functions, such as urlquery"
+        raise ConfigError("InvalidTemplate", f"{path}: invalid template; {advice}")
 
 
 def _is_url(kind: str, name: str) -> bool:
-    return name in _URLS and kind != "sns_configs" if name != "url" else kind in _WITH_URL
+    return name in _URLS and kind != "sns_configs" if name != "url" else kind == "pagerduty_configs"
 
 
 def _is_set(spec: Section, name: str) -> bool:
     return bool(spec.get(name) or spec.get(f"{name}_file"))
 
 
-def _integration_error(kind: str, spec: Section) -> str:
+def _integration_error(kind: str, spec: Section, settings: Section, version: Version) -> str:
     """Return an integration-specific error to append to the integration's path, or an empty string."""
     match kind:
-        case "webex_configs" if not (spec.get("http_config") or {}).get("authorization"):
+        case "webex_configs" if not has_authorization(spec.get("http_config")):
             return ".http_config.authorization: Required, but missing"
         case "telegram_configs" if spec.get("parse_mode", "") not in _PARSE_MODES:
             return f".parse_mode: {spec['parse_mode']!r} must be Markdown, MarkdownV2 or HTML"
@@ -123,31 +154,65 @@ def _integration_error(kind: str, spec: Section) -> str:
             return f".message_type: {spec['message_type']!r} must be text or markdown"
         case "victorops_configs" if taken := sorted(_RESERVED & set(spec.get("custom_fields") or ())):
             return f".custom_fields: {taken[0]} is a reserved field name"
-        case "sns_configs" if _has_partial_keys(spec.get("sigv4") or {}):
-            return ".sigv4: access_key and secret_key must be set together"
-        case "sns_configs" if sum(1 for n in ("target_arn", "topic_arn", "phone_number") if spec.get(n)) % 2 == 0:
-            return ": set exactly one of target_arn, topic_arn and phone_number"
+        case "pushover_configs" if spec.get("html") and spec.get("monospace"):
+            return ": set only one of html and monospace"
+        case "webhook_configs" if (spec.get("max_alerts") or 0) < 0:
+            return ".max_alerts: must not be negative"
+        case "sns_configs":
+            return _sns_error(spec)
         case "email_configs":
             return _email_error(spec)
         case "opsgenie_configs":
-            return next(filter(None, map(_responder_error, spec.get("responders") or ())), "")
+            return next(filter(None, (_responder_error(item, version) for item in spec.get("responders") or ())), "")
         case "slack_configs":
-            return _slack_error(spec)
+            return (
+                _slack_error(spec) or _slack_token_error(spec, settings) or _slack_update_error(spec, settings, version)
+            )
     return ""
 
 
-def _has_partial_keys(sigv4: Section) -> bool:
-    return bool(sigv4.get("access_key")) != bool(sigv4.get("secret_key"))
+def _sns_error(spec: Section) -> str:
+    sigv4 = spec.get("sigv4") or {}
+    if bool(sigv4.get("access_key")) != bool(sigv4.get("secret_key")):
+        return ".sigv4: access_key and secret_key must be set together"
+    if sigv4.get("external_id") and not sigv4.get("role_arn"):
+        return ".sigv4.external_id: requires role_arn"
+    if sum(1 for name in ("target_arn", "topic_arn", "phone_number") if spec.get(name)) % 2 == 0:
+        return ": set exactly one of target_arn, topic_arn and phone_number"
+    return ""
 
 
 def _email_error(spec: Section) -> str:
     headers = [name.lower() for name in spec.get("headers") or ()]
     if len(set(headers)) != len(headers):
         return ".headers: duplicate header name (names are case-insensitive)"
-    host, colon, port = str(spec.get("smarthost") or "x:25").rpartition(":")
-    bracketed = host.startswith("[") and host.endswith("]")
-    if not colon or not port or "]" in port or (not bracketed and set(host) & set(":[]")):
-        return f".smarthost: {spec['smarthost']!r} is not an address such as mail.example.com:587"
+    if (spec.get("threading") or {}).get("enabled") and {"references", "in-reply-to"} & set(headers):
+        return ".headers: References and In-Reply-To conflict with threading"
+    return _smarthost_error(spec, "smarthost")
+
+
+def _smarthost_error(spec: Section, name: str) -> str:
+    if spec.get(name) and split_host_port(str(spec[name])) is None:
+        return f".{name}: {spec[name]!r} is not an address such as mail.example.com:587"
+    return ""
+
+
+def _slack_update_error(spec: Section, settings: Section, version: Version) -> str:
+    """Only Slack's API for bots can update a message. An app token selects that API."""
+    url = spec.get("api_url") or spec.get("api_url_file")
+    if not url and version >= _SLACK_INHERITED_UPDATES_SINCE:
+        has_token = _is_set(spec, "app_token") or _is_set(settings, "slack_app_token")
+        url = SLACK_BOT_URL if has_token else settings.get("slack_api_url")
+    if spec.get("update_message") and url not in (SLACK_BOT_URL, NOT_READ):
+        return f".update_message: requires a bot token, and {SLACK_BOT_URL} as api_url"
+    return ""
+
+
+def _slack_token_error(spec: Section, settings: Section) -> str:
+    if _is_set(spec, "api_url") or _is_set(spec, "app_token") or _is_set(settings, "slack_api_url"):
+        return ""
+    if has_authorization(spec.get("http_config", settings.get("http_config"))):
+        return ": http_config.authorization conflicts with global.slack_app_token; set api_url"
     return ""
 
 
@@ -165,57 +230,13 @@ def _slack_error(spec: Section) -> str:
     return ""
 
 
-def _responder_error(responder: Section) -> str:
+def _responder_error(responder: Section, version: Version) -> str:
     if not any(responder.get(name) for name in ("id", "name", "username")):
         return ".responders: each responder requires an id, a name or a username"
     kind = str(responder.get("type", ""))
     if "{{" not in kind and kind.lower() not in _RESPONDERS:
         return f".responders: type {kind!r} must be one of {', '.join(sorted(_RESPONDERS))}"
-    return ""
-
-
-def check_http(spec: Section, path: str) -> None:
-    """Validate the credentials, proxy and TLS settings of an `http_config`."""
-    config = [n for n in ("basic_auth", "authorization", "oauth2", "bearer_token", "bearer_token_file") if spec.get(n)]
-    if len(config) > 1:
-        raise ConfigError("ConflictingCredentials", f"{path}: set only one of {' and '.join(config)}")
-    if str((spec.get("authorization") or {}).get("type", "")).strip().lower() == "basic":
-        raise ConfigError("InvalidAuthorization", f"{path}.authorization.type: cannot be Basic; use basicAuth")
-    if oauth2 := spec.get("oauth2"):
-        if not oauth2.get("client_id") or not oauth2.get("token_url"):
-            raise ConfigError("InvalidAuthorization", f"{path}.oauth2: client_id and token_url are required")
-        check_url(oauth2["token_url"], f"{path}.oauth2.token_url")
-        _check_proxy(oauth2, f"{path}.oauth2")
-        check_tls(oauth2.get("tls_config") or {}, f"{path}.oauth2.tls_config")
-    _check_proxy(spec, path)
-    check_tls(spec.get("tls_config") or {}, f"{path}.tls_config")
-
-
-def _check_proxy(spec: Section, path: str) -> None:
-    url, environment = spec.get("proxy_url"), spec.get("proxy_from_environment")
-    if url:
-        check_url(url, f"{path}.proxy_url", absolute=False)
-    if environment and (url or spec.get("no_proxy")):
-        raise ConfigError("InvalidProxy", f"{path}: proxy_from_environment conflicts with proxy_url and no_proxy")
-    if not url and spec.get("no_proxy"):
-        raise ConfigError("InvalidProxy", f"{path}: no_proxy requires proxy_url")
-    if not url and not environment and spec.get("proxy_connect_header"):
-        raise ConfigError("InvalidProxy", f"{path}: proxy_connect_header requires a proxy")
-
-
-def check_tls(spec: Section, path: str) -> None:
-    """Validate the client certificate and the version range of a `tls_config`."""
-    if bool(spec.get("cert_file")) != bool(spec.get("key_file")):
-        raise ConfigError("InvalidTLS", f"{path}: the client certificate and key must be set together")
-    low, high = spec.get("min_version"), spec.get("max_version")
-    if low and high and low > high:
-        raise ConfigError("InvalidTLS", f"{path}: minVersion {low} is higher than maxVersion {high}")
-
-
-def check_url(text: str, path: str, *, absolute: bool = True) -> None:
-    """Validate a URL; an `absolute` one needs a scheme and a host. The message omits it because it may be secret."""
-    if text == NOT_READ:
-        return
-    parts = parse_url(text)
-    if parts is None or (absolute and not (parts.scheme in ("http", "https") and parts.netloc)):
-        raise ConfigError("InvalidURL", f"{path}: must be a URL such as https://host/path")
+    if version < (since := _RESPONDER_TEMPLATES_SINCE if "{{" in kind else _RESPONDERS[kind.lower()]):
+        return f".responders: type {kind!r} {requirement(since)}"
+    problem = plain_template_error(kind, version)
+    return f".responders: type {kind!r}: {problem}" if problem else ""

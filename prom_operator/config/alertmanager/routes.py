@@ -4,12 +4,18 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import suppress
 from typing import Any
 
 import msgspec
 
 from common.resources.decode import format_validation_error
+from common.workload.version import Version
 from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
+from prom_operator.api.notifiers import KeyValue
+from prom_operator.config.alertmanager.compat import supported, unsupported_fields
+from prom_operator.config.alertmanager.context import AlertmanagerContext
+from prom_operator.config.alertmanager.templates import notification_template_error
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import duration_ms, regex_error
 
@@ -20,6 +26,8 @@ QualifyName = Callable[[str], str]
 MAX_ROUTE_DEPTH = 50
 ALL_LABELS = "..."
 _PLAIN_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
+_MATCHER_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
+"""The names that need no quotes in a matcher, with any version."""
 _ESCAPED = str.maketrans({"\\": r"\\", "\n": r"\n", '"': r"\""})
 _MATCH_TYPES = ("=", "!=", "=~", "!~")
 
@@ -28,8 +36,9 @@ class _ChildRoute(Route, frozen=True, forbid_unknown_fields=True):
     """A nested route. The API server does not validate it, and a misspelled `matchers` would match every alert."""
 
 
-def route(spec: Route, qualify: QualifyName, path: str, *, utf8_names: bool, depth: int = 0) -> Section:
+def route(spec: Route, qualify: QualifyName, path: str, context: AlertmanagerContext, depth: int = 0) -> Section:
     """Convert a route and its children, or raise ConfigError if they are invalid."""
+    spec, utf8_names = supported(spec, context.version), context.utf8_names
     config: Section = {}
     if spec.receiver:
         config["receiver"] = qualify(spec.receiver)
@@ -48,25 +57,50 @@ def route(spec: Route, qualify: QualifyName, path: str, *, utf8_names: bool, dep
         config["continue"] = True
     if spec.routes:
         config["routes"] = [
-            route(child, qualify, location, utf8_names=utf8_names, depth=depth + 1)
-            for child, location in _children(spec, path, depth)
+            route(child, qualify, location, context, depth + 1) for child, location in _children(spec, path, depth)
         ]
     if spec.mute_time_intervals:
         config["mute_time_intervals"] = [qualify(name) for name in spec.mute_time_intervals]
     if spec.active_time_intervals:
         config["active_time_intervals"] = [qualify(name) for name in spec.active_time_intervals]
+    if spec.labels:
+        config["labels"] = _labels(spec.labels, context, f"{path}.labels")
     return config
 
 
+def unsupported_in_children(spec: Route, version: Version, path: str, depth: int = 0) -> Iterator[str]:
+    """Yield the fields of nested routes that the version lacks. An invalid route is reported elsewhere."""
+    with suppress(ConfigError):
+        for child, location in _children(spec, path, depth):
+            yield from unsupported_fields(child, version, location)
+            yield from unsupported_in_children(child, version, location, depth + 1)
+
+
 def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]:
-    if depth >= MAX_ROUTE_DEPTH:
+    if spec.routes and depth >= MAX_ROUTE_DEPTH:
         raise ConfigError("InvalidRoute", f"{path}: routes are nested more than {MAX_ROUTE_DEPTH} levels deep")
     for i, raw in enumerate(spec.routes):
         location = f"{path}.routes[{i}]"
         try:
-            yield msgspec.convert(raw, _ChildRoute), location
+            child = msgspec.convert(_without_nulls(raw), _ChildRoute)
         except msgspec.ValidationError as error:
             raise ConfigError("InvalidRoute", format_validation_error(str(error), location)) from None
+        yield Route(*msgspec.structs.astuple(child)), location
+
+
+def _without_nulls(raw: Any) -> Any:
+    """Drop null fields, as the API server does for the top-level route. Helm charts often render them."""
+    if isinstance(raw, dict):
+        return {k: v if k == "routes" else _without_nulls(v) for k, v in raw.items() if v is not None}
+    return [_without_nulls(item) for item in raw] if isinstance(raw, list) else raw
+
+
+def _labels(spec: Iterable[KeyValue], context: AlertmanagerContext, path: str) -> dict[str, str]:
+    for i, item in enumerate(spec):
+        label_name(item.key, f"{path}[{i}].key", utf8_names=context.utf8_names)
+        if problem := notification_template_error(item.value, context.version):
+            raise ConfigError("InvalidTemplate", f"{path}[{i}].value: {problem}")
+    return {item.key: item.value for item in spec}
 
 
 def _group_by(spec: tuple[str, ...], path: str, *, utf8_names: bool) -> list[str]:
@@ -119,8 +153,9 @@ def _matcher(spec: Matcher, path: str, *, utf8_names: bool) -> str:
     kind = spec.match_type or ("=~" if spec.regex else "=")
     if kind not in _MATCH_TYPES:
         raise ConfigError("InvalidMatcher", f"{path}.matchType: {kind!r} must be one of {', '.join(_MATCH_TYPES)}")
-    name = label_name(spec.name, f"{path}.name", utf8_names=utf8_names)
-    if not _PLAIN_NAME.fullmatch(name):
+    name = spec.name
+    if not _MATCHER_NAME.fullmatch(name):
+        label_name(name, f"{path}.name", utf8_names=utf8_names)
         name = f'"{name.translate(_ESCAPED)}"'
     if kind in ("=~", "!~") and (problem := regex_error(spec.value)) is not None:
         raise ConfigError("InvalidRegex", f"{path}.value: {problem}")

@@ -9,13 +9,16 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 
+from common.workload.version import Version
 from prom_operator.config.alertmanager.integrations import check_integration
 from prom_operator.config.errors import ConfigError
 
 Section = Mapping[str, Any]
 
 
-def check_receivers(receivers: Collection[Section], settings: Section, path: str = "receivers") -> frozenset[str]:
+def check_receivers(
+    receivers: Collection[Section], settings: Section, version: Version, path: str = "receivers"
+) -> frozenset[str]:
     """Validate the receivers and return their names. `settings` is the global section, which supplies defaults."""
     names: set[str] = set()
     for i, receiver in enumerate(receivers):
@@ -25,12 +28,13 @@ def check_receivers(receivers: Collection[Section], settings: Section, path: str
         if name in names:
             raise ConfigError("InvalidReceiver", f"{path}[{i}]: duplicate receiver name {name!r}")
         names.add(name)
-        for integration, j, item in _integrations(receiver):
-            check_integration(integration, item, settings, f"{path}[{i}].{integration}[{j}]")
+        for integration, j, item in integrations(receiver):
+            check_integration(integration, item, settings, version, f"{path}[{i}].{integration}[{j}]")
     return frozenset(names)
 
 
-def _integrations(receiver: Section) -> Iterator[tuple[str, int, Section]]:
+def integrations(receiver: Section) -> Iterator[tuple[str, int, Section]]:
+    """Yield the kind, index and settings of each integration of a receiver."""
     for name, listed in receiver.items():
         if name.endswith("_configs"):
             for j, item in enumerate(listed or ()):

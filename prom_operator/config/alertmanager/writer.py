@@ -1,21 +1,21 @@
 """Convert API structs to sections of the Alertmanager configuration.
 
-The structs' attributes have Alertmanager's field names. As in prometheus-operator, fields that the version does not
-support are omitted, because one unknown field makes Alertmanager reject the whole configuration.
+The structs' attributes have Alertmanager's field names. Fields that the version lacks are omitted.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any
 
 from msgspec import Struct
-from msgspec.structs import fields
 
 from common.workload.version import Version
-from prom_operator.api import alertmanager, notifiers
-from prom_operator.api.notifiers import HttpConfig, KeyValue, SecretUrl
+from prom_operator.api import notifiers
+from prom_operator.api.notifiers import EmailThreading, HttpConfig, KeyValue, SecretUrl
 from prom_operator.api.shared import BasicAuth, OAuth2, SafeAuthorization, SafeTlsConfig, SecretKey
+from prom_operator.config.alertmanager.compat import set_fields, supported
+from prom_operator.config.certificates import check_certificates
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import Resolver, is_reference
 from prom_operator.config.syntax import duration_ms
@@ -23,18 +23,10 @@ from prom_operator.config.syntax import duration_ms
 Section = dict[str, Any]
 
 CERTS_DIR = "/etc/alertmanager/certs"
-_SINCE: Mapping[type[Any], Mapping[str, tuple[int, int]]] = {
-    alertmanager.GlobalSmtp: {"tls_config": (0, 28)},
-    notifiers.Discord: {"content": (0, 28), "username": (0, 28), "avatar_url": (0, 28)},
-    notifiers.MsTeams: {"summary": (0, 27)},
-    notifiers.OpsGenie: {"entity": (0, 24), "actions": (0, 24), "update_alerts": (0, 24)},
-    notifiers.PagerDuty: {"source": (0, 25)},
-    notifiers.Pushover: {"ttl": (0, 27), "device": (0, 26), "user_key_file": (0, 26), "token_file": (0, 26)},
-    notifiers.Telegram: {"message_thread_id": (0, 28), "bot_token_file": (0, 26)},
-    notifiers.Webhook: {"timeout": (0, 28)},
+_GO_DURATIONS = {
+    *((kind, "timeout") for kind in (notifiers.PagerDuty, notifiers.Slack, notifiers.Webhook)),
+    *((notifiers.Pushover, name) for name in ("ttl", "retry", "expire")),
 }
-"""The version that introduced each field. Source: Alertmanager's CHANGELOG."""
-_GO_DURATIONS = {(notifiers.Webhook, "timeout")} | {(notifiers.Pushover, name) for name in ("ttl", "retry", "expire")}
 """Fields parsed as Go durations, which have no unit larger than hours."""
 
 _FIELD_ALIASES = {"url_secret": "url"}
@@ -50,12 +42,8 @@ class SectionWriter:
 
     def section(self, part: Struct, path: str) -> Section:
         """Convert a struct, or raise ConfigError if a reference cannot be resolved."""
-        since = _SINCE.get(type(part), {})
         config: Section = {}
-        for item in fields(part):
-            value = getattr(part, item.name)
-            if value == _default(item) or self._version < since.get(item.name, ()):
-                continue
+        for item, value in set_fields(supported(part, self._version)):
             location = f"{path}.{item.encode_name}"
             if (type(part), item.name) in _GO_DURATIONS:
                 value = _go_duration(value, location)
@@ -72,6 +60,8 @@ class SectionWriter:
                 return self.http(value, path)
             case SafeTlsConfig():
                 return self.tls(value, path)
+            case EmailThreading():
+                return {"enabled": True, "thread_by_date": value.thread_by_date.lower()}
             case Struct():
                 return self.section(value, path)
             case (KeyValue(), *_):
@@ -83,6 +73,7 @@ class SectionWriter:
 
     def http(self, spec: HttpConfig, path: str) -> Section:
         """Return an `http_config` section."""
+        spec = supported(spec, self._version)
         config: Section = {}
         if spec.authorization is not None:
             config |= self._authorization(spec.authorization, f"{path}.authorization")
@@ -96,13 +87,13 @@ class SectionWriter:
             config["tls_config"] = self.tls(spec.tls_config, f"{path}.tlsConfig")
         if spec.follow_redirects is not None:
             config["follow_redirects"] = spec.follow_redirects
+        if spec.enable_http2 is not None:
+            config["enable_http2"] = spec.enable_http2
         return config | dict(self._proxy(spec, path))
 
     def _proxy(self, spec: HttpConfig | OAuth2, path: str) -> Iterator[tuple[str, Any]]:
         if url := getattr(spec, "proxy_url_before", "") or spec.proxy_url:
             yield "proxy_url", url
-        if self._version < (0, 26):
-            return
         if spec.no_proxy:
             yield "no_proxy", spec.no_proxy
         if spec.proxy_from_environment:
@@ -131,6 +122,7 @@ class SectionWriter:
         return {"basic_auth": {k: v for k, v in config.items() if v or k == "username"}} if any(config.values()) else {}
 
     def _oauth2(self, spec: OAuth2, path: str) -> Section:
+        spec = supported(spec, self._version)
         config: Section = {
             "client_id": self._values.either(spec.client_id, f"{path}.clientId"),
             "client_secret": self._values.secret(spec.client_secret, f"{path}.clientSecret"),
@@ -140,26 +132,22 @@ class SectionWriter:
             config["scopes"] = list(spec.scopes)
         if spec.endpoint_params:
             config["endpoint_params"] = dict(sorted(spec.endpoint_params.items()))
-        if spec.tls_config is not None and self._version >= (0, 24):
+        if spec.tls_config is not None:
             config["tls_config"] = self.tls(spec.tls_config, f"{path}.tlsConfig")
-        return config | dict(self._proxy(spec, path)) if self._version >= (0, 25) else config
+        return config | dict(self._proxy(spec, path))
 
     def tls(self, spec: SafeTlsConfig, path: str) -> Section:
         """Return a `tls_config` section. Values from Secrets and ConfigMaps become files."""
+        spec = supported(spec, self._version)
         config: Section = {}
         for name, key in (("ca", spec.ca), ("cert", spec.cert), ("key", spec.key_secret)):
             if key is not None and is_reference(key):
                 config[f"{name}_file"] = f"{CERTS_DIR}/{self._values.file(key, f'{path}.{name}')}"
+        check_certificates(spec, self._values, path)
         if spec.server_name:
             config["server_name"] = spec.server_name
         config["insecure_skip_verify"] = bool(spec.insecure_skip_verify)
-        if self._version >= (0, 25):
-            config |= {n: v for n, v in (("min_version", spec.min_version), ("max_version", spec.max_version)) if v}
-        return config
-
-
-def _default(item: Any) -> Any:
-    return item.default_factory() if callable(item.default_factory) else item.default
+        return config | {n: v for n, v in (("min_version", spec.min_version), ("max_version", spec.max_version)) if v}
 
 
 def _go_duration(text: str, path: str) -> str:

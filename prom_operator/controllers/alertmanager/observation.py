@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from functools import cached_property
 
+from msgspec import Raw
+from msgspec.structs import replace
+
 from prom_operator.api.alertmanager import DEFAULT_VERSION, AlertmanagerSpec
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.alertmanager.context import AlertmanagerContext
@@ -29,11 +32,16 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """The AlertmanagerConfig that spec.alertmanagerConfiguration names, if any."""
     mounted: str = ""
     """The UID and resourceVersion of the user's configuration Secret, which the pods mount for its templates."""
+    generated: bytes | Raw = b"{}"
+    """The data of the generated Secret, as JSON."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
-        """The AlertmanagerConfigs, including the base configuration."""
-        return (self.base, *self.am_configs) if isinstance(self.base, SelectedConfig) else self.am_configs
+        """The AlertmanagerConfigs, including the base configuration. Their ignored fields depend on the version."""
+        found = (self.base, *self.am_configs) if isinstance(self.base, SelectedConfig) else self.am_configs
+        if self.version is None:
+            return found
+        return tuple(replace(item, ignored_fields=item.ignored_with(self.version)) for item in found)
 
     @property
     def configuration(self) -> SecretKey:
@@ -57,6 +65,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             strategy=self.spec.alertmanager_config_matcher_strategy.type,
             features=self.spec.enable_features,
             variables=reloader_variables(self.spec.containers),
+            file_system_mode=self.spec.alertmanager_config_file_system_mode,
+            generated=self.generated,
         )
 
 

@@ -4,11 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec import Raw
+from msgspec.structs import replace
+
 from common.control.key import Key
 from common.control.operator import World
+from common.kube.resource import SECRET
 from common.resources.kind import CustomResource
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
+from prom_operator.config.alertmanager.compat import unsupported_fields
 from prom_operator.config.alertmanager.fragment import SelectedConfig
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.references import Reference, references_in
@@ -45,7 +50,10 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         unreadable=tuple(unreadable),
         base=base,
         mounted=_secret_revision(key, spec, world),
+        generated=_generated_data(key, world),
     )
+    if observed.version is not None:
+        observed = replace(observed, ignored_fields=tuple(unsupported_fields(spec, observed.version, "spec")))
     return await workload.observe_pvcs(observed, world)
 
 
@@ -83,3 +91,8 @@ def _secret_revision(key: Key, spec: AlertmanagerSpec, world: World) -> str:
     """Return the revision of the user's configuration Secret. A change triggers a volume refresh."""
     found = find_referenced("Secret", key.namespace, config_secret_key(key.name, spec).name, world)
     return "" if found is None else f"{found.metadata.uid} {found.metadata.resource_version}"
+
+
+def _generated_data(key: Key, world: World) -> bytes | Raw:
+    found = world.store(SECRET).get(key.namespace, ALERTMANAGER.config_secret(key.name))
+    return found.data if found is not None and isinstance(found.data, Raw) else b"{}"

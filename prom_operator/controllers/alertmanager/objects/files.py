@@ -4,14 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from msgspec import Struct
 
 from common.control.plan import Refused
 from prom_operator.config.alertmanager.base import base_config
 from prom_operator.config.alertmanager.fragment import ConfigFragment, config_fragment
-from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, merge_config, validate_config
+from prom_operator.config.alertmanager.generate import NULL_RECEIVER_CONFIG, BaseConfig, merge_config, validate_config
 from prom_operator.config.alertmanager.integrations import UNREAD_GLOBALS
 from prom_operator.config.errors import ConfigError, Skipped, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress, pack_files
@@ -45,8 +44,9 @@ def build_files(observed: Observation) -> AlertmanagerFiles:
     try:
         text, assets = _base_config(observed)
         unread = observed.user_config == NOT_READ
-        settings = UNREAD_GLOBALS if unread else validate_config(text, observed.context, _config_location(observed))
-        parts = list(_fragments(observed, settings, skipped))
+        location = _config_location(observed)
+        base = BaseConfig(UNREAD_GLOBALS) if unread else validate_config(text, observed.context, location)
+        parts = list(_fragments(observed, base, skipped))
         if parts:
             text = merge_config(text, parts)
         web_config, gossip = web.web_config(observed), _cluster_tls(observed)
@@ -92,10 +92,12 @@ def _base_config(observed: Observation) -> tuple[str, Mapping[str, str]]:
     return (NULL_RECEIVER_CONFIG if observed.user_config in ("", NOT_READ) else observed.user_config), {}
 
 
-def _fragments(observed: Observation, settings: Any, skipped: list[Skipped]) -> Iterator[ConfigFragment]:
+def _fragments(observed: Observation, base: BaseConfig, skipped: list[Skipped]) -> Iterator[ConfigFragment]:
     for am_config in observed.am_configs:
         try:
-            yield config_fragment(am_config, observed.context, settings, observed.values)
+            fragment = config_fragment(am_config, observed.context, base.settings, observed.values)
+            base.check_names(fragment)
+            yield fragment
         except Exception as error:
             problem = as_config_error(error)
             skipped.append(Skipped(am_config.ref, problem.code, problem.message))

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from prom_operator.config.alertmanager.file_access import GENERATED_KEY
 from prom_operator.controllers.alertmanager.objects import pod
 from prom_operator.controllers.alertmanager.objects.arguments import CLUSTER_TLS_FILE
 from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles
@@ -15,7 +16,7 @@ from prom_operator.server.objects.manifests import Manifest
 
 def files(observed: Observation, rendered: AlertmanagerFiles) -> Iterator[Manifest]:
     """Build the Secrets that all pods mount."""
-    data = {"alertmanager.yaml.gz": rendered.configuration}
+    data = {GENERATED_KEY: rendered.configuration}
     yield shared.secret(observed, ALERTMANAGER.config_secret(observed.name), data)
     yield from shared.asset_secrets(observed, rendered.assets)
 

@@ -24,7 +24,7 @@ from prom_operator.api.v1 import LIVE_STATUS, STATUS_COLUMNS, Storage
 from prom_operator.api.web import HttpServer, ServerTls
 
 ALERTMANAGER = Resource("monitoring.coreos.com", "v1", "Alertmanager", "alertmanagers")
-DEFAULT_VERSION = "v0.28.1"
+DEFAULT_VERSION = "v0.34.2"
 
 Count = Annotated[int, Meta(ge=0, le=2**31 - 1)]
 
@@ -158,7 +158,7 @@ class AlertmanagerSpec(PodSettings, frozen=True):
     """Desired state of the Alertmanager cluster."""
 
     paused: Annotated[bool, doc("Pause reconciliation of this resource.")] = False
-    version: Annotated[str, doc("Alertmanager version, such as v0.28.1.")] = ""
+    version: Annotated[str, doc(f"Alertmanager version. Defaults to the running one, or {DEFAULT_VERSION}.")] = ""
     image: Annotated[str | None, doc("Container image. Set version to match it.")] = None
     replicas: Annotated[int, doc("Number of replicas.", defaulted=True), Meta(ge=0)] = 1
     config_secret: Annotated[

@@ -6,12 +6,14 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from common.workload.version import Version
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.references import NOT_READ
 from prom_operator.config.syntax import parse_url
 
 Section = Mapping[str, Any]
 
+_OPTIONAL_SECRET_SINCE = (0, 27)
 _TOKENS = ("authorization", "bearer_token", "bearer_token_file")
 _HOST_PORT = re.compile(r"(?:\[([^\[\]]*)\]|([^:\[\]]*)):([^:\[\]]+)")
 
@@ -21,7 +23,7 @@ def has_authorization(spec: Section | None) -> bool:
     return any((spec or {}).get(name) for name in _TOKENS)
 
 
-def check_http(spec: Section, path: str) -> None:
+def check_http(spec: Section, version: Version, path: str) -> None:
     """Validate the credentials, proxy and TLS settings of an `http_config`."""
     config = [n for n in ("basic_auth", "oauth2", *_TOKENS) if spec.get(n)]
     if len(config) > 1:
@@ -31,6 +33,8 @@ def check_http(spec: Section, path: str) -> None:
     if oauth2 := spec.get("oauth2"):
         if not oauth2.get("client_id") or not oauth2.get("token_url"):
             raise ConfigError("InvalidAuthorization", f"{path}.oauth2: client_id and token_url are required")
+        if version < _OPTIONAL_SECRET_SINCE and not (oauth2.get("client_secret") or oauth2.get("client_secret_file")):
+            raise ConfigError("InvalidAuthorization", f"{path}.oauth2.client_secret: must not be empty")
         check_url(oauth2["token_url"], f"{path}.oauth2.token_url")
         _check_proxy(oauth2, f"{path}.oauth2")
         check_tls(oauth2.get("tls_config") or {}, f"{path}.oauth2.tls_config")

@@ -111,7 +111,7 @@ def convert_config(
     is_base: bool = False,
 ) -> ConfigFragment:
     """Convert the resource to Alertmanager's format, or raise ConfigError if it is invalid."""
-    spec, utf8_names = am_config.spec, context.utf8_names
+    spec, version, utf8_names = am_config.spec, context.version, context.utf8_names
     rules = tuple(
         inhibit_rule(item, f"spec.inhibitRules[{i}]", utf8_names=utf8_names, utf8_equal=context.utf8_equal)
         for i, item in enumerate(spec.inhibit_rules)
@@ -119,10 +119,10 @@ def convert_config(
     if spec.route is None:
         return _check_variables(ConfigFragment(inhibit_rules=rules), context)
     values = Resolver(am_config.namespace, resolved)
-    writer = SectionWriter(context.version, values)
+    writer = SectionWriter(version, values)
     receivers = tuple(_receiver(item, am_config, writer, context, i) for i, item in enumerate(spec.receivers))
     intervals = tuple(
-        {"name": am_config.qualify(item.name), "time_intervals": time_intervals(item, f"spec.{location}[{i}]")}
+        {"name": am_config.qualify(item.name), "time_intervals": time_intervals(item, version, f"spec.{location}[{i}]")}
         for location, listed in (
             ("muteTimeIntervals", spec.mute_time_intervals),
             ("timeIntervals", spec.time_intervals),
@@ -132,7 +132,7 @@ def convert_config(
     own = route(spec.route, am_config.qualify, "spec.route", context)
     if not own.get("receiver"):
         raise ConfigError("InvalidRoute", "spec.route.receiver: Required, but missing")
-    names = check_receivers(receivers, settings, context.version, "spec.receivers")
+    names = check_receivers(receivers, settings, version, "spec.receivers")
     check_route(own, names, check_intervals(intervals, "spec.muteTimeIntervals"), "spec.route")
     _check_files(receivers, context, am_config.namespace, is_base=is_base)
     config = ConfigFragment(route=own, receivers=receivers, inhibit_rules=rules, mute_time_intervals=intervals)

@@ -81,7 +81,7 @@ def _with_literal_names(parsed: Any, literals: Any, *, is_name: bool = False) ->
 
 def _check(parsed: Section, version: Version) -> BaseConfig:
     root, settings = check_root_route(parsed.get("route")), parsed.get("global") or {}
-    check_globals(settings)
+    check_globals(settings, version)
     receivers = check_receivers(parsed.get("receivers") or (), settings, version)
     intervals = [*(parsed.get("mute_time_intervals") or ()), *(parsed.get("time_intervals") or ())]
     base = BaseConfig(settings, receivers, check_intervals(intervals, "time_intervals"))

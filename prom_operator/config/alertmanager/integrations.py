@@ -93,7 +93,7 @@ def check_integration(kind: str, spec: Section, settings: Section, version: Vers
         if not any(_is_set(spec, name) for name in need.fields) and not any(_is_set(settings, name) for name in shared):
             also = f" unless global.{need.global_field} is set" if need.global_field else ""
             raise ConfigError("InvalidReceiver", f"{path}: {' or '.join(need.fields)} is required{also}")
-    _check_settings(spec, path)
+    _check_settings(spec, version, path)
     for name, value in spec.items():
         if isinstance(value, str) and (kind, name) == ("webhook_configs", "url"):
             _check_webhook_url(value, version, f"{path}.url")
@@ -103,9 +103,9 @@ def check_integration(kind: str, spec: Section, settings: Section, version: Vers
         raise ConfigError("InvalidReceiver", f"{path}{problem}")
 
 
-def check_globals(spec: Section) -> None:
+def check_globals(spec: Section, version: Version) -> None:
     """Raise ConfigError if Alertmanager would reject the global section."""
-    _check_settings(spec, "global")
+    _check_settings(spec, version, "global")
     for name, value in spec.items():
         if isinstance(value, str) and name.endswith("_url"):
             check_url(value, f"global.{name}")
@@ -113,12 +113,12 @@ def check_globals(spec: Section) -> None:
         raise ConfigError("InvalidReceiver", f"global{problem}")
 
 
-def _check_settings(spec: Section, path: str) -> None:
+def _check_settings(spec: Section, version: Version, path: str) -> None:
     for name, value in spec.items():
         if value and spec.get(f"{name}_file"):
             raise ConfigError("InvalidReceiver", f"{path}: set only one of {name} and {name}_file")
         if value and name == "http_config":
-            check_http(value, f"{path}.{name}")
+            check_http(value, version, f"{path}.{name}")
         if value and name in ("tls_config", "smtp_tls_config"):
             check_tls(value, f"{path}.{name}")
 

@@ -8,6 +8,7 @@ from __future__ import annotations
 import re
 from typing import Any
 
+from common.workload.version import Version
 from prom_operator.api.alertmanager_config import DayOfMonthRange, TimeInterval, TimePeriod, TimeRange
 from prom_operator.config.errors import ConfigError
 
@@ -21,17 +22,19 @@ _MONTHS = (
     "december",
 )  # fmt: skip
 MIN_MONTH_DAYS = 28
+WRAPPING_WEEKDAYS_SINCE = (0, 35)
+"""The first version that accepts a range such as saturday:sunday."""
 
 
-def time_intervals(spec: TimeInterval, path: str) -> list[Section]:
+def time_intervals(spec: TimeInterval, version: Version, path: str) -> list[Section]:
     """Convert the periods of a time interval, or raise ConfigError for an invalid range."""
-    return [_period(item, f"{path}.timeIntervals[{i}]") for i, item in enumerate(spec.time_intervals)]
+    return [_period(item, version, f"{path}.timeIntervals[{i}]") for i, item in enumerate(spec.time_intervals)]
 
 
-def _period(spec: TimePeriod, path: str) -> Section:
+def _period(spec: TimePeriod, version: Version, path: str) -> Section:
     config: Section = {
         "times": [_times(item, f"{path}.times[{i}]") for i, item in enumerate(spec.times)],
-        "weekdays": [_weekdays(item, f"{path}.weekdays[{i}]") for i, item in enumerate(spec.weekdays)],
+        "weekdays": [_weekdays(item, version, f"{path}.weekdays[{i}]") for i, item in enumerate(spec.weekdays)],
         "days_of_month": [_days(item, f"{path}.daysOfMonth[{i}]") for i, item in enumerate(spec.days_of_month)],
         "months": [_numeric_range(item, _month, f"{path}.months[{i}]") for i, item in enumerate(spec.months)],
         "years": [_numeric_range(item, _year, f"{path}.years[{i}]") for i, item in enumerate(spec.years)],
@@ -48,8 +51,8 @@ def _times(spec: TimeRange, path: str) -> Section:
     return {"start_time": spec.start_time, "end_time": spec.end_time}
 
 
-def _weekdays(text: str, path: str) -> str:
-    first, last = _bounds(text, _weekday, path)
+def _weekdays(text: str, version: Version, path: str) -> str:
+    first, last = _bounds(text, _weekday, path, wraps=version >= WRAPPING_WEEKDAYS_SINCE)
     return _WEEKDAYS[first] if first == last else f"{_WEEKDAYS[first]}:{_WEEKDAYS[last]}"
 
 
@@ -67,12 +70,12 @@ def _numeric_range(text: str, read: Any, path: str) -> str:
     return str(first) if first == last else f"{first}:{last}"
 
 
-def _bounds(text: str, read: Any, path: str) -> tuple[int, int]:
+def _bounds(text: str, read: Any, path: str, *, wraps: bool = False) -> tuple[int, int]:
     words = text.lower().split(":")
     first, last = read(words[0]), read(words[-1])
     if len(words) > 2 or first is None or last is None:
         raise _invalid(path, text, "a range such as monday:friday, january:march or 2026:2028")
-    if first > last:
+    if first > last and not wraps:
         raise ConfigError("InvalidTimeInterval", f"{path}: range end {words[-1]} is before its start {words[0]}")
     return first, last
 

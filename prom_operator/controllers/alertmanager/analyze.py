@@ -4,7 +4,8 @@ from __future__ import annotations
 
 from common.control.plan import Plan
 from prom_operator.controllers.alertmanager.observation import Observation
-from prom_operator.controllers.alertmanager.rules import apply, refuse_invalid
+from prom_operator.controllers.alertmanager.rules.apply import apply
+from prom_operator.controllers.alertmanager.rules.validation import refuse_invalid
 from prom_operator.server.analyze import analyze_workload
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.rules.status import workload_status

@@ -15,8 +15,9 @@ from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.config.alertmanager.compat import unsupported_fields
 from prom_operator.config.alertmanager.fragment import SelectedConfig
-from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.errors import ConfigError, ResourceRef, crd_name
 from prom_operator.config.references import Reference, references_in
+from prom_operator.controllers.alertmanager.objects.arguments import zero_durations
 from prom_operator.controllers.alertmanager.observation import Observation, config_secret_key
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.observation.defaults import alertmanager_defaults
@@ -53,7 +54,8 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         generated=_generated_data(key, world),
     )
     if observed.version is not None:
-        observed = replace(observed, ignored_fields=tuple(unsupported_fields(spec, observed.version, "spec")))
+        zero = (f"spec.{crd_name(spec, name)} (must be positive)" for name in zero_durations(spec))
+        observed = replace(observed, ignored_fields=(*unsupported_fields(spec, observed.version, "spec"), *zero))
     return await workload.observe_pvcs(observed, world)
 
 

@@ -4,12 +4,16 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.control.plan import Refused
+from common.resources.fields import duration_seconds
 from common.workload.version import Version
-from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.api.alertmanager import AlertmanagerSpec, Silences
+from prom_operator.config.alertmanager.compat import supported
 from prom_operator.config.syntax import size_bytes
 from prom_operator.server.names import ALERTMANAGER
-from prom_operator.server.objects.pod import command_line
+from prom_operator.server.objects.pod import command_line, route_prefix
 from prom_operator.server.objects.web import WEB_CONFIG_FILE
 
 CONFIG_FILE = "/etc/alertmanager/config_out/alertmanager.env.yaml"
@@ -21,11 +25,30 @@ DEFAULT_RETENTION = "120h"
 SEED_PEERS = 2
 """Members discover the rest from these peers. Listing all members would restart every pod on each scale-up."""
 GOSSIP_PORT = 9094
+PEER_NAME_SINCE = START_DELAY_SINCE = (0, 30)
+DURATIONS = ("retention", "cluster_gossip_interval", "cluster_pushpull_interval", "cluster_peer_timeout")
+_POSITIVE_DURATIONS_SINCE = (0, 34)
+_ADDED_FLAGS = ("cluster.peer-name", "dispatch.start-delay")
+"""With 0.1.0, users could set these only in spec.additionalArgs, which therefore takes precedence."""
 
 
-def container_args(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> list[str]:
-    """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
-    return command_line(list(_generated(namespace, name, spec, version)), spec.additional_args)
+def container_args(
+    namespace: str, name: str, spec: AlertmanagerSpec, version: Version, *, corrected: bool = True
+) -> list[str]:
+    """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag.
+
+    Unless `corrected`, they are those of 0.1.0, as far as the version starts with them.
+    """
+    if corrected or version >= _POSITIVE_DURATIONS_SINCE:
+        spec = replace(spec, **dict.fromkeys(zero_durations(spec), ""))
+    flags = _generated(namespace, name, supported(spec, version), version)
+    generated = [(flag, value) for flag, value in flags if corrected or flag not in _ADDED_FLAGS]
+    return command_line(generated, spec.additional_args, replaceable=_ADDED_FLAGS)
+
+
+def zero_durations(spec: AlertmanagerSpec) -> list[str]:
+    """Return the attributes that are zero. They get their defaults, because recent versions exit otherwise."""
+    return [name for name in DURATIONS if duration_seconds(getattr(spec, name)) == 0]
 
 
 def is_clustered(spec: AlertmanagerSpec) -> bool:
@@ -37,11 +60,14 @@ def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Versi
     yield "config.file", CONFIG_FILE
     yield "storage.path", DATA_DIR
     yield "data.retention", spec.retention or DEFAULT_RETENTION
-    if version >= (0, 28) and spec.limits is not None:
-        yield from _limits(spec)
-    yield from _web(spec, version)
+    if spec.limits is not None:
+        yield from _limits(spec.limits)
+    if spec.min_ready_seconds is not None and version >= START_DELAY_SINCE:
+        # A restarted member has no alerts until Prometheus resends them, and would notify about incomplete groups.
+        yield "dispatch.start-delay", f"{spec.min_ready_seconds}s"
+    yield from _web(spec)
     yield from _cluster(namespace, name, spec, version)
-    if spec.enable_features and version >= (0, 27):
+    if spec.enable_features:
         yield "enable-feature", ",".join(spec.enable_features)
     if spec.log_level and spec.log_level != "info":
         yield "log.level", spec.log_level
@@ -49,27 +75,28 @@ def _generated(namespace: str, name: str, spec: AlertmanagerSpec, version: Versi
         yield "log.format", spec.log_format
 
 
-def _limits(spec: AlertmanagerSpec) -> Iterator[tuple[str, str | None]]:
-    assert spec.limits is not None  # noqa: S101 - checked by the caller
-    if spec.limits.max_silences is not None:
-        yield "silences.max-silences", str(spec.limits.max_silences)
-    if spec.limits.max_per_silence_bytes:
-        limit = size_bytes(spec.limits.max_per_silence_bytes)
-        if limit is None:
+def _limits(spec: Silences) -> Iterator[tuple[str, str | None]]:
+    if spec.max_silences is not None:
+        yield "silences.max-silences", str(spec.max_silences)
+    if spec.max_per_silence_bytes:
+        limit = size_bytes(spec.max_per_silence_bytes)
+        if limit is None or limit >= 2**63:
             raise Refused("InvalidSpec", "spec.limits.maxPerSilenceBytes: expected a size such as 1MB")
         yield "silences.max-silence-size-bytes", str(limit)
 
 
-def _web(spec: AlertmanagerSpec, version: Version) -> Iterator[tuple[str, str | None]]:
+def _web(spec: AlertmanagerSpec) -> Iterator[tuple[str, str | None]]:
     yield "web.listen-address", "127.0.0.1:9093" if spec.listen_local else ":9093"
     yield "web.config.file", f"{WEB_DIR}/{WEB_CONFIG_FILE}"
     if spec.external_url:
         yield "web.external-url", spec.external_url
-    yield "web.route-prefix", spec.route_prefix or "/"
+    # Alertmanager trims slashes, but does not clean the path as the probes do.
+    is_clean = spec.route_prefix.strip("/") == route_prefix(spec).lstrip("/")
+    yield "web.route-prefix", (spec.route_prefix if is_clean else route_prefix(spec)) or "/"
     if spec.web is not None and spec.web.get_concurrency is not None:
         yield "web.get-concurrency", str(spec.web.get_concurrency)
     if spec.web is not None and spec.web.timeout is not None:
-        yield "web.timeout", str(spec.web.timeout)
+        yield "web.timeout", f"{spec.web.timeout}s" if spec.web.timeout else "0"
 
 
 def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version) -> Iterator[tuple[str, str | None]]:
@@ -85,10 +112,12 @@ def _cluster(namespace: str, name: str, spec: AlertmanagerSpec, version: Version
     ):
         if value:
             yield f"cluster.{option}", value
+    if version >= PEER_NAME_SINCE:
+        yield "cluster.peer-name", spec.cluster_peer_name or "$(POD_NAME)"
     if version >= (0, 26):
         # Pod IPs are reused, so without a label a member of another cluster could join this one.
         yield "cluster.label", f"{namespace}/{name}" if spec.cluster_label is None else spec.cluster_label
-    if spec.cluster_tls is not None and version >= (0, 24):
+    if spec.cluster_tls is not None:
         yield "cluster.tls-config", f"{CLUSTER_TLS_DIR}/{CLUSTER_TLS_FILE}"
     service = spec.service_name or ALERTMANAGER.governing_service
     for i in range(min(SEED_PEERS, spec.replicas)):

@@ -8,9 +8,11 @@ from typing import Any
 from common.workload.manifests import json_digest
 from common.workload.pod_template import merge_pod_template
 from common.workload.version import Version
-from prom_operator.api.alertmanager import DEFAULT_VERSION, AlertmanagerSpec
+from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.config.alertmanager.base import TEMPLATES_DIR
 from prom_operator.config.alertmanager.writer import CERTS_DIR
 from prom_operator.controllers.alertmanager.objects import arguments
+from prom_operator.controllers.alertmanager.objects.probes import probes
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects import pod as shared
 from prom_operator.server.objects import web
@@ -20,15 +22,17 @@ from prom_operator.server.objects.web import WebConfig
 
 REPOSITORY = "quay.io/prometheus/alertmanager"
 CONFIG_DIR = "/etc/alertmanager/config"
-TEMPLATES_DIR = "/etc/alertmanager/templates"
 GRACE_SECONDS = 120  # as in prometheus-operator
 
 
 def pod_template(
     namespace: str, name: str, spec: AlertmanagerSpec, version: Version, assets: Sequence[str], web_config: WebConfig,
-    gossip: WebConfig | None,
+    gossip: WebConfig | None, *, corrected: bool = True,
 ) -> dict[str, Any]:  # fmt: skip
-    """Build the pod template with the user's overrides. `gossip` is the TLS configuration for cluster traffic."""
+    """Build the pod template with the user's overrides.
+
+    `gossip` is the TLS configuration for cluster traffic. Unless `corrected`, flags and probes are those of 0.1.0.
+    """
     volumes, mounts = shared.extra_volumes(spec.secrets, spec.config_maps, "/etc/alertmanager")
     volumes += _volumes(name, spec, assets, web_config, gossip)
     template_mounts = list(_template_mounts(spec))
@@ -42,11 +46,12 @@ def pod_template(
         **shared.template_values(spec, GRACE_SECONDS),
         init_reloader=reloader.init_container(),
         reloader=reloader.container(),
-        image=shared.image(spec, spec.version or DEFAULT_VERSION, REPOSITORY),
-        arguments=arguments.container_args(namespace, name, spec, version),
+        image=shared.image(spec, spec.version, REPOSITORY),
+        arguments=arguments.container_args(namespace, name, spec, version, corrected=corrected),
+        pod_name=corrected and version >= arguments.PEER_NAME_SINCE,
         ports=_ports(spec),
         resources=shared.resources_with_memory(spec),
-        **_probes(spec, web_config),
+        **probes(spec, version, web_config.scheme, corrected=corrected),
         mounts=[*_mounts(name, spec, gossip), *mounts, *template_mounts, *spec.volume_mounts],
         volumes=volumes,
     )
@@ -82,22 +87,6 @@ def _ports(spec: AlertmanagerSpec) -> list[dict[str, Any]]:
         {"name": "mesh-tcp", "containerPort": arguments.GOSSIP_PORT, "protocol": "TCP"},
         {"name": "mesh-udp", "containerPort": arguments.GOSSIP_PORT, "protocol": "UDP"},
     ]
-
-
-def _probes(spec: AlertmanagerSpec, web_config: WebConfig) -> dict[str, Any]:
-    def handler(what: str) -> dict[str, Any]:
-        path = f"{shared.route_prefix(spec)}/-/{what}"
-        if not spec.listen_local:
-            return {"httpGet": {"path": path, "port": spec.port_name or "web", "scheme": web_config.scheme.upper()}}
-        return shared.wget_probe(f"{web_config.scheme}://localhost:9093{path}")
-
-    return {
-        "liveness_probe": {**handler("healthy"), "timeoutSeconds": 3, "periodSeconds": 10, "failureThreshold": 10},
-        "readiness_probe": {
-            **handler("ready"), "initialDelaySeconds": 3, "timeoutSeconds": 3, "periodSeconds": 5,
-            "failureThreshold": 10,
-        },
-    }  # fmt: skip
 
 
 _CONFIG_MOUNT = {"name": "config-volume", "mountPath": CONFIG_DIR, "readOnly": True}

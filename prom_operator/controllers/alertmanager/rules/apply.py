@@ -1,59 +1,32 @@
-"""Rules for an Alertmanager: validate the spec, then apply its files and its StatefulSet."""
+"""Rules for an Alertmanager with a valid spec: apply its files and its StatefulSet."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
 from common.control.plan import Condition, Plan, Refused
-from common.resources.fields import duration_seconds
-from common.workload.version import Version
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.controllers.alertmanager.objects import manifests
-from prom_operator.controllers.alertmanager.objects.files import build_files
+from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles, build_files
+from prom_operator.controllers.alertmanager.objects.probes import probe_files
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.manifests import Manifest, governing_service
-from prom_operator.server.rules.adoption import plan_adoption, replace_adopted
+from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
+from prom_operator.server.rules.corrections import (
+    defer_corrections,
+    note_deferral,
+    plan_adoption_across_upgrade,
+    uncorrected_spec,
+)
 from prom_operator.server.rules.selection_counts import selection_counts
 from prom_operator.server.rules.status import available_condition, config_complete
-from prom_operator.server.rules.storage import refuse_shrinking
-from prom_operator.server.rules.validation import refuse_headers, refuse_name
 
-MIN_VERSION = Version(0, 22, 0)
-"""The first release with the current matcher syntax, which allows several matchers for one label."""
-HEADERS_SINCE = Version(0, 24, 0)
 CONFIGURED = "Configured"
-
-
-def refuse_invalid(observed: Observation) -> None:
-    """Raise Refused for the first problem in the spec."""
-    refuse_name(observed, ALERTMANAGER.stateful_set(observed.name))
-    for check in (_check_version, _check_durations, refuse_shrinking):
-        check(observed)
-
-
-def _check_version(observed: Observation) -> None:
-    if observed.version is None:
-        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.28.1")
-    if observed.version < MIN_VERSION or observed.version.major > 0:
-        message = f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release"
-        raise Refused("UnsupportedVersion", message)
-    refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
-
-
-def _check_durations(observed: Observation) -> None:
-    spec = observed.spec
-    for path, text in (
-        ("retention", spec.retention),
-        ("clusterGossipInterval", spec.cluster_gossip_interval),
-        ("clusterPushpullInterval", spec.cluster_pushpull_interval),
-        ("clusterPeerTimeout", spec.cluster_peer_timeout),
-    ):
-        if text and duration_seconds(text) is None:
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 120h")
 
 
 def refuse_missing_config(observed: Observation) -> None:
@@ -87,13 +60,17 @@ def apply(observed: Observation) -> Plan:
     """Return the plan that applies every object, or raise Refused. Unchanged objects are not written."""
     refuse_missing_config(observed)
     rendered = build_files(observed)
-    files, web_files = list(manifests.files(observed, rendered)), list(manifests.web_files(observed, rendered))
+    files = list(manifests.files(observed, rendered))
     members = manifests.stateful_set(observed, rendered)
-    adoption = plan_adoption(observed, [members], files, [*web_files, *_copied_secret_revision(observed, files)])
+    uncorrected = partial(_uncorrected_stateful_sets, observed, rendered)
+    deferred = defer_corrections(observed, [members], uncorrected)
+    (members,) = deferred or [members]
+    extra = [*manifests.web_files(observed, rendered, {}), *_copied_secret_revision(observed, files)]
+    adoption = plan_adoption_across_upgrade(observed, [members], uncorrected, files, extra)
     if (plan := replace_adopted(observed, adoption)) is not None:
         return plan
     if not adoption.kept:
-        files += web_files
+        files += manifests.web_files(observed, rendered, probe_files(observed.spec, rendered.web_config.scheme))
     servers = [*governing_service(observed, "alertmanager_service"), *([] if adoption.kept else [members])]
     plan = apply_objects(
         observed, adoption, files=files, digest=rendered.digest, servers=servers, stateful_sets=[members]
@@ -105,7 +82,12 @@ def apply(observed: Observation) -> Plan:
         configured_condition(observed),
     )
     counts = selection_counts([V1ALPHA1], (item.ref for item in observed.am_configs), rendered.skipped)
-    return replace(plan, conditions=conditions, metrics=counts)
+    return replace(plan, conditions=note_deferral(conditions, deferred), metrics=counts)
+
+
+def _uncorrected_stateful_sets(observed: Observation, rendered: AlertmanagerFiles) -> list[Manifest]:
+    spec = uncorrected_spec(replace(observed.spec, host_network=False))
+    return [manifests.stateful_set(replace(observed, spec=spec), rendered, corrected=False)]
 
 
 def _copied_secret_revision(observed: Observation, files: Sequence[Manifest]) -> Iterator[str]:

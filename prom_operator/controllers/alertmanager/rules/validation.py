@@ -1,0 +1,116 @@
+"""Refuse an Alertmanager whose pods could not be created or would not start."""
+
+from __future__ import annotations
+
+import ipaddress
+
+from common.control.plan import Refused
+from common.resources.fields import duration_seconds
+from common.workload.version import Version
+from prom_operator.api.alertmanager import AlertmanagerSpec
+from prom_operator.config.alertmanager.compat import NEWEST_KNOWN, requirement, supported
+from prom_operator.config.alertmanager.connections import split_host_port
+from prom_operator.config.errors import crd_name
+from prom_operator.config.syntax import MAX_DURATION_MS, parse_url
+from prom_operator.controllers.alertmanager.objects.arguments import DURATIONS, is_clustered
+from prom_operator.controllers.alertmanager.observation import Observation
+from prom_operator.server.names import ALERTMANAGER
+from prom_operator.server.objects.pod import FEATURE_FLAG, container_patch
+from prom_operator.server.objects.web import requires_client_certificate
+from prom_operator.server.rules.pod_validation import refuse_port_name, refuse_route_prefix
+from prom_operator.server.rules.storage import refuse_shrinking
+from prom_operator.server.rules.validation import refuse_headers, refuse_name
+
+MIN_VERSION = Version(0, 22, 0)
+"""The first release with the current matcher syntax, which allows several matchers for one label."""
+HEADERS_SINCE = Version(0, 24, 0)
+MAX_LABEL_BYTES = 255
+FEATURES_SINCE = {
+    **dict.fromkeys(("receiver-name-in-metrics", "classic-mode", "utf8-strict-mode"), (0, 27)),
+    **dict.fromkeys(("auto-gomemlimit", "auto-gomaxprocs"), (0, 28)),
+    **dict.fromkeys(("alert-names-in-metrics", "group-key-in-metrics", "event-recorder"), (0, 29)),
+    "muted-alerts-in-nflog": (0, 35),
+}
+"""Alertmanager exits on any other feature. Those that 0.28 lacks and whose release is unknown are listed for 0.29."""
+_FEATURES_REMOVED = {"auto-gomaxprocs": (0, 33)}
+_PORT_NAMES = ("mesh-tcp", "mesh-udp", "tcp-mesh", "udp-mesh")
+"""The names of the gossip ports, in the container and in the Service."""
+
+
+def refuse_invalid(observed: Observation) -> None:
+    """Raise Refused for the first problem in the spec."""
+    refuse_name(observed, ALERTMANAGER.stateful_set(observed.name))
+    version = _checked_version(observed)
+    spec = supported(observed.spec, version)
+    refuse_headers(spec.web, version, HEADERS_SINCE)
+    refuse_port_name(observed, _PORT_NAMES)
+    refuse_route_prefix(observed)
+    _check_durations(spec)
+    _check_web(spec)
+    _check_features(spec, version)
+    if is_clustered(spec):
+        _check_cluster(spec)
+    refuse_shrinking(observed)
+
+
+def _checked_version(observed: Observation) -> Version:
+    if observed.version is None:
+        raise Refused("InvalidSpec", f"spec.version: {observed.spec.version!r} is not a version such as v0.28.1")
+    if observed.version < MIN_VERSION or observed.version.major > 0:
+        message = f"spec.version: {observed.version} is not supported; use {MIN_VERSION} or a later 0.x release"
+        raise Refused("UnsupportedVersion", message)
+    return observed.version
+
+
+def _check_durations(spec: AlertmanagerSpec) -> None:
+    for name in DURATIONS:
+        text, path = getattr(spec, name), crd_name(spec, name)
+        if text and ((seconds := duration_seconds(text)) is None or seconds * 1000 > MAX_DURATION_MS):
+            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 120h")
+
+
+def _check_web(spec: AlertmanagerSpec) -> None:
+    url = spec.external_url
+    if url and "$(" not in url and ((parts := parse_url(url)) is None or parts.scheme not in ("http", "https")):
+        raise Refused("InvalidSpec", f"spec.externalUrl: {url!r} is not a URL such as https://example.com/alerts")
+    if requires_client_certificate(spec.web) and "readinessProbe" not in container_patch(spec, "alertmanager"):
+        problem = "the probes and the config reloader have no client certificate"
+        advice = "use VerifyClientCertIfGiven, or replace the probes in spec.containers"
+        raise Refused("InvalidTLS", f"spec.web.tlsConfig.clientAuthType: {problem}; {advice}")
+
+
+def _check_features(spec: AlertmanagerSpec, version: Version) -> None:
+    joined = ",".join(spec.enable_features)
+    features = joined.split(",") if joined else []
+    if spec.enable_features and any(item.name.lstrip("-") == FEATURE_FLAG for item in spec.additional_args):
+        raise Refused("ArgumentTaken", f"spec.additionalArgs: move --{FEATURE_FLAG} to spec.enableFeatures")
+    if {"classic-mode", "utf8-strict-mode"} <= set(features):
+        raise Refused("InvalidSpec", "spec.enableFeatures: set only one of classic-mode and utf8-strict-mode")
+    for name in features:
+        if version < FEATURES_SINCE.get(name, ()):
+            raise Refused("UnsupportedVersion", f"spec.enableFeatures: {name} {requirement(FEATURES_SINCE[name])}")
+        unknown = name not in FEATURES_SINCE and version[:2] <= NEWEST_KNOWN
+        if unknown or (name in _FEATURES_REMOVED and version >= _FEATURES_REMOVED[name]):
+            raise Refused("InvalidSpec", f"spec.enableFeatures: Alertmanager {version} lacks {name!r}; remove it")
+
+
+def _check_cluster(spec: AlertmanagerSpec) -> None:
+    """A value with a variable is known only in the pod."""
+    for i, peer in enumerate(spec.additional_peers):
+        if "$(" not in peer and split_host_port(peer) is None:
+            raise Refused("InvalidSpec", f"spec.additionalPeers[{i}]: {peer!r} is not an address such as host:9094")
+    address = spec.cluster_advertise_address
+    if address and "$(" not in address and not _is_ip_and_port(address):
+        problem = f"{address!r} is not an IP address with a port, such as 10.0.0.1:9094"
+        raise Refused("InvalidSpec", f"spec.clusterAdvertiseAddress: {problem}")
+    if len((spec.cluster_label or "").encode()) > MAX_LABEL_BYTES:
+        raise Refused("InvalidSpec", f"spec.clusterLabel: use at most {MAX_LABEL_BYTES} bytes")
+
+
+def _is_ip_and_port(address: str) -> bool:
+    host, port = split_host_port(address) or ("", "")
+    try:
+        ipaddress.ip_address(host or "::")  # without a host, Alertmanager advertises the address that it listens on
+    except ValueError:
+        return False
+    return port.isascii() and port.isdecimal()

@@ -51,7 +51,9 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
         if version not in self._unsupported:
             nested = unsupported_in_children(self.spec.route, version, "spec.route") if self.spec.route else ()
             self._unsupported[version] = (*unsupported_fields(self.spec, version, "spec"), *nested)
-        return (*self.ignored_fields, *self._unsupported[version])
+        # An unknown field of a child route is either an error, or a known one in other capitals.
+        unknown = (path for path in self.ignored_fields if not path.startswith("spec.route.routes["))
+        return (*unknown, *self._unsupported[version])
 
     @cached_property
     def _unsupported(self) -> dict[Version, tuple[str, ...]]:

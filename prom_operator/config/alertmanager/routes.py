@@ -29,6 +29,7 @@ _PLAIN_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
 _MATCHER_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
 """The names that need no quotes in a matcher, with any version."""
 _ESCAPED = str.maketrans({"\\": r"\\", "\n": r"\n", '"': r"\""})
+_FIELD_NAMES = {name.lower(): name for kind in (Route, Matcher, KeyValue) for name in kind.__struct_encode_fields__}
 _MATCH_TYPES = ("=", "!=", "=~", "!~")
 
 
@@ -82,17 +83,18 @@ def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]
     for i, raw in enumerate(spec.routes):
         location = f"{path}.routes[{i}]"
         try:
-            child = msgspec.convert(_without_nulls(raw), _ChildRoute)
+            child = msgspec.convert(_normalized(raw), _ChildRoute)
         except msgspec.ValidationError as error:
             raise ConfigError("InvalidRoute", format_validation_error(str(error), location)) from None
         yield Route(*msgspec.structs.astuple(child)), location
 
 
-def _without_nulls(raw: Any) -> Any:
-    """Drop null fields, as the API server does for the top-level route. Helm charts often render them."""
+def _normalized(raw: Any) -> Any:
+    """Drop null fields and correct the case of field names, as prometheus-operator's JSON decoder does."""
     if isinstance(raw, dict):
-        return {k: v if k == "routes" else _without_nulls(v) for k, v in raw.items() if v is not None}
-    return [_without_nulls(item) for item in raw] if isinstance(raw, list) else raw
+        named = {_FIELD_NAMES.get(name.lower(), name): value for name, value in raw.items() if value is not None}
+        return {name: value if name == "routes" else _normalized(value) for name, value in named.items()}
+    return [_normalized(item) for item in raw] if isinstance(raw, list) else raw
 
 
 def _labels(spec: Iterable[KeyValue], context: AlertmanagerContext, path: str) -> dict[str, str]:

@@ -95,6 +95,11 @@ def test_only_the_invalid_config_is_skipped() -> None:
     assert [r["receiver"] for r in routes] == ["default/right/us"]
 
 
+def test_name_that_the_base_config_defines_is_skipped() -> None:
+    own = f"{BASE_CONFIG}- name: default/team/us\n"
+    assert "the base configuration also defines 'default/team/us'" in skipped_message(alertmanager_config(), own=own)
+
+
 def test_base_config_is_used_verbatim_without_a_selector() -> None:
     own = "# ours\nroute: {receiver: x}\nreceivers: [{name: x}]"
     world = Cluster(alertmanager(), alertmanager_config())
@@ -153,6 +158,8 @@ def test_invalid_base_config_is_rejected() -> None:
     assert refusal(own="a: [") == f"InvalidYAML: {where}: invalid YAML in line 2"
     assert refusal(own="[]") == f"InvalidYAML: {where}: must be a YAML mapping"
     assert refusal(own="route: []") == f"InvalidRoute: {where}: route: the root route requires a default receiver"
+    assert "global.smtp_smarthost: 'mail' is not" in refusal(own=f"global: {{smtp_smarthost: mail}}\n{BASE_CONFIG}")
+    assert "global.http_config: no_proxy" in refusal(own=f"global: {{http_config: {{no_proxy: a}}}}\n{BASE_CONFIG}")
     assert "$(HOME)" in refusal(own=f"# $(HOME)\n{BASE_CONFIG}")
     assert ("global.pagerduty_url: must be a URL") in refusal(
         own=f"global: {{pagerduty_url: example.com}}\n{BASE_CONFIG}"

@@ -5,6 +5,7 @@ from typing import Any
 import pytest
 import yaml
 
+from tests.parity.credentials import credentials
 from tests.support.prom.alertmanager import cluster, config_text, skipped_message
 from tests.support.prom.observations import alertmanager_config, find_applied
 
@@ -51,6 +52,7 @@ def receiver(kind: str, version: str = "v0.28.1", **given: Any) -> Any:
         ),
         ("webhookConfigs", {"url": "http://a", "urlSecret": URL}, {"url": "https://h.example.com/s"}),
         ("webhookConfigs", {"url": "http://a", "timeout": "1d"}, {"url": "http://a", "timeout": "86400s"}),
+        ("webhookConfigs", {"url": "http://[::1]:80/a b"}, {"url": "http://[::1]:80/a b"}),
         ("discordConfigs", {"apiURL": URL}, {"webhook_url": "https://h.example.com/s"}),
         (
             "pushoverConfigs",
@@ -99,6 +101,9 @@ def test_integration_is_converted(kind: str, given: dict[str, Any], expected: di
         ("opsgenieConfigs", {"apiKey": KEY, "responders": [{"type": "boss", "id": "1"}]}, "'boss' must be one of"),
         ("victoropsConfigs", {"apiKey": KEY, "routingKey": "r", "customFields": [{"key": "entity_id", "value": "x"}]},
          "entity_id is a reserved field name"),
+        ("webhookConfigs", {"url": "http://a", "httpConfig": {"tlsConfig": {"ca": {"secret": KEY}}}},
+         "tlsConfig.ca: no valid PEM certificate"),
+        ("webhookConfigs", {"url": "http://a", "maxAlerts": -1}, "max_alerts: must not be negative"),
         ("webexConfigs", {"roomID": "r"}, "http_config.authorization: Required, but missing"),
         ("snsConfigs", {"topicARN": "t", "phoneNumber": "1"}, "one of target_arn, topic_arn and phone_number"),
     ],
@@ -129,7 +134,7 @@ def test_certificates_become_files() -> None:
     tls = {"ca": {"secret": KEY}, "serverName": "n"}
     hook = {"url": "https://a", "httpConfig": {"tlsConfig": tls}}
     world = cluster(alertmanager_config(spec={"receivers": [{"name": "us", "webhookConfigs": [hook]}]}))
-    world.secret("s", k="PEM")
+    world.secret("s", k=credentials("default")[0]["stringData"]["ca"])
     plan = world.plan("a", kind="Alertmanager")
     result = yaml.safe_load(config_text(plan))["receivers"][1]["webhook_configs"][0]["http_config"]["tls_config"]
     (file,) = find_applied(plan, "Secret", "alertmanager-a-tls-assets-0")["data"]

@@ -9,16 +9,15 @@ from typing import Any
 
 from hypothesis import strategies as st
 
+from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.resources import words
 from tests.parity.cases import LATEST, Case, Manifest, cases
 
 Path = tuple[str | int, ...]
 
 anything = words | st.integers(-1, 3) | st.sampled_from([2**63, 2**64, True, False, None, [], {}, [None], {"a": None}])
-VALID_CASES = [
-    case for case in cases() if not case.of_agents and any(name == "v3-5-0" for _, name in case.prometheuses)
-]
-"""The cases with a Prometheus of the same release as promtool."""
+NAME = LATEST.replace(".", "-")
+VALID_CASES = [case for case in cases() if ("Prometheus", NAME) in case.prometheuses]
 
 
 def _paths(tree: Any, path: Path = ()) -> Iterator[Path]:
@@ -52,6 +51,7 @@ def mutated(draw: st.DrawFn) -> Case:
     """Draw a parity case with up to three mutations."""
     case = draw(st.sampled_from(VALID_CASES))
     desired = [item for item in case.manifests if item["kind"] != "Prometheus" or item["spec"].get("version") == LATEST]
+    desired[0] = _changed(desired[0], ("version",), f"v{PROMETHEUS_VERSION}", as_key=False)  # that of promtool
     others = [i for i, item in enumerate(desired) if item.get("spec") and item["kind"] != "Prometheus"]
     for _ in range(draw(st.integers(1, 3))):
         # Mutate mostly monitors, because a rejected Prometheus produces nothing to check.
@@ -60,4 +60,4 @@ def mutated(draw: st.DrawFn) -> Case:
         path = draw(st.sampled_from(places))
         if path != ("version",):
             desired[i] = _changed(desired[i], path, draw(anything), draw(st.booleans()))
-    return replace(case, manifests=tuple(desired), prometheuses=(("Prometheus", "v3-5-0"),))
+    return replace(case, manifests=tuple(desired), prometheuses=(("Prometheus", NAME),))

@@ -40,7 +40,9 @@ class _Reader(NamedTuple):
 
     @property
     def utf8_names(self) -> bool:
-        return self.version >= UTF8_NAMES_SINCE and not (self.legacy_names and self.version >= _LEGACY_SCHEME_SINCE)
+        if self.version < UTF8_NAMES_SINCE:
+            return self.version >= (2, 55) and "utf8-names" in self.features
+        return not (self.legacy_names and self.version >= _LEGACY_SCHEME_SINCE)
 
 
 class SelectedRule(Struct, frozen=True, eq=False, dict=True):

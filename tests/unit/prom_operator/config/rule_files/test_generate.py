@@ -122,6 +122,12 @@ def test_names_follow_the_validation_scheme(group: dict[str, Any]) -> None:
     assert "'a.b' is not" in skipped_message(rule, version="v3.16.0", nameValidationScheme="Legacy")
 
 
+def test_utf8_names_need_a_feature_flag_before_prometheus_3() -> None:
+    rule = rules("r", {"record": "a.b", "expr": "up"})
+    assert skipped_message(rule, version="v2.55.1", enableFeatures=["utf8-names"]) == ""
+    assert "not a valid metric name" in skipped_message(rule, version="v2.55.1")
+
+
 def test_template_that_the_enforced_label_replaces_is_not_checked() -> None:
     rule = rules("r", {"alert": "A", "expr": "up", "labels": {"tenant": "{{ .Release.Namespace"}})
     assert skipped_message(rule, enforcedNamespaceLabel="tenant") == ""

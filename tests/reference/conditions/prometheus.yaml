@@ -93,7 +93,7 @@
     InvalidExpression: A PromQL expression is invalid.
     InvalidTemplate: A template in a label or annotation is invalid. On a PrometheusRestore, `spec.template` is invalid.
     InvalidAnnotation: An annotation name is invalid.
-    NotConfined: The enforced namespace label cannot be added to an expression. Simplify the expression.
+    NotConfined: The enforced namespace label cannot be added to an expression, such as `info()` with one argument. The message says what to change.
     InvalidReceiver: An Alertmanager receiver is invalid.
     UnsupportedReceiver: A receiver or one of its fields needs a newer Alertmanager.
     InvalidRoute: An Alertmanager route is invalid, for example because its receiver does not exist.

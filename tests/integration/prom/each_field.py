@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import os
 import subprocess
+from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
@@ -11,7 +13,7 @@ from prom_operator.api.monitors import PodMonitorSpec, ProbeSpec, ServiceMonitor
 from prom_operator.api.scrape_configs import ScrapeConfigSpec
 from prom_operator.api.v1 import PrometheusSpec
 from tests.integration.prom.field_variants import field_variants
-from tests.parity.cases import API, COMMON, VERSION_OF, Case, Manifest
+from tests.parity.cases import API, COMMON, VERSION_OF, Case, Manifest, cases
 from tests.parity.ours import written
 
 MONITORS = {
@@ -31,13 +33,14 @@ def configuration(version: str, spec: dict[str, Any], *monitors: Manifest) -> st
     return output.configuration
 
 
-def check(version: str, folder: Path, texts: dict[str, str]) -> None:
+def check(version: str, folder: Path, texts: dict[str, str], *flags: str) -> None:
     build = BUILDS["prometheus" if version == PROMETHEUS_VERSION else f"prometheus-{version}"]
     build_all([build])
     for name, text in texts.items():
         (folder / name).write_text(text, encoding="utf-8")
-    command = [str(build.output / "promtool"), "check", "config", "--syntax-only", *texts]
-    done = subprocess.run(command, cwd=folder, capture_output=True, text=True)
+    command = [str(build.output / "promtool"), "check", "config", "--syntax-only", *flags, *texts]
+    environment = {**os.environ, "AWS_EC2_METADATA_DISABLED": "true"}
+    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
     wrong = [line for line in (done.stdout + done.stderr).splitlines() if "SUCCESS" not in line and line.strip()]
     assert done.returncode == 0, "\n".join(wrong)
 
@@ -60,3 +63,17 @@ def assert_server_fields_accepted(version: str, tmp_path: Path) -> None:
     taken = {field: text for field, text in texts.items() if text}
     assert len(taken) > len(specs) / 2, "too many variants are rejected for the test to be meaningful"
     check(version, tmp_path, taken)
+
+
+def assert_parity_cases_accepted(version: str, tmp_path: Path, *, agents: bool) -> None:
+    """Check each case as this release, including those with values that a Prometheus would reject."""
+    texts = {}
+    for case in cases():
+        if case.of_agents == agents:
+            server, others = case.manifests[0], case.manifests[len(case.prometheuses) :]
+            server = {**server, "spec": {**server["spec"], "version": f"v{version}"}}
+            (output,) = written(replace(case, prometheuses=case.prometheuses[:1], manifests=(server, *others))).values()
+            texts[case.namespace] = output.configuration
+    taken = {name: text for name, text in texts.items() if text}
+    assert len(taken) > len(texts) / 2, "too many cases are rejected for the test to be meaningful"
+    check(version, tmp_path, taken, *(["--agent"] if agents else []))

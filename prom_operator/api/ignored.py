@@ -58,7 +58,7 @@ SHAPES = Shapes(
         ClusterTls: ("client.minVersion", "client.maxVersion"),
         PodMeta: ("name",),
         ThanosSidecar: _GRPC_TLS,
-        ThanosRulerSpec: _GRPC_TLS,
+        ThanosRulerSpec: (*_GRPC_TLS, "storage.disableMountSubPath"),
     },
     read_as={
         PrometheusSpec: {"shardRetentionPolicy": _ShardRetention},

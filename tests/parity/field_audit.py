@@ -23,7 +23,7 @@ from common.workload.yaml_loader import Loader
 from prom_operator.api.ignored import SHAPES
 from prom_operator.api.values import values_of
 from prom_operator.operator import OPERATOR
-from tests.parity.cases import COMMON, CONFIG_MAP, SECRET, cases
+from tests.parity.cases import CONFIG_MAP, SECRET, cases
 from tests.parity.credentials import credentials
 from tests.support.prom.observations import Cluster, resource
 
@@ -37,7 +37,7 @@ ALERTMANAGER_CASES = Path(__file__).parents[1] / "golden/prom/alertmanager-confi
 URLS = ("http://a.example.com/p", "http://b.example.com/p", "a:80", "b:80")
 TEXTS = ("1m", "5s", "abc", "def", *URLS, "10MB", "20MB", "/a", "/b")
 KEYS = {"ca": "ca", "client_ca": "ca", "cert": "cert", "keySecret": "key"}
-MAX_ATTEMPTS = 8  # for each field
+MAX_ATTEMPTS = 20  # for each field
 
 Location = tuple[str | int, ...]
 
@@ -63,12 +63,11 @@ def _examples(name: str) -> Iterator[dict[str, Any]]:
     yield from ({**server, **spec} for spec in EXAMPLES["specs"].get(name, [{}]))
     if name == "AlertmanagerConfig":
         yield from (case[name] for case in yaml.load(ALERTMANAGER_CASES.read_text(), Loader).values() if name in case)
-    if name in COMMON:
-        newest = {"version": server["version"]} if server else {}
-        manifests = (manifest for case in cases() for manifest in case.manifests)
-        yield from (
-            {**server, **item["spec"], **newest} for item in manifests if item["kind"] == name and "spec" in item
-        )
+    newest = {"version": server["version"]} if server else {}
+    kinds = (name, "Prometheus") if name in ("PrometheusAgent", "ThanosRuler") else (name,)
+    for manifest in (manifest for case in cases() for manifest in case.manifests):
+        if manifest["kind"] in kinds and "spec" in manifest:
+            yield {**server, **manifest["spec"], **newest}
 
 
 def _sites(parent: Site, owner: Any) -> Iterator[tuple[Any, Site]]:
@@ -100,7 +99,7 @@ def _reference(shape: Shape, secret: str, key: str) -> dict[str, Any]:
 def _values(shape: Shape, path: str) -> list[Any]:
     """Return values to try, the most likely first."""
     name = path.rpartition(".")[2]
-    if name in EXAMPLES["values"]:
+    if name in EXAMPLES["values"] and not (_is_reference(shape) and isinstance(EXAMPLES["values"][name][0], str)):
         return list(EXAMPLES["values"][name])
     if _is_reference(shape):
         return [_reference(shape, SECRET, KEYS.get(name, "url" if "url" in name.lower() else "token"))]
@@ -118,9 +117,18 @@ def _values(shape: Shape, path: str) -> list[Any]:
     return [value for value in shape.values or values_of(path).accepted if value] or list(texts)
 
 
-def _enum(site: Site) -> list[Any]:
-    values = [value for value in values_of(site.path).accepted if value]
-    return [[value] for value in values] if "array" in site.shape.json_types else values
+def _rank(site: Site) -> tuple[int, bool]:
+    return site.generated, _get(site) is None
+
+
+def _ready(site: Site) -> dict[str, Any]:
+    """Return the spec with the fields that must be set beside this one."""
+    spec = site.spec
+    for name in EXAMPLES["needs"].get(site.at[-1], ()):
+        sibling = site._replace(at=(*site.at[:-1], name))
+        if name in site.siblings and _get(sibling) is None:
+            spec = _with(spec, sibling.at, _values(site.siblings[name], sibling.path)[0])
+    return spec
 
 
 def _get(site: Site) -> Any:
@@ -150,34 +158,36 @@ class Audit(asyncio.Runner):
         selected = [_manifest(KINDS[other], spec) for other, spec in EXAMPLES["selected"].items()]
         self._cluster = Cluster(*selected, _manifest(KINDS[server], EXAMPLES["servers"][server]))
         self._outputs: dict[bytes, int | None] = {}
-        sites: dict[Any, list[Site]] = {}
+        sites: dict[Any, dict[bytes, Site]] = {}
         for spec in _examples(name):
-            for identity, site in _sites(Site(spec, (), SHAPES.of(self._kind.spec), {}, 0), None):
-                sites.setdefault(identity, []).append(site)
-        self._fields = [
-            sorted(found, key=lambda site: (site.generated, _get(site) is None)) for found in sites.values()
-        ]
+            if self._output(spec) is not None:
+                for identity, site in _sites(Site(spec, (), SHAPES.of(self._kind.spec), {}, 0), None):
+                    parent = _get(site._replace(at=site.at[:-1]))
+                    sites.setdefault(identity, {}).setdefault(msgspec.json.encode([spec.get("version"), parent]), site)
+        self._fields = [sorted(found.values(), key=_rank) for found in sites.values()]
 
     def unread_fields(self) -> list[str]:
         """Return the paths of the fields that should have an effect, but change no accepted plan."""
         return sorted(sites[0].path for sites in self._fields if not any(map(self._reacts, sites[:MAX_ATTEMPTS])))
 
     def rejected_values(self) -> list[str]:
-        """Return the values of enums that should be accepted, but are in no example."""
+        """Return the values that should be accepted, but are not in any field with that enum."""
+        enums: dict[Any, list[Site]] = {}
+        for sites in self._fields:
+            enums.setdefault(values_of(sites[0].path).accepted, []).extend(sites)
         return [
             f"{sites[0].path}: {value}"
-            for sites in self._fields
-            for value in _enum(sites[0])
-            if all(self._output(_with(site.spec, site.at, value)) is None for site in sites[:MAX_ATTEMPTS])
+            for values, sites in enums.items()
+            for value in values
+            if value and not any(self._accepts(site, value) for site in sites)
         ]
+
+    def _accepts(self, site: Site, value: str) -> bool:
+        return self._output(_with(_ready(site), site.at, [value] if site.shape.inner else value)) is not None
 
     def _reacts(self, site: Site) -> bool:
         """Whether two accepted values give different objects. For a reference, whether a missing Secret matters."""
-        spec = site.spec
-        for sibling in EXAMPLES["needs"].get(site.at[-1], ()):
-            if sibling in site.siblings:
-                at = (*site.at[:-1], sibling)
-                spec = _with(spec, at, _values(site.siblings[sibling], f"{site.path}.{sibling}")[0])
+        spec = _ready(site)
         results = set()
         for value in (_get(site), None, *_values(site.shape, site.path)):
             results.add(self._output(_with(spec, site.at, value)))

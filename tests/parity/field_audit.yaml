@@ -29,18 +29,26 @@ needs:  # the fields that must be set beside a field
   noProxy: [proxyUrl]
   proxyConnectHeader: [proxyUrl]
   externalId: [roleArn]
+  caFile: [certFile, keyFile]
+  clientAuthType: [client_ca]
 values:  # by the name of the field; the first is used for a parent
   basicAuth: [{username: &token {name: credentials, key: token}, password: *token}]
   authorization: [{credentials: *token}]
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
+  clientId: [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
+  projectID: [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
+  staleSeriesCompactionThreshold: ["0.1", "0.2"]
+  relabelings: &steps
+    - [{sourceLabels: [a], targetLabel: b}, {action: hashmod, modulus: 2, targetLabel: b}, {action: labeldrop, regex: a}]
+  metricRelabelings: *steps
+  writeRelabelConfigs: *steps
   startTime: ["08:00", "09:00"]
   endTime: ["17:00", "18:00"]
   spec: [{resources: {requests: {storage: 1Gi}}}, {resources: {requests: {storage: 2Gi}}}]
   existingSecret: [{name: credentials, key: user}]
   files: [[/a.json], [/b.json]]
-  partial_response_strategy: [warn, abort]
 specs:
   Prometheus: &prometheus
     - &both
@@ -58,6 +66,7 @@ specs:
     - &files {web: {tlsConfig: {certFile: /c, keyFile: /k}}}
     - {version: v2.10.0, remoteWrite: [{url: "http://a.example.com", queueConfig: {maxRetries: 1}}]}
     - {version: v2.30.0}
+    - scrapeClasses: [{name: c, default: true, attachMetadata: {node: true}, tlsConfig: {serverName: a}}]
     - remoteRead: [{url: "http://a.example.com", authorization: {credentialsFile: /t}}]
       remoteWrite:
         - url: "http://a.example.com"
@@ -68,7 +77,10 @@ specs:
     - {replicas: 2, storage: *storage, web: *web, clusterTLS: {server: *tls, client: *tls}, alertmanagerConfiguration: {name: p}}
     - {replicas: 2, web: {tlsConfig: &paths {certFile: /c, keyFile: /k}}, clusterTLS: {server: *paths, client: *tls}}
     - {alertmanagerConfigSelector: *selector}
-  ThanosRuler: [*both, *files]
+  ThanosRuler:
+    - *both
+    - *files
+    - {enforcedNamespaceLabel: n, excludedFromEnforcement: [{resource: prometheusrules, namespace: default, name: p}]}
   ServiceMonitor: [{selector: {}, endpoints: [{port: web}]}]
   PodMonitor: [{selector: {}, podMetricsEndpoints: [{port: web}]}]
   Probe: []
@@ -82,6 +94,7 @@ specs:
           telegramConfigs: [{botTokenFile: /t, chatID: 1}]
         - name: def
 invisible:  # read, but not in a way that changes the objects of one plan; by the end of the path
+  .partial_response_strategy: only a ThanosRuler writes it
   .paused: stops all writes
   .arbitraryFSAccessThroughSMs.deny: only skips monitors
   .shardRetentionPolicy.whenScaled: needs a surplus shard

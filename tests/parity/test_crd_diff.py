@@ -15,6 +15,7 @@ GRPC_TLS = ("ca", "cert", "keySecret", "serverName", "insecureSkipVerify", "maxV
 DOCUMENTED = {
     ("ignored", "spec.podMetadata.name"),
     ("ignored", "spec.storage.volumeClaimTemplate.status"),
+    ("ignored", "spec.storage.disableMountSubPath"),
     ("ignored", "spec.clusterTLS.client.minVersion"),
     ("ignored", "spec.clusterTLS.client.maxVersion"),
     *(("ignored", f"{parent}.grpcServerTlsConfig.{name}") for parent in ("spec", "spec.thanos") for name in GRPC_TLS),

@@ -30,7 +30,10 @@ def with_reports(observe: Observe) -> Observe:
         web = observed.spec.web
         return replace(
             observed,
-            ignored_fields=_ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec),
+            ignored_fields=(
+                *_ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec),
+                *observed.ignored_fields,
+            ),
             reloads=checks.observe(key, world, tls=web is not None and web.tls_config is not None),
         )
 

@@ -115,6 +115,8 @@ def _check_web(observed: Observation) -> None:
         message = f"web.tlsConfig and web.httpConfig require {WEB_CONFIG_SINCE} or later, not {observed.version}"
         raise Refused("UnsupportedVersion", f"spec.version: {message}")
     refuse_headers(observed.spec.web, observed.version, HEADERS_SINCE)
+    if web is not None and web.max_connections is not None and web.max_connections < 1:
+        raise Refused("InvalidSpec", "spec.web.maxConnections: the probes need a connection; set a limit such as 512")
     refuse_port_name(observed, ("grpc",) if observed.spec.thanos is not None else ())
     refuse_route_prefix(observed)
     refuse_url("externalUrl", observed.spec.external_url)

@@ -6,6 +6,7 @@ Source: prometheus/exporter-toolkit, docs/web-configuration.md.
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
@@ -22,6 +23,11 @@ Section = dict[str, Any]
 
 WEB_CONFIG_FILE = "web-config.yaml"
 _PATH_FIELDS = ("cert_file", "key_file", "client_ca_file")
+_CLIENT_AUTH = "(No|Request|Require|RequireAny|RequireAndVerify)ClientCert|VerifyClientCertIfGiven"
+_TLS_VERSION = "TLS1[0-3]"
+# Which ciphers and curves exist depends on the Go release, so only the form of their names is checked.
+_CIPHER_SUITE = "TLS_[A-Z0-9_]+"
+_CURVE = "(CurveP|SecP|X)[0-9][A-Za-z0-9]*"
 _HEADERS = {
     "content_security_policy": "Content-Security-Policy",
     "strict_transport_security": "Strict-Transport-Security",
@@ -115,6 +121,7 @@ def server_tls(spec: ServerTls, prefix: str, path: str) -> WebConfig:
     if len(files) < 2:
         raise ConfigError("InvalidTLS", f"{path}: both a certificate and a private key are required")
     ca, more = _files((("client_ca", spec.client_ca, spec.client_ca_file),), prefix, path)
+    _check_options(spec, bool(ca), path)
     settings = {
         "client_auth_type": spec.client_auth_type,
         "min_version": spec.min_version,
@@ -125,6 +132,21 @@ def server_tls(spec: ServerTls, prefix: str, path: str) -> WebConfig:
     }
     content = {name: value for name, value in settings.items() if value not in ("", [], None)}
     return WebConfig({**files, **ca, **content}, (*sources, *more))
+
+
+def _check_options(spec: ServerTls, has_client_ca: bool, path: str) -> None:
+    """Raise ConfigError for an option with which the server would not start."""
+    for field, values, valid, example in (
+        ("clientAuthType", [spec.client_auth_type], _CLIENT_AUTH, "VerifyClientCertIfGiven"),
+        ("minVersion", [spec.min_version], _TLS_VERSION, "TLS12"),
+        ("maxVersion", [spec.max_version], _TLS_VERSION, "TLS13"),
+        ("cipherSuites", spec.cipher_suites, _CIPHER_SUITE, "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"),
+        ("curvePreferences", spec.curve_preferences, _CURVE, "X25519"),
+    ):
+        if unknown := next((value for value in values if value and not re.fullmatch(valid, value)), None):
+            raise ConfigError("InvalidTLS", f"{path}.{field}: {unknown!r} is unknown; use a name such as {example}")
+    if has_client_ca and spec.client_auth_type in ("", "NoClientCert"):
+        raise ConfigError("InvalidTLS", f"{path}: a client CA needs a clientAuthType, such as VerifyClientCertIfGiven")
 
 
 def client_tls(spec: SafeTlsConfig, prefix: str, path: str) -> WebConfig:

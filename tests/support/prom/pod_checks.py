@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import time
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
@@ -72,6 +73,8 @@ def start_all(pod: Sandbox) -> None:
     """Start the containers in order, and wait until each one works."""
     pod.initialize()
     for container in pod.spec["containers"]:
+        if "--reload-method=signal" in container.get("args", ()):
+            time.sleep(1)  # it would miss a reload in the second of the server's start, and wait for its timeout
         pod.start(container)
     for name in pod.processes.keys() & READY_LOGS.keys():
         pod.until_logged(name, READY_LOGS[name])

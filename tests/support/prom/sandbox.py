@@ -81,15 +81,16 @@ class Sandbox:
         done = subprocess.run(command, capture_output=True, text=True)
         return done.stdout if done.returncode == 0 else None
 
-    def _tail(self, container: str) -> str:
-        return "\n".join(self.log(container).splitlines()[-5:])
+    def _excerpt(self, container: str) -> str:
+        lines = self.log(container).splitlines()
+        return "\n".join(lines if len(lines) < 8 else [*lines[:3], "...", *lines[-4:]])
 
     def _until(self, container: str, what: str, true: Any) -> None:
         def running_and_true() -> Any:
-            assert self.processes[container].poll() is None, f"{container} exited:\n{self._tail(container)}"
+            assert self.processes[container].poll() is None, f"{container} exited:\n{self._excerpt(container)}"
             return true()
 
-        eventually(running_and_true, lambda: f"{what} of {container}:\n{self._tail(container)}", START_SECONDS)
+        eventually(running_and_true, lambda: f"{what} of {container}:\n{self._excerpt(container)}", START_SECONDS)
 
     def _probe(self, container: Manifest, probe: Manifest) -> bool:
         if "exec" in probe:

@@ -45,6 +45,7 @@ def _generated(
     yield "config.file", CONFIG_FILE
     yield from _agent_storage(spec) if agent else _storage(spec, version)
     yield from _web(spec, version, web_config_file)
+    yield from _receivers(spec, version)
     yield from _evaluation(spec, version)
     if agent and version >= (3, 0):
         yield "agent", None
@@ -162,12 +163,15 @@ def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Itera
         yield "web.config.file", f"{WEB_DIR}/{WEB_CONFIG_FILE}"
     if spec.enable_admin_api:
         yield "web.enable-admin-api", None
+
+
+def _receivers(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
     if spec.enable_remote_write_receiver and version >= (2, 33):
         yield "web.enable-remote-write-receiver", None
     if spec.remote_write_receiver_message_versions and version >= (2, 54):
         known = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
-        content = [known.get(v, v) for v in spec.remote_write_receiver_message_versions]
-        yield "web.remote-write-receiver.accepted-protobuf-messages", ",".join(content)
+        for name in dict.fromkeys(spec.remote_write_receiver_message_versions):  # the flag does not take a list
+            yield "web.remote-write-receiver.accepted-protobuf-messages", known.get(name, name)
     if _otlp_enabled(spec) and version >= (3, 0):
         yield "web.enable-otlp-receiver", None
 

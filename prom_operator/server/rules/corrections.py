@@ -12,6 +12,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from common.control.plan import Condition
+from common.workload.pod_template import find_container
 from prom_operator.api.thanos_ruler import ThanosRulerSpec
 from prom_operator.server.names import CORRECTED_ANNOTATION
 from prom_operator.server.objects.manifests import Manifest
@@ -39,14 +40,22 @@ def defer_corrections(observed: Workload, desired: Sequence[Manifest], uncorrect
     """
     digests = {m["metadata"]["name"]: m["metadata"]["annotations"][CORRECTED_ANNOTATION] for m in desired}
     unedited = all(s.corrected_digest in ("", digests[s.name]) for s in observed.shards if s.name in digests)
-    if not unedited or any(s.adoption for s in observed.shards) or has_desired_template(observed, desired):
+    if not unedited or any(item.adopted for item in observed.running) or _is_running(observed, desired):
         return []
     previous = list(uncorrected())
-    if not has_desired_template(observed, previous):
+    if not _is_running(observed, previous):
         return []
     for manifest in previous:
         manifest["metadata"]["annotations"][CORRECTED_ANNOTATION] = digests[manifest["metadata"]["name"]]
     return previous
+
+
+def _is_running(observed: Workload, manifests: Sequence[Manifest]) -> bool:
+    """Whether these templates are in use. While the only StatefulSet is recreated, the pods' reloader image tells."""
+    if observed.shards:
+        return has_desired_template(observed, manifests)
+    reloader = find_container(manifests[0]["spec"]["template"], "config-reloader")
+    return all(pod.reloader_image == reloader.get("image") for pod in observed.pods)
 
 
 def note_deferral(conditions: Iterable[Condition], deferred: Sequence[Manifest]) -> tuple[Condition, ...]:

@@ -35,7 +35,7 @@ differences:
     match:
       - '\S+ mount /etc/\w+/web_config/\S+: \S+ -> -'
       - '\S+ mount /etc/\w+/web_config: - -> web-config,projected,readOnly'
-      - '(prometheus --web\.config\.file|config-reloader --web-config-file): \S+ -> -'
+      - '(prometheus --web\.config\.file|thanos-ruler --http\.config|config-reloader --web-config-file): \S+ -> -'
   - why: The sidecar gets its client settings as a flag instead of a Secret, and only for HTTPS.
     match:
       - 'thanos-sidecar (--prometheus\.http-client-file|mount /etc/thanos/config): \S+ -> -'
@@ -62,6 +62,10 @@ differences:
     match:
       - 'prometheus env GOGC: - -> 50'
       - 'prometheus --web\.remote-write-receiver\.accepted-protobuf-messages: - -> \S+'
+  - why: After a setting that is too new for the version, prometheus-operator drops supported ones too.
+    match:
+      - 'prometheus --log\.format: - -> json'
+      - 'prometheus feature (exemplar-storage|memory-snapshot-on-shutdown|extra-scrape-metrics): - -> set'
   - why: Prometheus or Thanos does not start with these flags of prometheus-operator.
     match:
       - 'prometheus --web\.remote-write-receiver\.accepted-protobuf-messages: \S+,\S+ -> \S+ \S+'

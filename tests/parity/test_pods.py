@@ -29,9 +29,8 @@ pytestmark = pytest.mark.timeout(600)
 VERSIONS = (
     (OLDEST["prometheus"], "0.30.2"),
     ("2.55.1", "0.37.2"),
-    ("3.9.1", "0.41.0"),
     (PROMETHEUS_VERSION, THANOS_VERSION),
-    (NEWEST["prometheus"], THANOS_VERSION),
+    (NEWEST["prometheus"], "0.41.0"),
 )
 """Pairs of a Prometheus and a Thanos version."""
 EXPLAINED = yaml.safe_load(Path(__file__).with_name("pod_differences.yaml").read_text())

@@ -10,7 +10,7 @@ from msgspec import Struct
 from common.workload.manifests import container_security
 from prom_operator.server.objects.manifests import TEMPLATES
 
-RELOADER_IMAGE = "quay.io/prometheus-operator/prometheus-config-reloader:v0.85.0"
+RELOADER_IMAGE = "quay.io/prometheus-operator/prometheus-config-reloader:v0.95.2"
 
 
 class Reloader(Struct, frozen=True, kw_only=True):

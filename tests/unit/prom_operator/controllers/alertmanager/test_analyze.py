@@ -114,6 +114,7 @@ def test_web_certificate_enables_https_in_all_containers() -> None:
 
 def test_cluster_tls_is_mutual() -> None:
     server = {**CERTIFICATE, "client_ca": {"secret": {"name": "web", "key": "ca.crt"}}}
+    server["clientAuthType"] = "RequireAndVerifyClientCert"
     client = {**CERTIFICATE, "ca": {"secret": {"name": "web", "key": "ca.crt"}}, "serverName": "members"}
     made = cluster(replicas=2, clusterTLS={"server": server, "client": client})
     made.secret("web", tls_crt="C", tls_key="K", ca_crt="A")

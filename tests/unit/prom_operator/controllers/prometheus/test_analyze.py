@@ -244,8 +244,8 @@ def test_the_service_is_shared() -> None:
 
 
 def test_ignored_fields_are_reported() -> None:
-    plan = Cluster(prometheus(shardRetentionPolicy={"retain": {"retentionPeriod": "3d"}}, **EVERYTHING)).plan()
-    assert condition(plan, "FieldsNotActedOn").message.endswith("spec.shardRetentionPolicy.retain")
+    plan = Cluster(prometheus(podMetadata={"name": "x"}, **EVERYTHING)).plan()
+    assert condition(plan, "FieldsNotActedOn").message.endswith("spec.podMetadata.name")
     assert not [c for c in Cluster(prometheus()).plan().conditions if c.type == "FieldsNotActedOn"]
 
 

@@ -9,7 +9,7 @@ from typing import Any
 from common.workload.version import Version
 from prom_operator.api.v1 import DEFAULT_VERSION, PrometheusSpec
 from prom_operator.config.errors import ResourceRef, Selected
-from prom_operator.config.prometheus.context import PrometheusContext
+from prom_operator.config.prometheus.context import ZONE_VARIABLES, PrometheusContext
 from prom_operator.config.prometheus.fragment import Monitor
 from prom_operator.config.prometheus.retention import RETENTION_IN_FILE_SINCE, retention_section
 from prom_operator.config.prometheus.split import JOB_FILE_COUNTS
@@ -42,6 +42,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     """A Prometheus in this namespace has a Thanos sidecar, so the shared Service must expose its port."""
     configured: bool = False
     """The configuration Secret exists."""
+    pods_have_zones: bool = False
+    """Kubernetes labels pods with their zone. Observed only if targets are sharded by zone."""
 
     @property
     def selected(self) -> tuple[Selected, ...]:
@@ -58,7 +60,15 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         """The inputs of the configuration generator. Requires a valid version."""
         assert self.version is not None  # noqa: S101 - validated earlier
         own = reloader_variables(self.spec.containers) | {"SHARD"}
-        return PrometheusContext(self.meta.namespace, self.version, self.shard_count, self.spec, own)
+        # A reloader stops at a variable that it lacks, so sharding by zone starts when the last shard rolls out.
+        active = (shard for shard in self.shards if shard.number < self.shard_count)
+        if (strategy := self.spec.sharding_strategy) and strategy.zones and all(shard.has_zone for shard in active):
+            own |= ZONE_VARIABLES
+        oldest = min((version for item in self.running if (version := parse(item.version)) is not None), default=None)
+        return PrometheusContext(
+            self.meta.namespace, self.version, self.shard_count, self.spec, own,
+            agent=self.is_agent, pods_have_zones=self.pods_have_zones, oldest_running=oldest,
+        )  # fmt: skip
 
     @cached_property
     def version_without_retention_flags(self) -> Version | None:

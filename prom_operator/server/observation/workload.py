@@ -64,6 +64,8 @@ class Shard(Struct, frozen=True, kw_only=True):
     """The digest of the template with all corrections; empty if 0.1.0 wrote the StatefulSet."""
     retained: str = ""
     """The value of RETAINED_ANNOTATION."""
+    has_zone: bool = False
+    """Its config reloader has the variables for sharding by zone."""
 
     @property
     def partition(self) -> int:

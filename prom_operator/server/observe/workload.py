@@ -22,7 +22,7 @@ from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.names import KIND
 from common.workload.pvc import observe_pvc
 from common.workload.pvc_expansion import can_expand_to
-from prom_operator.config.references import NOT_READ, Reference, Value
+from prom_operator.config.references import NOT_READ, Reference, Value, reloader_variables
 from prom_operator.server import names
 from prom_operator.server.observation import workload
 from prom_operator.server.observe.references import ReferenceCache
@@ -174,6 +174,7 @@ def observe_shards(key: Key, world: World) -> Iterator[workload.Shard]:
             deletes_pvcs=(spec.get("persistentVolumeClaimRetentionPolicy") or {}).get("whenDeleted") == "Delete",
             corrected_digest=annotations_.get(names.CORRECTED_ANNOTATION, ""),
             retained=annotations_.get(names.RETAINED_ANNOTATION, ""),
+            has_zone="TOPOLOGY_ZONE" in reloader_variables((template.get("spec") or {}).get("containers") or ()),
         )
 
 

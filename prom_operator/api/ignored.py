@@ -51,6 +51,9 @@ _GRPC_TLS = tuple(
     f"grpcServerTlsConfig.{name}"
     for name in ("ca", "cert", "keySecret", "serverName", "insecureSkipVerify", "maxVersion")
 )
+_NOT_IN_THANOS = tuple(
+    f"remoteWrite.{path}" for path in ("azureAd.scope", "sigv4.externalId", "queueConfig.maxRetries")
+)
 
 SHAPES = Shapes(
     without_effect={
@@ -58,7 +61,7 @@ SHAPES = Shapes(
         ClusterTls: ("client.minVersion", "client.maxVersion"),
         PodMeta: ("name",),
         ThanosSidecar: _GRPC_TLS,
-        ThanosRulerSpec: (*_GRPC_TLS, "storage.disableMountSubPath"),
+        ThanosRulerSpec: (*_GRPC_TLS, *_NOT_IN_THANOS, "storage.disableMountSubPath"),
     },
     read_as={
         PrometheusSpec: {"shardRetentionPolicy": _ShardRetention},

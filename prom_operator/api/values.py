@@ -14,7 +14,7 @@ _ACCEPTED = {
     "action": f"{_ACTIONS} {_ACTIONS.lower()}",
     "apiVersion": "v1 V1 v2 V2",
     "authenticationMethod": "OAuth ManagedIdentity SDK WorkloadIdentity",
-    "availability": "Public Admin Internal",
+    "availability": "Public Admin Internal public admin internal",
     "clientAuthType": (
         "NoClientCert RequestClientCert RequireAnyClientCert VerifyClientCertIfGiven RequireAndVerifyClientCert"
     ),
@@ -27,7 +27,7 @@ _ACCEPTED = {
     "fallbackScrapeProtocol": _PROTOCOLS,
     "floats": "Xor Xor2",
     "group": "monitoring.coreos.com",
-    "hetznerSDConfigs.role": "Hcloud Robot",
+    "hetznerSDConfigs.role": "Hcloud Robot hcloud robot",
     "imagePullPolicy": "Always Never IfNotPresent",
     "kubernetesSDConfigs.role": _KUBERNETES_ROLES,
     "logFormat": "logfmt json",

@@ -37,6 +37,7 @@ ALERTMANAGER_CASES = Path(__file__).parents[1] / "golden/prom/alertmanager-confi
 URLS = ("http://a.example.com/p", "http://b.example.com/p", "a:80", "b:80")
 TEXTS = ("1m", "5s", "abc", "def", *URLS, "10MB", "20MB", "/a", "/b")
 KEYS = {"ca": "ca", "client_ca": "ca", "cert": "cert", "keySecret": "key"}
+CREDENTIALS = ("authorization", "basicAuth", "oauth2")  # mutually exclusive
 MAX_ATTEMPTS = 20  # for each field
 
 Location = tuple[str | int, ...]
@@ -80,8 +81,10 @@ def _sites(parent: Site, owner: Any) -> Iterator[tuple[Any, Site]]:
             yield (owner, parent.shape, name), site
             continue
         if not _get(site):
-            value = _values(shape, site.path)[0]
-            site = site._replace(spec=_with(site.spec, site.at, value), generated=site.generated + 1)
+            spec = site.spec
+            for rival in CREDENTIALS if name in CREDENTIALS else ():
+                spec = _with(spec, (*parent.at, rival), None)
+            site = site._replace(spec=_with(spec, site.at, _values(shape, site.path)[0]), generated=site.generated + 1)
         for at in ((*site.at, index) for index in range(len(_get(site)))) if listed else [site.at]:
             yield from _sites(site._replace(at=at, shape=struct), (parent.shape, name))
 

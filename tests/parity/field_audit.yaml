@@ -37,8 +37,10 @@ values:  # by the name of the field; the first is used for a parent
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
-  clientId: [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
-  projectID: [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
+  accessKey: [SCWAAAAAAAAAAAAAAAAA, SCWBBBBBBBBBBBBBBBBB]
+  clientId: &ids [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
+  projectID: *ids
+  tenantId: *ids
   staleSeriesCompactionThreshold: ["0.1", "0.2"]
   relabelings: &steps
     - [{sourceLabels: [a], targetLabel: b}, {action: hashmod, modulus: 2, targetLabel: b}, {action: labeldrop, regex: a}]
@@ -66,6 +68,7 @@ specs:
     - &files {web: {tlsConfig: {certFile: /c, keyFile: /k}}}
     - {version: v2.10.0, remoteWrite: [{url: "http://a.example.com", queueConfig: {maxRetries: 1}}]}
     - {version: v2.30.0}
+    - {tracingConfig: {endpoint: "a:1", tlsConfig: {}}}
     - scrapeClasses: [{name: c, default: true, attachMetadata: {node: true}, tlsConfig: {serverName: a}}]
     - remoteRead: [{url: "http://a.example.com", authorization: {credentialsFile: /t}}]
       remoteWrite:
@@ -83,7 +86,7 @@ specs:
     - {enforcedNamespaceLabel: n, excludedFromEnforcement: [{resource: prometheusrules, namespace: default, name: p}]}
   ServiceMonitor: [{selector: {}, endpoints: [{port: web}]}]
   PodMonitor: [{selector: {}, podMetricsEndpoints: [{port: web}]}]
-  Probe: []
+  Probe: [{prober: {url: "a:1"}, targets: {ingress: {}}}]
   ScrapeConfig: []
   PrometheusRule: []
   AlertmanagerConfig:
@@ -93,6 +96,8 @@ specs:
           pushoverConfigs: [{tokenFile: /t, userKeyFile: /u}]
           telegramConfigs: [{botTokenFile: /t, chatID: 1}]
         - name: def
+rejected:  # always, with a message; by kind and the start of the path
+  ThanosRuler: [spec.remoteWrite.azureAd.workloadIdentity]
 invisible:  # read, but not in a way that changes the objects of one plan; by the end of the path
   .partial_response_strategy: only a ThanosRuler writes it
   .paused: stops all writes

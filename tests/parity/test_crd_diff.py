@@ -12,6 +12,7 @@ from prom_operator.crd_diff import main
 from tests.parity.live import OLDER_ORACLE, ORACLE, types
 
 GRPC_TLS = ("ca", "cert", "keySecret", "serverName", "insecureSkipVerify", "maxVersion")
+NOT_IN_THANOS = ("azureAd.scope", "sigv4.externalId", "queueConfig.maxRetries")
 DOCUMENTED = {
     ("ignored", "spec.podMetadata.name"),
     ("ignored", "spec.storage.volumeClaimTemplate.status"),
@@ -19,6 +20,7 @@ DOCUMENTED = {
     ("ignored", "spec.clusterTLS.client.minVersion"),
     ("ignored", "spec.clusterTLS.client.maxVersion"),
     *(("ignored", f"{parent}.grpcServerTlsConfig.{name}") for parent in ("spec", "spec.thanos") for name in GRPC_TLS),
+    *(("ignored", f"spec.remoteWrite[].{path}") for path in NOT_IN_THANOS),
     ("value", "spec.mode"),
 }
 
@@ -30,5 +32,6 @@ def test_only_documented_differences_remain(release: Build, tmp_path: Path, caps
     output = json.loads(capsys.readouterr().out)
     found = output["differences"]
     assert [f"{d['kind']} {d['path']}: {d['message']}" for d in found if not d["expected"]] == []
-    assert {(d["category"], d["path"]) for d in found if d["category"] != "extra"} == DOCUMENTED
+    expected = {(d["category"], d["path"]) for d in found if d["category"] != "extra"}
+    assert expected == DOCUMENTED if release is ORACLE else expected <= DOCUMENTED
     assert (code, len(output["kinds"])) == (0, 10)

@@ -21,6 +21,7 @@ from prom_operator.server.observation.selectors import is_config_unmanaged
 from prom_operator.server.observe import selection, workload
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import effective_resources, find_referenced
+from prom_operator.server.observe.zones import pods_have_zones
 from prom_operator.settings import settings_of
 
 
@@ -46,6 +47,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         told=selection.reported_bindings(key, world, cache),
         configured=_has_config_secret(key, names, world),
         sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
+        pods_have_zones=await pods_have_zones(spec, world),
     )
     return await workload.observe_pvcs(observed, world)
 

@@ -165,8 +165,8 @@ class Audit(asyncio.Runner):
         for spec in _examples(name):
             if self._output(spec) is not None:
                 for identity, site in _sites(Site(spec, (), SHAPES.of(self._kind.spec), {}, 0), None):
-                    parent = _get(site._replace(at=site.at[:-1]))
-                    sites.setdefault(identity, {}).setdefault(msgspec.json.encode([spec.get("version"), parent]), site)
+                    context = [spec.get("version"), site.at, site.spec.get(str(site.at[0]))]
+                    sites.setdefault(identity, {}).setdefault(msgspec.json.encode(context), site)
         self._fields = [sorted(found.values(), key=_rank) for found in sites.values()]
 
     def unread_fields(self) -> list[str]:

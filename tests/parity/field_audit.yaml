@@ -29,14 +29,21 @@ needs:  # the fields that must be set beside a field
   noProxy: [proxyUrl]
   proxyConnectHeader: [proxyUrl]
   externalId: [roleArn]
-  caFile: [certFile, keyFile]
-  clientAuthType: [client_ca]
+  client_ca: [clientAuthType]
+  clientCAFile: [clientAuthType]
 values:  # by the name of the field; the first is used for a parent
   basicAuth: [{username: &token {name: credentials, key: token}, password: *token}]
   authorization: [{credentials: *token}]
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
+  clientAuthType: [VerifyClientCertIfGiven, RequestClientCert]
+  grpcServerTlsConfig: [{certFile: /c, keyFile: /k}]
+  minVersion: [TLS12, TLS13]
+  maxVersion: [TLS13, TLS12]
+  cipherSuites: [[TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256]]
+  curvePreferences: [[X25519]]
+  curves: [[X25519]]
   accessKey: [SCWAAAAAAAAAAAAAAAAA, SCWBBBBBBBBBBBBBBBBB]
   clientId: &ids [00000000-0000-0000-0000-000000000001, 00000000-0000-0000-0000-000000000002]
   projectID: *ids
@@ -66,9 +73,10 @@ specs:
       ruleSelector: *selector
       thanos: {objectStorageConfig: *token, tracingConfig: *token}
     - &files {web: {tlsConfig: {certFile: /c, keyFile: /k}}}
+    - web: &mutual {tlsConfig: {certFile: /c, keyFile: /k, clientCAFile: /a, clientAuthType: RequireAndVerifyClientCert}}
+      containers: [{name: prometheus, startupProbe: &probe {tcpSocket: {port: web}}}]
     - {version: v2.10.0, remoteWrite: [{url: "http://a.example.com", queueConfig: {maxRetries: 1}}]}
     - {version: v2.30.0}
-    - {tracingConfig: {endpoint: "a:1", tlsConfig: {}}}
     - scrapeClasses: [{name: c, default: true, attachMetadata: {node: true}, tlsConfig: {serverName: a}}]
     - remoteRead: [{url: "http://a.example.com", authorization: {credentialsFile: /t}}]
       remoteWrite:
@@ -79,10 +87,11 @@ specs:
   Alertmanager:
     - {replicas: 2, storage: *storage, web: *web, clusterTLS: {server: *tls, client: *tls}, alertmanagerConfiguration: {name: p}}
     - {replicas: 2, web: {tlsConfig: &paths {certFile: /c, keyFile: /k}}, clusterTLS: {server: *paths, client: *tls}}
-    - {alertmanagerConfigSelector: *selector}
+    - {alertmanagerConfigSelector: *selector, web: *mutual, containers: [{name: alertmanager, readinessProbe: *probe}]}
   ThanosRuler:
     - *both
     - *files
+    - {web: *mutual}
     - {enforcedNamespaceLabel: n, excludedFromEnforcement: [{resource: prometheusrules, namespace: default, name: p}]}
   ServiceMonitor: [{selector: {}, endpoints: [{port: web}]}]
   PodMonitor: [{selector: {}, podMetricsEndpoints: [{port: web}]}]

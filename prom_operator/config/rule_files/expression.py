@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from common.workload.version import Version
+from prom_operator.api.v1 import CommonSpec
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.promql.dialect import Dialect
@@ -16,6 +17,8 @@ from prom_operator.config.rule_files.enforcement import EnforcementError, enforc
 def enabled_features(context: PrometheusContext) -> frozenset[str]:
     """Return the feature flags that the server runs with, from enableFeatures or additionalArgs."""
     spec = context.spec
+    if not isinstance(spec, CommonSpec):
+        return frozenset()
     added = [argument.value or "" for argument in spec.additional_args if argument.name == "enable-feature"]
     return frozenset(",".join([*spec.enable_features, *added]).split(","))
 

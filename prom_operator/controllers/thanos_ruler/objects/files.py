@@ -40,7 +40,7 @@ class RulerFiles(Struct, frozen=True, kw_only=True):
 def build_files(observed: Observation) -> RulerFiles:
     """Generate the files. Invalid PrometheusRules are skipped; an invalid ThanosRuler raises Refused."""
     skipped = [Skipped(ref, why.code, why.message) for ref, why in observed.unreadable]
-    rules = rule_files(observed.rule_sets, observed.context, skipped, thanos=True)
+    rules = rule_files(observed.rule_sets, observed.rules_context, skipped, thanos=True)
     values = Resolver(observed.meta.namespace, observed.values)
     try:
         web_config = web.web_config(observed)

@@ -23,6 +23,24 @@ SHIPPER_FILE = "thanos.shipper.json"
 _DELAY_FLAG = "storage.tsdb.delay-compact-file.path"
 _SHIPPER_FLAGS = ("shipper.meta-file-name", "shipper.ignore-unequal-block-size", "shipper.upload-compacted")
 _RETENTION_FLAGS = ("storage.tsdb.retention.time", "storage.tsdb.retention.size")
+_SINCE = {
+    "rules.alert.for-outage-tolerance": (2, 4),
+    "rules.alert.for-grace-period": (2, 4),
+    "rules.alert.resend-delay": (2, 4),
+    "query.max-samples": (2, 5),
+    "log.format": (2, 6),
+    "web.page-title": (2, 6),
+    "storage.tsdb.retention.size": (2, 7),
+    "storage.tsdb.allow-overlapping-blocks": (2, 8),
+    "storage.tsdb.wal-compression": (2, 11),
+    FEATURE_FLAG: (2, 25),
+    "web.enable-remote-write-receiver": (2, 33),
+    "web.remote-write-receiver.accepted-protobuf-messages": (2, 54),
+    "storage.tsdb.allow-overlapping-compaction": (2, 55),
+    "web.enable-otlp-receiver": (3, 0),
+    "agent": (3, 0),
+}
+"""The first release with each flag. Older ones run without it, because they would not start."""
 
 
 def container_args(
@@ -31,7 +49,9 @@ def container_args(
     """Return all arguments, spec.additionalArgs last. Raise Refused if those repeat a generated flag."""
     # prometheus-operator passes no retention flags to these releases, so its users may have added their own.
     replaceable = _RETENTION_FLAGS if version >= RETENTION_IN_FILE_SINCE else ()
-    return command_line(list(_generated(spec, version, agent, web_config_file)), spec.additional_args, replaceable)
+    generated = _generated(spec, version, agent, web_config_file)
+    known = [(name, value) for name, value in generated if version >= _SINCE.get(name.removeprefix("no-"), (2, 0))]
+    return command_line(known, spec.additional_args, replaceable)
 
 
 def reloads_by_signal(spec: PrometheusSpec) -> bool:
@@ -45,9 +65,9 @@ def _generated(
     yield "config.file", CONFIG_FILE
     yield from _agent_storage(spec) if agent else _storage(spec, version)
     yield from _web(spec, version, web_config_file)
-    yield from _receivers(spec, version)
+    yield from _receivers(spec)
     yield from _evaluation(spec, version)
-    if agent and version >= (3, 0):
+    if agent:
         yield "agent", None
     if features := list(_features(spec, version, agent)):
         yield FEATURE_FLAG, ",".join(features)
@@ -84,7 +104,7 @@ def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str 
     # The retention of a user-managed file is left to that file, as by prometheus-operator.
     in_users_file = version >= RETENTION_IN_FILE_SINCE and is_config_unmanaged(spec)
     if retention := spec.retention or ("" if spec.retention_size or in_users_file else DEFAULT_RETENTION):
-        yield "storage.tsdb.retention.time", retention
+        yield "storage.tsdb.retention.time" if version >= (2, 7) else "storage.tsdb.retention", retention
     if spec.retention_size:
         yield "storage.tsdb.retention.size", spec.retention_size
     if spec.wal_compression is not None:
@@ -98,7 +118,7 @@ def _storage(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str 
     else:
         yield "storage.tsdb.max-block-duration", duration
         yield "storage.tsdb.min-block-duration", duration
-    if spec.tsdb is not None and spec.tsdb.out_of_order_time_window and version >= (2, 55):
+    if spec.tsdb is not None and spec.tsdb.out_of_order_time_window:
         # Out-of-order blocks would otherwise still be compacted (prometheus-operator #6829).
         yield "no-storage.tsdb.allow-overlapping-compaction", None
 
@@ -155,7 +175,7 @@ def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Itera
     if spec.external_url:
         yield "web.external-url", spec.external_url
     yield "web.route-prefix", route_prefix(spec) or "/"
-    if spec.web is not None and spec.web.page_title is not None and version >= (2, 6):
+    if spec.web is not None and spec.web.page_title is not None:
         yield "web.page-title", spec.web.page_title
     if spec.web is not None and spec.web.max_connections is not None:
         yield "web.max-connections", str(spec.web.max_connections)
@@ -165,14 +185,13 @@ def _web(spec: PrometheusSpec, version: Version, web_config_file: bool) -> Itera
         yield "web.enable-admin-api", None
 
 
-def _receivers(spec: PrometheusSpec, version: Version) -> Iterator[tuple[str, str | None]]:
-    if spec.enable_remote_write_receiver and version >= (2, 33):
+def _receivers(spec: PrometheusSpec) -> Iterator[tuple[str, str | None]]:
+    if spec.enable_remote_write_receiver:
         yield "web.enable-remote-write-receiver", None
-    if spec.remote_write_receiver_message_versions and version >= (2, 54):
-        known = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
-        for name in dict.fromkeys(spec.remote_write_receiver_message_versions):  # the flag does not take a list
-            yield "web.remote-write-receiver.accepted-protobuf-messages", known.get(name, name)
-    if _otlp_enabled(spec) and version >= (3, 0):
+    known = {"V1.0": "prometheus.WriteRequest", "V2.0": "io.prometheus.write.v2.Request"}
+    for name in dict.fromkeys(spec.remote_write_receiver_message_versions):  # the flag does not take a list
+        yield "web.remote-write-receiver.accepted-protobuf-messages", known.get(name, name)
+    if _otlp_enabled(spec):
         yield "web.enable-otlp-receiver", None
 
 

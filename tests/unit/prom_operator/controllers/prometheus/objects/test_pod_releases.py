@@ -81,3 +81,9 @@ def test_grpc_options_depend_on_the_thanos_release(version: str, expected: list[
 @pytest.mark.parametrize(("version", "flag"), [("v3.10.0", True), ("v3.11.0", False)])
 def test_a_user_managed_file_decides_the_retention_where_it_can(version: str, flag: bool) -> None:
     assert ("--storage.tsdb.retention.time=24h" in arguments(version=version)) == flag
+
+
+def test_an_early_release_gets_only_flags_that_it_has() -> None:
+    spec = {"retentionSize": "1GB", "retention": "1d", "walCompression": False, "enableFeatures": ["a"]}
+    flags = [flag for flag in arguments(version="v2.6.1", **spec) if not flag.startswith(("--web.", "--config."))]
+    assert flags == ["--storage.tsdb.path=/prometheus", "--storage.tsdb.retention=1d"]

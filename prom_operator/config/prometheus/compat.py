@@ -53,6 +53,13 @@ OTLP: MinVersions = {
     "ignore_resource_attributes": (3, 5), "promote_scope_metadata": (3, 6),
     "label_name_underscore_sanitization": (3, 8), "label_name_preserve_multiple_underscores": (3, 8),
 }  # fmt: skip
+DISCOVERY: Mapping[str, MinVersions] = {
+    "kubernetes_sd_configs": {"selectors": (2, 17)},
+    "docker_sd_configs": {"match_first_network": (2, 54, 1)},
+    "hetzner_sd_configs": {"label_selector": (3, 5)},
+    "kuma_sd_configs": {"client_id": (2, 50)},
+    "ec2_sd_configs": {"follow_redirects": (2, 41), "enable_http2": (2, 41), "tls_config": (2, 41)},
+}
 SECTIONS: MinVersions = {"tracing": (2, 34)}
 STORAGE: MinVersions = {"exemplars": (2, 29), "tsdb": (2, 39)}
 TSDB: MinVersions = {"stale_series_compaction_threshold": (3, 10), "chunk_encoding": (3, 13)}

@@ -7,11 +7,14 @@ from functools import cached_property, lru_cache
 from typing import Any, Literal
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from common.workload.version import Version
 from prom_operator.config.errors import ConfigError, ResourceRef, as_config_error
 from prom_operator.config.packing import MAX_SECRET_BYTES, compress
 from prom_operator.config.prometheus import pod_monitor, probe, scrape_config, service_monitor
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
+from prom_operator.config.prometheus.unsupported import ALL_SUPPORTED_SINCE, unsupported_fields
 from prom_operator.config.references import Reference, Resolver, Value, check_variables, references_in
 from prom_operator.config.yaml_text import dump_items
 
@@ -39,6 +42,19 @@ class Monitor(Struct, frozen=True, eq=False, dict=True):
     def references(self) -> tuple[Reference, ...]:
         """The Secret and ConfigMap keys that the monitor references."""
         return tuple(sorted(set(references_in(self.spec, self.namespace))))
+
+    def for_version(self, version: Version | None) -> Monitor:
+        """Return the monitor whose `ignored_fields` include those that the Prometheus version lacks."""
+        if version is None or version >= ALL_SUPPORTED_SINCE:
+            return self
+        if version not in self._unsupported:
+            self._unsupported[version] = unsupported_fields(self.spec, version)
+        omitted = self._unsupported[version]
+        return replace(self, ignored_fields=(*self.ignored_fields, *omitted)) if omitted else self
+
+    @cached_property
+    def _unsupported(self) -> dict[Version, tuple[str, ...]]:
+        return {}
 
     @property
     def ref(self) -> ResourceRef:

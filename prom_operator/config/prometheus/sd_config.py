@@ -14,7 +14,7 @@ from msgspec import Struct
 from prom_operator.api import discoveries as sd
 from prom_operator.api.shared import SecretKey
 from prom_operator.config.errors import ConfigError, crd_name
-from prom_operator.config.prometheus import relabeling, sd_validation
+from prom_operator.config.prometheus import compat, relabeling, sd_validation
 from prom_operator.config.prometheus.context import JobSource
 from prom_operator.config.prometheus.http_client import client_config
 from prom_operator.config.references import NOT_READ
@@ -27,16 +27,6 @@ SD_SINCE: Mapping[str, tuple[int, int]] = {
     "scaleway_sd_configs": (2, 26), "ionos_sd_configs": (2, 36),
 }  # fmt: skip
 """The Prometheus version that introduced each discovery mechanism."""
-FIELDS_SINCE: Mapping[tuple[str, str], tuple[int, ...]] = {
-    ("kubernetes_sd_configs", "selectors"): (2, 17),
-    ("docker_sd_configs", "match_first_network"): (2, 54, 1),
-    ("hetzner_sd_configs", "label_selector"): (3, 5),
-    ("kuma_sd_configs", "client_id"): (2, 50),
-    ("ec2_sd_configs", "follow_redirects"): (2, 41),
-    ("ec2_sd_configs", "enable_http2"): (2, 41),
-    ("ec2_sd_configs", "tls_config"): (2, 41),
-}
-"""Optional fields that are omitted for older versions."""
 _CLIENT_FIELDS = frozenset(sd.SdClient.__struct_fields__)
 _LOWERCASE_FIELDS = frozenset({"role", "scheme", "availability"})
 MAX_PORT = 65535  # every integer in a discovery section is a port
@@ -59,7 +49,7 @@ def sd_config(name: str, spec: Struct, path: str, source: JobSource) -> dict[str
             value = _plain(getattr(spec, field), f"{path}.{crd_name(spec, field)}", source)
             if value not in (None, "", [], {}):
                 config[field] = value.lower() if field in _LOWERCASE_FIELDS else value
-    config = {field: value for field, value in config.items() if version >= FIELDS_SINCE.get((name, field), ())}
+    config = compat.supported(config, compat.DISCOVERY.get(name, {}), version)
     return _ADJUSTMENTS[name](spec, config, source) if name in _ADJUSTMENTS else config
 
 

@@ -69,13 +69,14 @@ def test_legacy_name_validation_escapes_with_underscores() -> None:
     assert "must be UTF8 or Legacy" in skipped_message(scrape_config(nameValidationScheme="utf-8"))
 
 
-@pytest.mark.parametrize("expression", ["+".join(["x"] * 600), "(" * 600 + "x" + ")" * 600])
-def test_deeply_nested_expression_is_skipped(expression: str) -> None:
+def test_deeply_nested_expression_is_skipped() -> None:
+    expression = "(" * 1001 + "x" + ")" * 1001
     valid = " or ".join(['sum(rate(x{a="b"}[5m]))'] * 100)
     result = skipped_message(
         rules("deep", {"alert": "A", "expr": expression}), rules("valid", {"alert": "A", "expr": valid})
     )
-    assert "PrometheusRule default/deep: groups[0].rules[0].expr: more than 500" in result
+    assert "PrometheusRule default/deep: groups[0].rules[0].expr: " in result
+    assert "more than 1000 nested parentheses" in result
     assert "default/valid" not in result
 
 

@@ -72,7 +72,9 @@ def check_url(text: str, path: str, *, absolute: bool = True) -> None:
 def is_url(text: str, *, absolute: bool = True) -> bool:
     """Whether Alertmanager accepts a URL."""
     parts = parse_url(text)
-    return parts is not None and (not absolute or (parts.scheme in ("http", "https") and bool(parts.netloc)))
+    if parts is None or not absolute:
+        return parts is not None
+    return parts.scheme in ("http", "https") and bool(parts.netloc.rpartition("@")[2])
 
 
 def split_host_port(address: str) -> tuple[str, str] | None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from functools import cached_property
 from typing import Any
 
@@ -49,8 +50,12 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
     def ignored_with(self, version: Version) -> tuple[str, ...]:
         """Return the fields that have no effect, including those that the version lacks."""
         if version not in self._unsupported:
-            nested = unsupported_in_children(self.spec.route, version, "spec.route") if self.spec.route else ()
-            self._unsupported[version] = (*unsupported_fields(self.spec, version, "spec"), *nested)
+            found: list[str] = []
+            with suppress(Exception):  # the conversion then fails too, and skips only this resource
+                found += unsupported_fields(self.spec, version, "spec")
+                if self.spec.route is not None:
+                    found += unsupported_in_children(self.spec.route, version, "spec.route")
+            self._unsupported[version] = tuple(found)
         # An unknown field of a child route is either an error, or a known one in other capitals.
         unknown = (path for path in self.ignored_fields if not path.startswith("spec.route.routes["))
         return (*unknown, *self._unsupported[version])

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import suppress
 from typing import Any
 
 import msgspec
@@ -70,11 +69,10 @@ def route(spec: Route, qualify: QualifyName, path: str, context: AlertmanagerCon
 
 
 def unsupported_in_children(spec: Route, version: Version, path: str, depth: int = 0) -> Iterator[str]:
-    """Yield the fields of nested routes that the version lacks. An invalid route is reported elsewhere."""
-    with suppress(ConfigError):
-        for child, location in _children(spec, path, depth):
-            yield from unsupported_fields(child, version, location)
-            yield from unsupported_in_children(child, version, location, depth + 1)
+    """Yield the fields of nested routes that the version lacks, or raise ConfigError for an invalid route."""
+    for child, location in _children(spec, path, depth):
+        yield from unsupported_fields(child, version, location)
+        yield from unsupported_in_children(child, version, location, depth + 1)
 
 
 def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]:

@@ -91,6 +91,7 @@ def test_integration_is_converted(kind: str, given: dict[str, Any], expected: di
         ("slackConfigs", SLACK | {"fields": [{"title": "t", "value": ""}]}, "a title and a value"),
         ("emailConfigs", {"to": "a@b.c"}, "smarthost is required unless global.smtp_smarthost is set"),
         ("emailConfigs", {"to": "a", "from": "b", "smarthost": "mail"}, "'mail' is not an address such as"),
+        ("webhookConfigs", {"url": "http://user@/"}, "must be a URL such as"),
         ("webhookConfigs", {"url": "hook"}, "must be a URL such as"),
         ("webhookConfigs", {"url": "http://${team}.example.com/"}, "must be a URL such as"),
         ("webhookConfigs",

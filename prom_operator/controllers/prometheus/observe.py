@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
+from msgspec.structs import replace
+
 from common.control.key import Key
 from common.control.operator import World
 from common.kube.objects import Object
@@ -13,6 +15,7 @@ from prom_operator.api.agent import PrometheusAgentSpec, as_server
 from prom_operator.api.v1 import CommonSpec, PrometheusSpec
 from prom_operator.config.errors import ConfigError, ResourceRef
 from prom_operator.config.prometheus.fragment import Monitor
+from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import Reference, references_in
 from prom_operator.controllers.prometheus.observation import Observation
 from prom_operator.server.names import BY_KIND, PrometheusNames
@@ -49,6 +52,8 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         sidecars=any(_has_sidecar(item) for _, item in effective_resources(key.kind, world) if _is_sibling(key, item)),
         pods_have_zones=await pods_have_zones(spec, world),
     )
+    if observed.version is not None and (omitted := unsupported_fields(spec, observed.version)):
+        observed = replace(observed, ignored_fields=omitted)
     return await workload.observe_pvcs(observed, world)
 
 

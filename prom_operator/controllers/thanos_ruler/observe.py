@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from msgspec.structs import replace
+
 from common.control.key import Key
 from common.control.operator import World
 from common.resources.kind import CustomResource
 from prom_operator.config.errors import ConfigError, ResourceRef
+from prom_operator.config.prometheus.unsupported import unsupported_fields
 from prom_operator.config.references import references_in
 from prom_operator.controllers.thanos_ruler.objects.arguments import secret_files
 from prom_operator.controllers.thanos_ruler.observation import Observation
@@ -30,4 +33,7 @@ async def observe(key: Key, resource: CustomResource, world: World, cache: Refer
         unreadable=tuple(unreadable),
         told=selection.reported_bindings(key, world, cache),
     )
+    if observed.version is not None and spec.remote_write:
+        omitted = unsupported_fields(spec, observed.context.version, "a Thanos that embeds Prometheus")
+        observed = replace(observed, ignored_fields=omitted)
     return await workload.observe_pvcs(observed, world)

@@ -6,7 +6,17 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from prom_operator.api.scraping import AzureAd, MetadataConfig, QueueConfig, RemoteEndpoint, RemoteRead, RemoteWrite
+from prom_operator.api.scraping import (
+    AzureAd,
+    AzureSdk,
+    ManagedIdentity,
+    MetadataConfig,
+    QueueConfig,
+    RemoteEndpoint,
+    RemoteRead,
+    RemoteWrite,
+    WorkloadIdentity,
+)
 from prom_operator.config.errors import ConfigError, crd_name
 from prom_operator.config.prometheus import compat
 from prom_operator.config.prometheus.context import PrometheusContext
@@ -175,10 +185,10 @@ def _check_azure(spec: AzureAd, path: str, context: PrometheusContext) -> None:
         raise ConfigError("InvalidRemote", f"{path}.cloud: {spec.cloud!r} is not a cloud such as AzurePublic")
     if spec.scope and not _AZURE_SCOPE.fullmatch(spec.scope):
         raise ConfigError("InvalidRemote", f"{path}.scope: must be a scope such as https://monitor.azure.com/.default")
-    if method is spec.managed_identity and not method.client_id:
+    if isinstance(method, ManagedIdentity) and not method.client_id:
         if not context.at_least(3, 5):
             raise ConfigError("InvalidRemote", f"{at}.clientId: required before Prometheus 3.5")
-    elif method is not spec.sdk and not UUID.fullmatch(method.client_id):
+    elif not isinstance(method, AzureSdk) and not UUID.fullmatch(method.client_id):
         raise ConfigError("InvalidRemote", f"{at}.clientId: {method.client_id!r} must be a UUID")
-    if method is spec.workload_identity and not UUID.fullmatch(method.tenant_id):
+    if isinstance(method, WorkloadIdentity) and not UUID.fullmatch(method.tenant_id):
         raise ConfigError("InvalidRemote", f"{at}.tenantId: {method.tenant_id!r} must be a UUID")

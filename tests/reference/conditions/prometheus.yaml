@@ -60,7 +60,7 @@
   entries:
     ReferenceMissing: A referenced Secret, ConfigMap, key or AlertmanagerConfig does not exist.
     InvalidReference: A reference to a Secret or ConfigMap is incomplete or ambiguous.
-    FileAccessDenied: A monitor refers to a file although `arbitraryFSAccessThroughSMs.deny` is set.
+    FileAccessDenied: A monitor refers to a file although `arbitraryFSAccessThroughSMs.deny` is set, or an AlertmanagerConfig although `alertmanagerConfigFileSystemMode` forbids it.
     ConflictingCredentials: Several mutually exclusive credentials are set.
     InvalidAuthorization: The authorization or OAuth 2.0 settings are invalid.
     InvalidTLS: The TLS settings are inconsistent, for example a certificate without a key.
@@ -91,7 +91,7 @@
     InvalidRuleGroup: A rule group has an invalid name or setting.
     InvalidRule: A rule is neither a valid recording rule nor a valid alerting rule.
     InvalidExpression: A PromQL expression is invalid.
-    InvalidTemplate: A template in a label or annotation is invalid. On a PrometheusRestore, `spec.template` is invalid.
+    InvalidTemplate: A template in a label, annotation, webhook URL or Alertmanager template file is invalid. On a PrometheusRestore, `spec.template` is invalid.
     InvalidAnnotation: An annotation name is invalid.
     NotConfined: The enforced namespace label cannot be added to an expression, such as `info()` with one argument. The message says what to change.
     InvalidReceiver: An Alertmanager receiver is invalid.

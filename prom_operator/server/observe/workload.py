@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from datetime import datetime
 from typing import Any, TypeVar
 
@@ -80,6 +80,8 @@ def observe_workload(
     # Until an edit is accepted, a reconcile may need the references of both specs.
     two_specs = resource.submitted is not None or accepted_spec.fallback(resource) is not None
     known, unread = resolve_references(key, references, world, cache, keep_previous=two_specs)
+    shards = tuple(observe_shards(key, world))
+    mounted = {file for shard in shards if shard.adoption is not None for file in shard.adoption.mounts}
     return {
         "key": key,
         "meta": resource.metadata,
@@ -90,13 +92,13 @@ def observe_workload(
         "assigned_uids": omits_ids(key, resource, world),
         "values": known,
         "unread": unread,
-        "shards": tuple(observe_shards(key, world)),
+        "shards": shards,
         "pods": tuple(observe_pods(key, world)),
         "pod_versions": frozenset(
             workload.RunningVersion(workload.pod_version(pod.metadata.labels), KIND not in pod.metadata.labels)
             for pod in world.owned(key, POD)
         ),
-        "owned": tuple(observe_files(key, world)),
+        "owned": tuple(observe_files(key, world, mounted)),
         "service": observe_service(key, world, service_name),
         "terminating_claims": tuple(c.metadata.name for c in world.owned(key, PVC) if c.metadata.deletion_timestamp),
         "edit_rejected": resource.submitted is not None,
@@ -205,10 +207,18 @@ async def observe_pvcs(observed: Observed, world: World) -> Observed:
     return replace(observed, claims=pvcs, expandable=expandable)
 
 
-def observe_files(key: Key, world: World) -> Iterator[workload.OwnedFile]:
-    """Yield the ConfigMaps and Secrets that a resource owns."""
+def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] = ()) -> Iterator[workload.OwnedFile]:
+    """Yield the ConfigMaps and Secrets that a resource owns.
+
+    Those that only prometheus-operator has written lack our labels. Its rule and TLS files are found among the kinds
+    and names that its pods have `mounted`.
+    """
+    numbered = (f"-{key.name}-rulefiles", f"-{key.name}-tls-assets")
     for resource in (CONFIG_MAP, SECRET):
-        for item in world.owned(key, resource):
+        files = sorted(n for kind, n in mounted if kind == resource.kind and n.rpartition("-")[0].endswith(numbered))
+        found = (world.store(resource).get(key.namespace, name) for name in files)
+        unlabeled = (item for item in found if item is not None and KIND not in item.metadata.labels)
+        for item in (*world.owned(key, resource), *unlabeled):
             meta = item.metadata
             yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, _data_keys(item))
 

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+import re
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from typing import Any
 
 from msgspec import Struct
 
@@ -18,6 +20,7 @@ from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS
 OUTDATED = "-"
 FINALIZER = "monitoring.coreos.com/status-cleanup"
 """Set under prometheus-operator's feature gate StatusForConfigurationResources. It would block deletion forever."""
+_OVERFLOW = re.compile(r"-(rulefiles|tls-assets)-[1-9]\d*$")
 
 
 def refuse_outdated_fallback(observed: Workload) -> None:
@@ -72,9 +75,11 @@ def plan_adoption(
     """Keep prometheus-operator's pods while our desired StatefulSet is the same as at adoption, apart from replicas.
 
     This avoids restarting every server on migration, and again on migrating back. The adopted pods must mount all
-    `files`, which can fail if rules are split differently. `extra` holds any other inputs of our pods.
+    `files`. Their number does not count otherwise, because pods of 0.95 have spare mounts for rules. `extra` holds
+    any other inputs of our pods.
     """
     written = {(f["kind"], f["metadata"]["name"]) for f in files}
+    overflow = {name for _, name in written if _OVERFLOW.search(name)}
     complete = written <= {(item.kind, item.name) for item in observed.owned}
     adopted_shards = {shard.name: (shard, shard.adoption) for shard in observed.shards if shard.adoption is not None}
     kept: list[str] = []
@@ -86,15 +91,32 @@ def plan_adoption(
         if shard.name in observed.blocked_stateful_sets:
             kept.append(shard.name)
             continue
-        digest = json_digest({"spec": {**manifest["spec"], "replicas": None}, "beside": extra})
-        unchanged = adopted.valid_for in (digest, str(observed.meta.generation)) or _kept_by_0_1_0(observed, adopted)
-        if unchanged and written <= adopted.mounts:
+        spec = {**manifest["spec"], "replicas": None}
+        digest = json_digest({"spec": _without(spec, overflow), "beside": extra})
+        of_0_1_0 = json_digest({"spec": spec, "beside": extra}) if overflow else digest
+        unchanged = adopted.valid_for in (digest, of_0_1_0, str(observed.meta.generation))
+        if (unchanged or _kept_by_0_1_0(observed, adopted)) and written <= adopted.mounts:
             kept.append(shard.name)
             steps += _keep_pods(shard, adopted, digest if complete else adopted.valid_for, manifest["spec"]["replicas"])
     replaced = tuple(
         m["metadata"]["name"] for m in desired if m["metadata"]["name"] in adopted_shards.keys() - set(kept)
     )
     return Adoption(tuple(kept), replaced, tuple(steps))
+
+
+def _without(node: Any, files: Collection[str]) -> Any:
+    """Return a part of a manifest without the volumes, mounts and arguments for these ConfigMaps and Secrets."""
+    if files and isinstance(node, Mapping):
+        return {key: _without(value, files) for key, value in node.items()}
+    if files and isinstance(node, list | tuple):
+        return [_without(item, files) for item in node if _file_name(item) not in files]
+    return node
+
+
+def _file_name(item: Any) -> str:
+    if isinstance(item, Mapping):
+        return str(item.get("name") or (item.get("secret") or {}).get("name"))
+    return str(item).rpartition("/")[2]
 
 
 def _kept_by_0_1_0(observed: Workload, adopted: AdoptedTemplate) -> bool:

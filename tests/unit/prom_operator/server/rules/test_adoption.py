@@ -104,6 +104,18 @@ def test_rules_that_outgrow_the_mounted_config_maps_replace_adopted_pods() -> No
     assert world.adopted() == []
 
 
+def test_rules_grow_into_a_spare_mount_and_shrink_again_without_a_restart() -> None:
+    world = stack()
+    spare = "prometheus-x-rulefiles-1"
+    mount(world, "ConfigMap", spare)
+    for size in (1, 400_000, 1):
+        for i in range(2):
+            world.put(rules(f"long{i}", {**RECORD, "labels": {"a": str(i) * size}}))
+        world.reconcile()
+        assert world.adopted() == ["prometheus-x"]
+    assert ("ConfigMap", spare) in world.live
+
+
 def test_rules_that_are_split_differently_are_not_lost() -> None:
     world = stack()
     template = world.live["StatefulSet", "prometheus-x"]["spec"]["template"]["spec"]
@@ -123,10 +135,21 @@ def test_deleted_rule_written_by_prometheus_operator_is_removed() -> None:
     assert world.live["ConfigMap", "prometheus-x-rulefiles-0"]["data"] == {}
 
 
+def mount(world: AdoptedCluster, kind: str, name: str) -> None:
+    """Make the adopted pods mount another ConfigMap or Secret."""
+    (stateful_set,) = world.adopted()
+    live = world.live["StatefulSet", stateful_set]
+    source = {"secret": {"secretName": name}} if kind == "Secret" else {"configMap": {"name": name}}
+    live["spec"]["template"]["spec"]["volumes"].append({"name": name, **source})
+    world.write(live)
+
+
 def add_second(world: AdoptedCluster, kind: str, first: str, data: dict[str, str]) -> str:
     """Add the next ConfigMap or Secret, as if prometheus-operator had needed two, and return its name."""
     live, name = world.live[kind, first], first.removesuffix("0") + "1"
-    world.write({**live, "metadata": {**live["metadata"], "name": name}, "data": data})
+    metadata = {"name": name, "namespace": "default", "labels": {MANAGED_BY_LABEL: "prometheus-operator"}}
+    world.write({**live, "metadata": metadata, "data": data})
+    mount(world, kind, name)
     return name
 
 
@@ -150,8 +173,6 @@ def test_old_copy_of_a_tls_file_is_removed_and_other_files_stay() -> None:
     world.reconcile()
     (file,) = world.live["Secret", "prometheus-x-tls-assets-0"]["data"]
     name = add_second(world, "Secret", "prometheus-x-tls-assets-0", {file: "", "other": ""})
-    live = world.live["Secret", name]
-    world.write({**live, "metadata": {**live["metadata"], "labels": {MANAGED_BY_LABEL: "prometheus-operator"}}})
     world.reconcile()
     assert world.adopted() == ["prometheus-x"]
     assert list(world.live["Secret", name]["data"]) == ["other"]

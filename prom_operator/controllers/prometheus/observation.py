@@ -48,7 +48,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @property
     def selected(self) -> tuple[Selected, ...]:
         """The monitors and rules."""
-        return (*self.monitors, *self.rule_sets)
+        return (*(item.for_version(self.version) for item in self.monitors), *self.rule_sets)
 
     @cached_property
     def shard_count(self) -> int:

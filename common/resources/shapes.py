@@ -40,7 +40,7 @@ class Shapes:
     """Derives shapes from Structs. The exceptions are given by class, and also apply to its subclasses."""
 
     without_effect: Mapping[type, Sequence[str]]
-    """The paths of declared fields that have no effect, such as `tlsConfig.ca`."""
+    """The paths of known fields that have no effect, such as `tlsConfig.ca`."""
     read_as: Mapping[type, Mapping[str, Any]]
     """For embedded objects that are not passed on whole: a type with the keys that are read."""
     _structs: dict[type, Shape] = field(default_factory=dict)

@@ -6,6 +6,8 @@ from typing import Any
 
 from common.resources.fields import Embedded
 from common.resources.shapes import Shapes, ignored_paths
+from prom_operator.api import notifiers
+from prom_operator.api.agent import PrometheusAgentSpec
 from prom_operator.api.alertmanager import ClusterTls
 from prom_operator.api.alertmanager_config import Route
 from prom_operator.api.shared import SpecStruct
@@ -59,7 +61,9 @@ SHAPES = Shapes(
     without_effect={
         _Claim: ("status",),
         ClusterTls: ("client.minVersion", "client.maxVersion"),
+        notifiers.Sigv4: ("useFIPSSTSEndpoint",),
         PodMeta: ("name",),
+        PrometheusAgentSpec: ("remoteWrite.queueConfig.maxRetries",),
         ThanosSidecar: _GRPC_TLS,
         ThanosRulerSpec: (*_GRPC_TLS, *_NOT_IN_THANOS, "storage.disableMountSubPath"),
     },

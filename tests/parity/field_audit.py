@@ -23,6 +23,7 @@ from common.workload.yaml_loader import Loader
 from prom_operator.api.ignored import SHAPES
 from prom_operator.api.values import values_of
 from prom_operator.operator import OPERATOR
+from tests.parity.alertmanager import cases as alertmanager_cases
 from tests.parity.cases import CONFIG_MAP, SECRET, cases
 from tests.parity.credentials import credentials
 from tests.support.prom.observations import Cluster, resource
@@ -33,7 +34,6 @@ KINDS = {
     if kind.resource.group == "monitoring.coreos.com" and kind.storage
 }
 EXAMPLES = yaml.load(Path(__file__).with_suffix(".yaml").read_text(), Loader)
-ALERTMANAGER_CASES = Path(__file__).parents[1] / "golden/prom/alertmanager-configs.yaml"
 URLS = ("http://a.example.com/p", "http://b.example.com/p", "a:80", "b:80")
 TEXTS = ("1m", "5s", "abc", "def", *URLS, "10MB", "20MB", "/a", "/b")
 KEYS = {"ca": "ca", "client_ca": "ca", "cert": "cert", "keySecret": "key"}
@@ -62,11 +62,11 @@ class Site(NamedTuple):
 def _examples(name: str) -> Iterator[dict[str, Any]]:
     server = EXAMPLES["servers"].get(name, {})
     yield from ({**server, **spec} for spec in EXAMPLES["specs"].get(name, [{}]))
-    if name == "AlertmanagerConfig":
-        yield from (case[name] for case in yaml.load(ALERTMANAGER_CASES.read_text(), Loader).values() if name in case)
     newest = {"version": server["version"]} if server else {}
     kinds = (name, "Prometheus") if name in ("PrometheusAgent", "ThanosRuler") else (name,)
-    for manifest in (manifest for case in cases() for manifest in case.manifests):
+    manifests = [item for case in cases() for item in case.manifests]
+    manifests += (item for case in alertmanager_cases.cases() for item in case.manifests("default"))
+    for manifest in manifests:
         if manifest["kind"] in kinds and "spec" in manifest:
             yield {**server, **manifest["spec"], **newest}
 
@@ -165,9 +165,10 @@ class Audit(asyncio.Runner):
         for spec in _examples(name):
             if self._output(spec) is not None:
                 for identity, site in _sites(Site(spec, (), SHAPES.of(self._kind.spec), {}, 0), None):
-                    context = [spec.get("version"), site.at, site.spec.get(str(site.at[0]))]
+                    context = [spec.get("version"), site.at, site.spec[site.at[0]] if site.at[1:] else spec]
                     sites.setdefault(identity, {}).setdefault(msgspec.json.encode(context), site)
         self._fields = [sorted(found.values(), key=_rank) for found in sites.values()]
+        assert self._fields, f"no example of a {name} is accepted"
 
     def unread_fields(self) -> list[str]:
         """Return the paths of the fields that should have an effect, but change no accepted plan."""
@@ -207,6 +208,7 @@ class Audit(asyncio.Runner):
             world = self._cluster.world
             secret, config_map = credentials("default")  # each time, because the cache drops unreferenced values
             self._cluster.secret(SECRET, **secret["stringData"], url=URLS[0], jobs="[{job_name: a}]")
+            self._cluster.secret("urls", **alertmanager_cases.URLS)
             self._cluster.config_map(CONFIG_MAP, **config_map["data"])
             self._cluster.put(_manifest(self._kind, spec))
             plan = self.run(compute_plan(self._cluster.operator, self._key, world.resource(self._key), world))

@@ -9,7 +9,7 @@ servers:  # merged into every example
     ruleSelector: {}
     scrapeClasses: [{name: a, attachMetadata: {node: true}, tlsConfig: {serverName: a}}, {name: b}]
   PrometheusAgent: {version: v3.16.0, serviceMonitorSelector: {}, podMonitorSelector: {}, probeSelector: {}, scrapeConfigSelector: {}}
-  Alertmanager: {version: v0.35.0, alertmanagerConfigSelector: {}}
+  Alertmanager: {version: v0.35.0, alertmanagerConfigSelector: {}, alertmanagerConfigFileSystemMode: AllowAll}
   ThanosRuler: {version: v0.42.0, ruleSelector: {}, queryEndpoints: ["query:9090"]}
 selected by: {AlertmanagerConfig: Alertmanager}
 selected:
@@ -29,6 +29,8 @@ needs:  # the fields that must be set beside a field
   noProxy: [proxyUrl]
   proxyConnectHeader: [proxyUrl]
   externalId: [roleArn]
+  startTime: [endTime]
+  endTime: [startTime]
   client_ca: [clientAuthType]
   clientCAFile: [clientAuthType]
 values:  # by the name of the field; the first is used for a parent
@@ -37,6 +39,8 @@ values:  # by the name of the field; the first is used for a parent
   additionalScrapeConfigs: [{name: credentials, key: jobs}]
   persistentVolumeClaimRetentionPolicy: [{whenDeleted: Delete}]
   scrapeClass: [a, b]
+  clusterAdvertiseAddress: ["192.0.2.1:9094"]
+  enableFeatures: [[classic-mode], [promql-experimental-functions]]
   clientAuthType: [VerifyClientCertIfGiven, RequestClientCert]
   grpcServerTlsConfig: [{certFile: /c, keyFile: /k}]
   minVersion: [TLS12, TLS13]
@@ -85,6 +89,7 @@ specs:
       scrapeClasses: [{name: c, default: true, authorization: {credentialsFile: /t}}]
   PrometheusAgent: *prometheus
   Alertmanager:
+    - {}
     - {replicas: 2, storage: *storage, web: *web, clusterTLS: {server: *tls, client: *tls}, alertmanagerConfiguration: {name: p}}
     - {replicas: 2, web: {tlsConfig: &paths {certFile: /c, keyFile: /k}}, clusterTLS: {server: *paths, client: *tls}}
     - {alertmanagerConfigSelector: *selector, web: *mutual, containers: [{name: alertmanager, readinessProbe: *probe}]}
@@ -109,6 +114,7 @@ rejected:  # always, with a message; by kind and the start of the path
   ThanosRuler: [spec.remoteWrite.azureAd.workloadIdentity]
 invisible:  # read, but not in a way that changes the objects of one plan; by the end of the path
   .partial_response_strategy: only a ThanosRuler writes it
+  .alertmanagerConfigFileSystemMode: only skips AlertmanagerConfigs
   .paused: stops all writes
   .arbitraryFSAccessThroughSMs.deny: only skips monitors
   .shardRetentionPolicy.whenScaled: needs a surplus shard

@@ -21,6 +21,7 @@ DOCUMENTED = {
     ("ignored", "spec.clusterTLS.client.maxVersion"),
     *(("ignored", f"{parent}.grpcServerTlsConfig.{name}") for parent in ("spec", "spec.thanos") for name in GRPC_TLS),
     *(("ignored", f"spec.remoteWrite[].{path}") for path in NOT_IN_THANOS),
+    ("ignored", "spec.receivers[].snsConfigs[].sigv4.useFIPSSTSEndpoint"),
     ("value", "spec.mode"),
 }
 

@@ -12,16 +12,16 @@ ALLOWED = {
     ("common.workload.templates", "importlib.resources"),  # loads the templates that ship with the code
     ("prom_operator.config.errors", "traceback"),  # names the source line of an unexpected error
     ("prom_operator.config.errors", "pathlib"),
-    ("prom_operator.config.prometheus.http_client", "ssl"),  # these three parse PEM text in memory
-    ("prom_operator.config.prometheus.http_client", "cryptography"),
-    ("prom_operator.config.prometheus.http_client", "cryptography.hazmat.primitives.serialization"),
+    ("prom_operator.config.certificates", "ssl"),  # these three parse PEM text in memory
+    ("prom_operator.config.certificates", "cryptography"),
+    ("prom_operator.config.certificates", "cryptography.hazmat.primitives.serialization"),
 }
 SETUP = {"common", "common.compat"}  # The import hook runs once, before any rule.
 RULES = (
     "etcd_operator.rules.scaling",
     "es_operator.rules.drain",
     "prom_operator.controllers.prometheus.rules",
-    "prom_operator.controllers.alertmanager.rules",
+    "prom_operator.controllers.alertmanager.rules.apply",
     "prom_operator.controllers.thanos_ruler.rules",
     "prom_operator.controllers.snapshot.analyze",
     "prom_operator.config.alertmanager.routes",

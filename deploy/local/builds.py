@@ -19,17 +19,19 @@ from .shell import Trouble, run
 
 KUBERNETES_VERSION = "1.34.4"
 PREBUILT_KUBERNETES_VERSION = "1.34.3"
-PROMETHEUS_VERSION = "3.5.0"
-OLDER_PROMETHEUSES = ("2.42.0", "2.53.3", "2.55.1")
+PROMETHEUS_VERSION = "3.14.0"
+OLDER_PROMETHEUSES = ("2.42.0", "2.53.3", "2.55.1", "3.5.0")
 NEWEST_PROMETHEUS = "3.16.0"
-THANOS_VERSION = "0.39.2"
-ALERTMANAGER_VERSION = "0.28.1"
+THANOS_VERSION = "0.42.5"
+ALERTMANAGER_VERSION = "0.34.2"
+OLDER_ALERTMANAGER = "0.28.1"
 NEWEST_ALERTMANAGER = "0.35.0"
 PROMETHEUS_OPERATOR_VERSION = "0.95.2"
 OLDER_PROMETHEUS_OPERATOR = "0.85.0"
 NODE_EXPORTER_VERSION = "1.9.1"
 KUBE_STATE_METRICS_VERSION = "2.16.0"
 CERT_MANAGER_VERSION = "1.21.3"
+NEWER_GO = "go1.27.3"  # for modules that require a later patch release than the installed Go
 STORE = "etcd-3.6.16"  # the API server's storage
 
 
@@ -96,9 +98,10 @@ def _kubernetes() -> Build:
     )
 
 
-def _stamped(module: str, seconds: float, version: str) -> Build:
+def _stamped(module: str, seconds: float, version: str, toolchain: str = "") -> Build:
     """Return a build that sets the version variable of the Prometheus projects."""
-    return Build(module, seconds, stamps=(("github.com/prometheus/common/version.Version", version),))
+    stamps = (("github.com/prometheus/common/version.Version", version),)
+    return Build(module, seconds, stamps=stamps, toolchain=toolchain)
 
 
 def _alertmanager(module: str, version: str) -> Build:
@@ -119,16 +122,18 @@ BUILDS = {
         Build("etcd-3.6.16", 35),
         Build("etcd-3.7.3", 35),
         Build("coredns", 85, prebuilt=("coredns=1.8.4",)),
-        _stamped("prometheus", 130, PROMETHEUS_VERSION),
+        _stamped("prometheus", 300, PROMETHEUS_VERSION),
         *(_stamped(f"prometheus-{version}", 130, version) for version in OLDER_PROMETHEUSES),
         _stamped(f"prometheus-{NEWEST_PROMETHEUS}", 300, NEWEST_PROMETHEUS),
-        _stamped("alertmanager", 40, ALERTMANAGER_VERSION),
+        _alertmanager("alertmanager", ALERTMANAGER_VERSION),
+        _stamped(f"alertmanager-{OLDER_ALERTMANAGER}", 40, OLDER_ALERTMANAGER),
         _alertmanager(f"alertmanager-{NEWEST_ALERTMANAGER}", NEWEST_ALERTMANAGER),
-        _stamped("thanos", 130, THANOS_VERSION),
+        _stamped("thanos", 240, THANOS_VERSION, NEWER_GO),
         _stamped("node-exporter", 30, NODE_EXPORTER_VERSION),
         _stamped("kube-state-metrics", 100, KUBE_STATE_METRICS_VERSION),
-        Build("config-reloader", 65),
-        Build("prometheus-operator", 240, toolchain="go1.27.3"),
+        Build("config-reloader", 120, toolchain=NEWER_GO),
+        Build(f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}", 65),
+        Build("prometheus-operator", 240, toolchain=NEWER_GO),
         Build(f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", 60),
         Build("versitygw", 45),
         Build("cert-manager", 170, "."),
@@ -138,7 +143,8 @@ BUILDS = {
 
 ON_REQUEST = (
     "prometheus-operator", "thanos", "node-exporter", "kube-state-metrics", "cert-manager",
-    f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}", f"alertmanager-{NEWEST_ALERTMANAGER}",
+    *(f"{name}-{OLDER_PROMETHEUS_OPERATOR}" for name in ("prometheus-operator", "config-reloader")),
+    *(f"alertmanager-{version}" for version in (OLDER_ALERTMANAGER, NEWEST_ALERTMANAGER)),
     *(f"prometheus-{version}" for version in (*OLDER_PROMETHEUSES, NEWEST_PROMETHEUS)),
 )  # fmt: skip
 """Builds that only the parity and long-running tests need. They take minutes."""
@@ -210,9 +216,10 @@ def _build(build: Build) -> None:
     """Build in a temporary directory and rename it, so that an interrupted build never looks complete."""
     parent = build.output.parent
     parent.mkdir(parents=True, exist_ok=True)
-    for left in parent.glob(f".{build.module}-*"):
+    prefix = f".{build.module}+"  # with a hyphen, it would also match running builds of other releases
+    for left in parent.glob(f"{prefix}*"):
         shutil.rmtree(left, ignore_errors=True)
-    scratch = Path(tempfile.mkdtemp(prefix=f".{build.module}-", dir=parent))
+    scratch = Path(tempfile.mkdtemp(prefix=prefix, dir=parent))
     try:
         with _sources(build) as (folder, flags):
             command = ["go", "build", *flags, *build.flags, "-o", f"{scratch}/", build.package]

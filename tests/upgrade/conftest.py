@@ -2,11 +2,12 @@
 
 import pytest
 
+from deploy.install.images import make_images
 from deploy.install.operators import operators
 from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import cluster, kubeconfig, kubectl
 from tests.e2e.dump import dump
-from tests.upgrade.release import PREVIOUS_RELEASE, ROOT, extract
+from tests.upgrade.release import PREVIOUS_IMAGES, PREVIOUS_RELEASE, ROOT, extract
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, Scenario, install
 
 __all__ = ["cluster", "kubeconfig", "kubectl"]
@@ -23,6 +24,7 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
         if request.session.testsfailed:
             dump(cluster, operators(), (NAMESPACE,), "upgrade")
 
+    make_images(cluster.kubeconfig, *PREVIOUS_IMAGES)
     install(cluster, kubectl, extract(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release")), OLD_IMAGE)
     kubectl("create", "namespace", NAMESPACE)
     with pytest.MonkeyPatch.context() as patch:

@@ -11,16 +11,23 @@ from functools import partial
 import yaml
 
 from deploy.demo import on_demand
+from deploy.demo.applications import Alertmanager
 from deploy.demo.tour import SNAPSHOT, TIMEOUT_SECONDS, tours
 from deploy.install.cluster import manifests_of
 from deploy.install.operators import operators
 from deploy.install.waiting import State, eventually
 from deploy.local import settings
-from tests.upgrade.release import ROOT
+from tests.upgrade.release import PREVIOUS_PROMETHEUS, ROOT
 
 # Neither is the default tag, under which the cluster already has an image of the working tree.
 OLD_IMAGE, NEW_IMAGE = "localhost/triad:previous-release", "localhost/triad:working-tree"
 NEVER_DUE = f"0 0 1 {(datetime.now(UTC).month + 5) % 12 + 1} *"  # in half a year; the tests start the Jobs
+ALERTMANAGER = {  # without a version, so that it runs the previous release's default
+    "apiVersion": "monitoring.coreos.com/v1",
+    "kind": "Alertmanager",
+    "metadata": {"name": "alerts"},
+    "spec": {"replicas": 2},
+}
 
 
 def wait(what, check, *arguments):
@@ -63,21 +70,24 @@ class Scenario:
         self.applications = {name: tour.application for name, tour in self.tours.items()}
         # Its pods keep the init containers of the restore, which run the operator's image.
         self.applications["ephemeral-etcd"] = replace(self.applications["etcd"], name="ephemeral")
+        self.applications["alertmanager"] = Alertmanager.of(cluster, ALERTMANAGER, namespace)
 
     def create(self):
+        self.cluster.apply(ALERTMANAGER, self.namespace)
         for name, tour in self.tours.items():
             self._create_with_schedule(name, tour)
             tour.write()
             tour.snapshot(self.bucket.destination(f"on-demand/{name}"))
             self.run_job(self.cron_job(name))
         self._restore_ephemeral_etcd()
+        wait("the Alertmanager", self.applications["alertmanager"].state)
         self.old_cron_jobs = {name: self.cron_job(name) for name in (*self.tours, "etcd-drill")}
         self.old_workloads = {name: self.workload(name) for name in self.applications}
 
     def _create_with_schedule(self, name, tour):
         schedule = {"schedule": NEVER_DUE, "destination": self.bucket.destination(f"scheduled/{name}")}
         if name == "prometheus":
-            tour.create()
+            tour.create(version=PREVIOUS_PROMETHEUS)
             on_demand.create(
                 tour.application, "PrometheusSnapshot", "yearly", schedule | {"prometheusName": tour.application.name}
             )

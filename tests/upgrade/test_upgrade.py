@@ -3,6 +3,8 @@
 import pytest
 
 from deploy.install.waiting import State
+from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
+from tests.upgrade.release import PREVIOUS_PROMETHEUS
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
 
 pytestmark = pytest.mark.timeout(1800)  # the first test includes the whole setup
@@ -53,7 +55,16 @@ def test_a_snapshot_of_the_release_restores_with_its_data(upgraded, name):
     assert tour.has_data(tour.copy).ready
 
 
-@pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd"])
+def test_a_prometheus_that_is_applied_without_its_version_keeps_it(upgraded):
+    prometheus = upgraded.applications["prometheus"]
+    prometheus.edit({"version": None})
+    upgraded.await_reconcile("prometheus")
+    resource = prometheus.resource()
+    assert "version" not in resource["spec"]
+    assert resource["metadata"]["annotations"][VERSIONS_ANNOTATION] == f"prometheus={PREVIOUS_PROMETHEUS}"
+
+
+@pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])
 def test_no_application_pod_restarted(upgraded, name):
     """It runs last, to cover everything that the new operators did in the other tests."""
     upgraded.await_reconcile(name)

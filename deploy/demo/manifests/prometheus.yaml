@@ -41,7 +41,7 @@ kind: Prometheus
 metadata:
   name: metrics
 spec:
-  version: v3.5.0
+  version: v3.14.0
   replicas: 1
   serviceAccountName: prometheus
   podMonitorSelector: {}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from functools import partial
 
 from ..builds import (
     ALERTMANAGER_VERSION,
@@ -10,7 +11,10 @@ from ..builds import (
     CERT_MANAGER_VERSION,
     KUBE_STATE_METRICS_VERSION,
     NODE_EXPORTER_VERSION,
+    OLDER_ALERTMANAGER,
+    OLDER_PROMETHEUS_OPERATOR,
     OLDER_PROMETHEUSES,
+    PROMETHEUS_OPERATOR_VERSION,
     PROMETHEUS_VERSION,
     THANOS_VERSION,
     Build,
@@ -95,7 +99,7 @@ def prometheus(module: str, version: str) -> Callable[[], Image]:
     return make
 
 
-def alertmanager() -> Image:
+def alertmanager(module: str, version: str) -> Image:
     """Build the Alertmanager image with a shell and amtool, like the upstream image."""
     others = (
         Entry("etc/alertmanager"),
@@ -104,8 +108,8 @@ def alertmanager() -> Image:
     )
     places = {"bin/alertmanager": "alertmanager", "bin/amtool": "amtool"}
     return Image(
-        (f"quay.io/prometheus/alertmanager:v{ALERTMANAGER_VERSION}",),
-        (busybox_layer(), _programs(BUILDS["alertmanager"], places, others)),
+        (f"quay.io/prometheus/alertmanager:v{version}",),
+        (busybox_layer(), _programs(BUILDS[module], places, others)),
         entrypoint=("/bin/alertmanager",),
         command=("--config.file=/etc/alertmanager/alertmanager.yml", "--storage.path=/alertmanager"),
         user=NOBODY,
@@ -148,12 +152,12 @@ def kube_state_metrics() -> Image:
     )
 
 
-def config_reloader() -> Image:
+def config_reloader(module: str, version: str) -> Image:
     """Build the image of the sidecar that reloads the Prometheus configuration."""
     name = "prometheus-config-reloader"
     return Image(
-        (f"quay.io/prometheus-operator/{name}:v0.85.0",),
-        (busybox_layer(), _programs(BUILDS["config-reloader"], {f"bin/{name}": name})),
+        (f"quay.io/prometheus-operator/{name}:v{version}",),
+        (busybox_layer(), _programs(BUILDS[module], {f"bin/{name}": name})),
         entrypoint=(f"/bin/{name}",),
         user=NOBODY,
     )
@@ -176,6 +180,11 @@ def cert_manager() -> Image:
 
 
 PROMETHEUSES = {"prometheus": PROMETHEUS_VERSION, **{f"prometheus-{v}": v for v in OLDER_PROMETHEUSES}}
+ALERTMANAGERS = {"alertmanager": ALERTMANAGER_VERSION, f"alertmanager-{OLDER_ALERTMANAGER}": OLDER_ALERTMANAGER}
+RELOADERS = {
+    "config-reloader": PROMETHEUS_OPERATOR_VERSION,
+    f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}": OLDER_PROMETHEUS_OPERATOR,
+}
 ETCD_VERSIONS = ("3.5.21", "3.5.35", "3.6.8", "3.6.16", "3.7.3")
 
 RECIPES = (
@@ -184,11 +193,11 @@ RECIPES = (
     Recipe("coredns", coredns, (BUILDS["coredns"],)),
     *(Recipe(f"etcd-{version}", etcd(version), (BUILDS[f"etcd-{version}"],)) for version in ETCD_VERSIONS),
     *(Recipe(name, prometheus(name, version), (BUILDS[name],)) for name, version in PROMETHEUSES.items()),
-    Recipe("alertmanager", alertmanager, (BUILDS["alertmanager"],)),
+    *(Recipe(name, partial(alertmanager, name, version), (BUILDS[name],)) for name, version in ALERTMANAGERS.items()),
     Recipe("thanos", thanos, (BUILDS["thanos"],)),
     Recipe("node-exporter", node_exporter, (BUILDS["node-exporter"],)),
     Recipe("kube-state-metrics", kube_state_metrics, (BUILDS["kube-state-metrics"],)),
-    Recipe("config-reloader", config_reloader, (BUILDS["config-reloader"],)),
+    *(Recipe(name, partial(config_reloader, name, version), (BUILDS[name],)) for name, version in RELOADERS.items()),
     Recipe("versitygw", versitygw, (BUILDS["versitygw"],)),
     Recipe("cert-manager", cert_manager, (BUILDS["cert-manager"],)),
 )

@@ -1,4 +1,4 @@
-"""Upgrades of real Prometheus servers from 2.42 to 3.5 and back, without downtime or lost samples."""
+"""Upgrades of real Prometheus servers from 2.42 to the default version and back, without downtime or lost samples."""
 
 from __future__ import annotations
 
@@ -10,10 +10,11 @@ import pytest
 from deploy.install.cluster import pod_is_ready
 from deploy.install.images import make_images
 from deploy.install.waiting import State, eventually
+from deploy.local.builds import PROMETHEUS_VERSION
 from tests.e2e.prom.conftest import Server
 from tests.e2e.prom.test_prom import ITSELF, STORAGE, up
 
-UPGRADE_PATH = ("2.42.0", "2.53.3", "3.5.0")
+UPGRADE_PATH = ("2.42.0", "2.53.3", "3.5.0", PROMETHEUS_VERSION)
 BETWEEN = "2.55.1"  # older releases are not guaranteed to read data written by 3.x
 REPLICAS = ("prometheus-p-0", "prometheus-p-1")
 BLOCK_WITHIN = 300  # seconds; a one-minute block is cut after 90 s, and compaction runs every minute

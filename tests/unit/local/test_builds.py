@@ -8,6 +8,8 @@ from deploy.local import builds
 from deploy.local.builds import BUILDS, Build, build_all
 from deploy.local.images import catalogue
 from deploy.local.progress import PRIOR_SECONDS, Schedule, duration
+from prom_operator.api import alertmanager, thanos, v1
+from prom_operator.server.objects.reloader import RELOADER_IMAGE
 
 
 @pytest.fixture
@@ -88,6 +90,12 @@ def test_prebuilt_set_covers_default_images_and_skips_optional_builds() -> None:
     everyday = {build.module for build in builds.EVERYDAY}
     assert {build.module for build in catalogue.builds(catalogue.named(["default"]))} <= everyday
     assert everyday.isdisjoint({"prometheus-operator", "thanos", "prometheus-2.42.0", "cert-manager"})
+
+
+def test_default_images_have_the_operators_default_versions() -> None:
+    built = (builds.PROMETHEUS_VERSION, builds.ALERTMANAGER_VERSION, builds.THANOS_VERSION)
+    assert [f"v{version}" for version in built] == [api.DEFAULT_VERSION for api in (v1, alertmanager, thanos)]
+    assert RELOADER_IMAGE.endswith(f":v{builds.PROMETHEUS_OPERATOR_VERSION}")
 
 
 def test_kubernetes_build_is_stamped_with_its_version() -> None:

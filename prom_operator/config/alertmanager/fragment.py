@@ -15,7 +15,13 @@ from prom_operator.api.alertmanager_config import AlertmanagerConfigSpec, Receiv
 from prom_operator.config.alertmanager.compat import requirement, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext
 from prom_operator.config.alertmanager.file_access import file_references
-from prom_operator.config.alertmanager.routes import equality_matcher, inhibit_rule, route, unsupported_in_children
+from prom_operator.config.alertmanager.routes import (
+    equality_matcher,
+    inhibit_rule,
+    is_read_in_any_case,
+    route,
+    unsupported_in_children,
+)
 from prom_operator.config.alertmanager.time_intervals import time_intervals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_route
 from prom_operator.config.alertmanager.writer import SectionWriter
@@ -56,8 +62,7 @@ class SelectedConfig(Struct, frozen=True, eq=False, dict=True):
                 if self.spec.route is not None:
                     found += unsupported_in_children(self.spec.route, version, "spec.route")
             self._unsupported[version] = tuple(found)
-        # An unknown field of a child route is either an error, or a known one in other capitals.
-        unknown = (path for path in self.ignored_fields if not path.startswith("spec.route.routes["))
+        unknown = (path for path in self.ignored_fields if not is_read_in_any_case(path))
         return (*unknown, *self._unsupported[version])
 
     @cached_property

@@ -87,6 +87,11 @@ def _children(spec: Route, path: str, depth: int) -> Iterator[tuple[Route, str]]
         yield Route(*msgspec.structs.astuple(child)), location
 
 
+def is_read_in_any_case(path: str) -> bool:
+    """Whether the path is that of a known field in a child route, where the case of names does not matter."""
+    return path.startswith("spec.route.routes[") and path.rpartition(".")[2].lower() in _FIELD_NAMES
+
+
 def _normalized(raw: Any) -> Any:
     """Drop null fields and correct the case of field names, as prometheus-operator's JSON decoder does."""
     if isinstance(raw, dict):

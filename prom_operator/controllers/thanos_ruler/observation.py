@@ -16,6 +16,7 @@ from prom_operator.config.promql.dialect import thanos_flags
 from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.server.names import RULER, ServerNames
 from prom_operator.server.observation.bindings import BindingState
+from prom_operator.server.observation.rule_fields import with_omitted_fields
 from prom_operator.server.observation.workload import Workload
 
 _EMBEDDED_PROMETHEUS = (
@@ -42,7 +43,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @property
     def selected(self) -> tuple[Selected, ...]:
         """The rules."""
-        return self.rule_sets
+        version = self.version and self.rules_context.version
+        return tuple(with_omitted_fields(item, version) for item in self.rule_sets)
 
     @cached_property
     def context(self) -> PrometheusContext:

@@ -27,13 +27,12 @@ def with_reports(observe: Observe) -> Observe:
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         observed = await observe(key, resource, world)
+        always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec)
+        explained = {text.partition(" (")[0] for text in observed.ignored_fields}
         web = observed.spec.web
         return replace(
             observed,
-            ignored_fields=(
-                *_ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec),
-                *observed.ignored_fields,
-            ),
+            ignored_fields=(*(path for path in always if path not in explained), *observed.ignored_fields),
             reloads=checks.observe(key, world, tls=web is not None and web.tls_config is not None),
         )
 

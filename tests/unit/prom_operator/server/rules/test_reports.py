@@ -99,6 +99,11 @@ def test_server_names_the_fields_of_what_it_selects(kind: str, selected: Manifes
     assert ignored(server(kind), selected) == f"in {selected['kind']} default/x: {path}"
 
 
+def test_field_that_no_version_supports_is_named_once() -> None:
+    remote = {"url": "http://a", "sigv4": {"roleArn": "a", "externalId": "b"}}
+    assert ignored(server("ThanosRuler", remoteWrite=[remote])).count("sigv4.externalId") == 1
+
+
 def test_base_configuration_is_reported_but_an_unselected_one_is_not() -> None:
     config = build.alertmanager_config("x", {"future": 1})
     assert ignored(build.alertmanager("p"), config) == ""

@@ -22,6 +22,8 @@ _SINCE: dict[type, compat.MinVersions] = {
         "extra_scrape_metrics": (2, 32),  # a feature flag until the file has the setting
         "tracing_config": compat.SECTIONS["tracing"],
     },
+    v1.CommonSpec: {"enable_otlp_receiver": (2, 47), "remote_write_receiver_message_versions": (2, 54)},
+    v1.PrometheusSpec: {"retention_percentage": (3, 11)},
     v1.Tsdb: compat.TSDB,
     monitors.ScrapeSpec: {**compat.JOB, **compat.CLIENT, **_NAMES},
     monitors.Endpoint: compat.JOB,

@@ -18,6 +18,7 @@ from prom_operator.config.rule_files.generate import SelectedRule
 from prom_operator.config.version import parse
 from prom_operator.server.names import AGENT, SERVER, PrometheusNames
 from prom_operator.server.observation.bindings import BindingState
+from prom_operator.server.observation.rule_fields import with_omitted_fields
 from prom_operator.server.observation.workload import Workload
 
 MAX_SHARDS = 1000  # each shard is a StatefulSet that every reconcile renders
@@ -48,7 +49,8 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
     @property
     def selected(self) -> tuple[Selected, ...]:
         """The monitors and rules."""
-        return (*(item.for_version(self.version) for item in self.monitors), *self.rule_sets)
+        rule_sets = (with_omitted_fields(item, self.version) for item in self.rule_sets)
+        return (*(item.for_version(self.version) for item in self.monitors), *rule_sets)
 
     @cached_property
     def shard_count(self) -> int:

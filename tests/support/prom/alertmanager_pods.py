@@ -18,7 +18,7 @@ _MOUNTED = "/etc/alertmanager/secrets/credentials"
 VARIANTS: dict[str, dict[str, Any]] = {
     "flags": {
         "retention": "1h30m", "externalUrl": "https://example.com/am", "routePrefix": "/am//main/", "portName": "http",
-        "logLevel": "debug", "logFormat": "json", "minReadySeconds": 30, "configSecret": "own",
+        "logLevel": "debug", "logFormat": "json", "minReadySeconds": 1, "configSecret": "own",
         "enableFeatures": ["receiver-name-in-metrics", "classic-mode"], "hostNetwork": True,
         "limits": {"maxSilences": 5, "maxPerSilenceBytes": ".5KiB"},
         "web": {"timeout": 30, "getConcurrency": 4, "httpConfig": {"http2": False, "headers": _HEADERS}},

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from common.control import accepted_spec
 from common.control.key import Key
 from common.control.operator import World
-from common.resources.kind import CustomResource
+from common.resources.kind import CustomResource, Kind
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.reloads import ReloadChecks
@@ -27,7 +27,7 @@ def with_reports(observe: Observe) -> Observe:
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
         observed = await observe(key, resource, world)
-        always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind.spec)
+        always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}
         web = observed.spec.web
         return replace(
@@ -40,5 +40,5 @@ def with_reports(observe: Observe) -> Observe:
 
 
 @lru_cache(SPEC_CACHE_SIZE)
-def _ignored_fields(spec: bytes, type_: type) -> tuple[str, ...]:
-    return ignored_fields(msgspec.json.decode(spec or b"{}"), type_)
+def _ignored_fields(spec: bytes, kind: Kind) -> tuple[str, ...]:
+    return ignored_fields(msgspec.json.decode(spec or b"{}"), kind.spec)

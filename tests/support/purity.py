@@ -8,7 +8,10 @@ import ast
 from functools import cache
 
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")
-EFFECTFUL = {"__main__", "operator", "watches", "jobs", "act", "observe", "client", "controllers", "crd_diff", "flags"}
+EFFECTFUL = {
+    *("__main__", "crd_diff", "operator", "watches", "flags", "scope"),
+    *("jobs", "act", "observe", "client", "controllers"),
+}
 PURE_LIBRARIES = {
     *("__future__", "abc", "base64", "binascii", "bisect", "calendar", "collections", "contextlib", "copy"),
     *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "gzip", "hashlib"),

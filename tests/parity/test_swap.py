@@ -89,6 +89,8 @@ class Stack(Space):
         }
         result.setdefault("storage", {}).setdefault("tsdb", {}).setdefault("retention", retention)
         result.setdefault("runtime", {}).setdefault("log_level", flags.get("--log.level", "info"))
+        for job in result["scrape_configs"]:  # 0.85 lacks the steps that keep a retained shard from scraping
+            job["relabel_configs"] = [step for step in job["relabel_configs"] if "__tmp_current_shard" not in str(step)]
         result["rule_files"] = sorted(self.rule_files(name))
         return result
 
@@ -202,7 +204,8 @@ def test_swap_and_swap_back_restart_nothing(server: Server, theirs: Theirs, stac
 
     with our_operator(server.kubeconfig, tmp_path / "ours.log"):
         stack.until_kept()
-        assert list(differences(before, in_effect())) == []
+        changes = list(differences(before, in_effect()))
+        assert not changes, "\n".join(changes)
         stack.create("ServiceMonitor", "second", MONITOR)
         stack.create("PrometheusRule", "second", ALERT)
         stack.delete("PrometheusRule", "first")

@@ -2,13 +2,12 @@
 
 from __future__ import annotations
 
-import sys
 from typing import Any, NamedTuple
 
 from prom_operator.config.promql.dialect import EXPERIMENTAL_FUNCTIONS, X_FUNCTIONS, Feature
 
 SCALAR, STRING, VECTOR, MATRIX = "scalar", "string", "instant vector", "range vector"
-UNLIMITED = sys.maxsize
+UNLIMITED = 2**63
 
 
 class Signature(NamedTuple):

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
+import posixpath
 from collections.abc import Iterable, Iterator, Mapping
-from pathlib import PurePosixPath
 from typing import Any
 
 from common.control.plan import Refused
@@ -28,14 +28,14 @@ def log_mounts(spec: PrometheusSpec) -> list[dict[str, str]]:
 def with_log_volume(pod: dict[str, Any], spec: PrometheusSpec) -> dict[str, Any]:
     """Mount the log volume for each absolute path that would otherwise be on the read-only root file system."""
     for field, path in _log_files(spec):
-        container, file = find_container(pod, "prometheus"), PurePosixPath(path)
+        container, directory = find_container(pod, "prometheus"), posixpath.dirname(posixpath.normpath(path))
         read_only = as_mapping(container.get("securityContext")).get("readOnlyRootFilesystem")
         mounts = (*_RUNTIME_MOUNTS, *as_mappings(container.get("volumeMounts")))
-        if not file.is_absolute() or not read_only or _is_mounted(file, mounts):
+        if not posixpath.isabs(path) or not read_only or _is_mounted(path, mounts):
             continue
-        if str(file.parent) in _IMAGE_DIRECTORIES:
-            raise Refused("InvalidSpec", f"spec.{field}: {file.parent} is read-only; use a name such as prometheus.log")
-        mount = {"name": LOG_VOLUME, "mountPath": str(file.parent)}
+        if directory in _IMAGE_DIRECTORIES:
+            raise Refused("InvalidSpec", f"spec.{field}: {directory} is read-only; use a name such as prometheus.log")
+        mount = {"name": LOG_VOLUME, "mountPath": directory}
         patch: dict[str, Any] = {"containers": [{"name": "prometheus", "volumeMounts": [mount]}]}
         if all(volume.get("name") != LOG_VOLUME for volume in pod["spec"]["volumes"]):
             patch["volumes"] = [{"name": LOG_VOLUME, "emptyDir": {}}]
@@ -49,5 +49,6 @@ def _log_files(spec: PrometheusSpec) -> Iterator[tuple[str, str]]:
             yield field, path
 
 
-def _is_mounted(file: PurePosixPath, mounts: Iterable[Mapping[str, Any]]) -> bool:
-    return any(file.is_relative_to(str(mount.get("mountPath"))) for mount in mounts)
+def _is_mounted(path: str, mounts: Iterable[Mapping[str, Any]]) -> bool:
+    roots = (posixpath.normpath(f"/{str(mount.get('mountPath')).lstrip('/')}") for mount in mounts)
+    return any(posixpath.commonpath((path, root)) == root for root in roots)

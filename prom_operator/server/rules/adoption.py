@@ -10,6 +10,7 @@ from msgspec import Struct
 
 from common.control.plan import Plan, Reason, Refused, Step
 from common.workload.manifests import DIGEST_LENGTH, json_digest
+from common.workload.pod_template import as_mapping
 from prom_operator.server.objects.manifests import Manifest
 from prom_operator.server.observation.calls import DropKeys, KeepPods, RemoveFinalizer
 from prom_operator.server.observation.workload import AdoptedTemplate, Shard, Workload
@@ -115,7 +116,7 @@ def _without(node: Any, files: Collection[str]) -> Any:
 
 def _file_name(item: Any) -> str:
     if isinstance(item, Mapping):
-        return str(item.get("name") or (item.get("secret") or {}).get("name"))
+        return str(item.get("name") or as_mapping(item.get("secret")).get("name"))
     return str(item).rpartition("/")[2]
 
 

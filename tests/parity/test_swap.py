@@ -235,7 +235,7 @@ def test_rules_grow_into_an_optional_mount_without_a_restart(
         for name in all_rules[1:]:
             stack.create("PrometheusRule", name, large, large="yes")
         eventually(lambda: stack.rules() == all_rules, stack.rules, SLOW)
-        assert len(stack.scraped()["rule_files"]) > 1
+        assert stack.core.read_namespaced_config_map("prometheus-p-rulefiles-1", stack.name).data
     with theirs("again"):
         stack.delete("PrometheusRule", all_rules.pop())
         eventually(lambda: stack.rules() == all_rules, stack.rules, SLOW)

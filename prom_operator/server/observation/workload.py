@@ -109,7 +109,7 @@ class OwnedFile(Struct, frozen=True):
     name: str
     uid: str
     keys: frozenset[str] = frozenset()
-    """Its data keys, if prometheus-operator created it."""
+    """Its data keys, if prometheus-operator created it, or its pods read rules or TLS files from it."""
 
 
 class GoverningService(Struct, frozen=True):

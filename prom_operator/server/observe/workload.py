@@ -220,11 +220,12 @@ def observe_files(key: Key, world: World, mounted: Collection[tuple[str, str]] =
         unlabeled = (item for item in found if item is not None and KIND not in item.metadata.labels)
         for item in (*world.owned(key, resource), *unlabeled):
             meta = item.metadata
-            yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, _data_keys(item))
+            keys = _data_keys(item) if names.MANAGED_BY_LABEL in meta.labels or meta.name in files else frozenset()
+            yield workload.OwnedFile(resource.api_version, resource.kind, meta.name, meta.uid, keys)
 
 
 def _data_keys(item: RawObject) -> frozenset[str]:
-    if names.MANAGED_BY_LABEL not in item.metadata.labels or not isinstance(item.data, Raw):
+    if not isinstance(item.data, Raw):
         return frozenset()
     return frozenset(msgspec.json.decode(item.data, type=dict[str, Raw]))
 

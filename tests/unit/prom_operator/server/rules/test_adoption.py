@@ -113,7 +113,7 @@ def test_rules_grow_into_a_spare_mount_and_shrink_again_without_a_restart() -> N
             world.put(rules(f"long{i}", {**RECORD, "labels": {"a": str(i) * size}}))
         world.reconcile()
         assert world.adopted() == ["prometheus-x"]
-    assert ("ConfigMap", spare) in world.live
+    assert world.live["ConfigMap", spare]["data"] == {}, "the pods would still load its rules"
 
 
 def test_rules_that_are_split_differently_are_not_lost() -> None:

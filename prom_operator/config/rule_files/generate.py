@@ -193,6 +193,8 @@ def _annotations(spec: Mapping[str, str], path: str, reader: _Reader) -> dict[st
 
 
 def _is_label_name(name: str, reader: _Reader) -> bool:
+    if reader.thanos and name == "<<":  # Thanos rewrites the file without the quotes, which makes it a YAML merge key
+        return False
     return bool(name) if reader.utf8_names else LABEL_NAME.fullmatch(name) is not None
 
 

@@ -122,13 +122,12 @@ def assert_text_is_unchanged(application: str, release: str, version: Version, f
     """Check that a server loads every name and value as it was written. `version` is that of its Prometheus code."""
     random = Random(1)
     texts = dict.fromkeys((*WORDS, *(text(random) for _ in range(count))))
-    cases = [
-        {
-            "name": each,
-            "rules": [{"alert": each, "expr": "up", "annotations": {each if version >= (3, 0) else "a": each}}],
-        }
-        for each in texts
-    ]
+
+    def group(each: str) -> dict[str, Any]:
+        name = each if version >= (3, 0) and (each, application) != ("<<", "thanos") else "a"
+        return {"name": each, "rules": [{"alert": each, "expr": " \n up\n", "annotations": {name: each}}]}
+
+    cases = [group(each) for each in texts]
     files = [render(case, version, thanos=application == "thanos") or "skipped" for case in cases]
     with serving(application, release, folder) as url:
         assert reloads(url, folder, files), (folder / "server.log").read_text()[-2000:]

@@ -6,11 +6,11 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from common.workload.version import Version
-from prom_operator.api.rules import PrometheusRuleSpec
+from prom_operator.api.rules import PrometheusRuleSpec, RuleGroup
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.config.packing import CHUNK_BYTES, pack_files
 from prom_operator.config.prometheus.context import PrometheusContext
-from prom_operator.config.rule_files.generate import SelectedRule, pending_rules, rule_files
+from prom_operator.config.rule_files.generate import SelectedRule, pending_rules, rule_file, rule_files
 from tests.support.prom.observations import (
     EVERYTHING,
     Cluster,
@@ -126,6 +126,12 @@ def test_utf8_names_need_a_feature_flag_before_prometheus_3() -> None:
     rule = rules("r", {"record": "a.b", "expr": "up"})
     assert skipped_message(rule, version="v2.55.1", enableFeatures=["utf8-names"]) == ""
     assert "not a valid metric name" in skipped_message(rule, version="v2.55.1")
+
+
+def test_yaml_merge_key_is_not_a_label_name_for_thanos() -> None:
+    rule = SelectedRule("default", "r", "u", PrometheusRuleSpec((RuleGroup("g", labels={"<<": "a"}),)))
+    assert '"<<": a' in str(rule_file(rule, Version(3, 9, 1), ""))
+    assert "'<<' is not an allowed label name" in str(rule_file(rule, Version(3, 9, 1), "", thanos=True))
 
 
 def test_template_that_the_enforced_label_replaces_is_not_checked() -> None:

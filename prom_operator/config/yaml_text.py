@@ -183,12 +183,12 @@ def _compose(parser: Any, path: str) -> yaml.Node | None:
 def _node(parser: Any, event: Any, path: str) -> yaml.Node:
     if event.tag in _UNSUPPORTED_TAGS:
         raise _invalid(path, event.start_mark, "unsupported YAML tag")
-    tag = None if event.tag == "!" else event.tag
+    tag, mark = None if event.tag == "!" else event.tag, event.start_mark
     if isinstance(event, yaml.ScalarEvent):
         tag = tag or parser.resolve(yaml.ScalarNode, event.value, event.implicit)
-        return yaml.ScalarNode(tag, event.value, event.start_mark, event.end_mark, event.style)
+        return yaml.ScalarNode(tag, event.value, mark, None, event.style)
     kind = yaml.MappingNode if isinstance(event, yaml.MappingStartEvent) else yaml.SequenceNode
-    return kind(tag or parser.resolve(kind, None, event.implicit), [], event.start_mark, None, event.flow_style)
+    return kind(tag or parser.resolve(kind, None, event.implicit), [], mark, None, event.flow_style)
 
 
 def _append(opened: list[_Measured], child: _Measured, path: str) -> None:

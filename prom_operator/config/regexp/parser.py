@@ -67,12 +67,12 @@ def matches_empty(pattern: str, go: tuple[int, int]) -> bool:
     groups: list[tuple[list[_Part], list[_Part]]] = []
     branches: list[_Part] = []
     parts: list[_Part] = []
-    at, kind, last_posix_end = 0, None, pattern.rfind(":]")
+    at, kind, last_posix_end = 0, "", pattern.rfind(":]")
     while at < len(pattern):
         token = _TOKEN.match(pattern, at)
         if token is None:
             raise RegexError(f"invalid {'group' if pattern[at] == '(' else 'escape sequence'} {pattern[at : at + 3]}")
-        previous, kind, at = kind, token.lastgroup, token.end()
+        previous, kind, at = kind, str(token.lastgroup), token.end()
         if kind == "repeat":
             if previous == "repeat" or not parts:
                 raise RegexError(f"bad repetition operator {token[0][:20]}: nothing to repeat")

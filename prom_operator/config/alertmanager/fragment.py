@@ -123,11 +123,8 @@ def convert_config(
     is_base: bool = False,
 ) -> ConfigFragment:
     """Convert the resource to Alertmanager's format, or raise ConfigError if it is invalid."""
-    spec, version, utf8_names = am_config.spec, context.version, context.utf8_names
-    rules = tuple(
-        inhibit_rule(item, f"spec.inhibitRules[{i}]", utf8_names=utf8_names, utf8_equal=context.utf8_equal)
-        for i, item in enumerate(spec.inhibit_rules)
-    )
+    spec, version = am_config.spec, context.version
+    rules = tuple(inhibit_rule(item, f"spec.inhibitRules[{i}]", context) for i, item in enumerate(spec.inhibit_rules))
     if spec.route is None:
         return _check_variables(ConfigFragment(inhibit_rules=rules), context)
     values = Resolver(am_config.namespace, resolved)

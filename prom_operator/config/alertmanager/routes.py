@@ -14,7 +14,7 @@ from prom_operator.api.alertmanager_config import InhibitRule, Matcher, Route
 from prom_operator.api.notifiers import KeyValue
 from prom_operator.config.alertmanager.compat import supported, unsupported_fields
 from prom_operator.config.alertmanager.context import AlertmanagerContext
-from prom_operator.config.alertmanager.templates import notification_template_error
+from prom_operator.config.alertmanager.templates import go_release, notification_template_error
 from prom_operator.config.errors import ConfigError
 from prom_operator.config.syntax import duration_ms, regex_error
 
@@ -52,7 +52,7 @@ def route(spec: Route, qualify: QualifyName, path: str, context: AlertmanagerCon
         if text:
             config[name] = _duration(text, f"{path}.{location}", may_be_zero=name == "group_wait")
     if spec.matchers:
-        config["matchers"] = matchers(spec.matchers, f"{path}.matchers", utf8_names=utf8_names)
+        config["matchers"] = matchers(spec.matchers, f"{path}.matchers", context)
     if spec.continue_:
         config["continue"] = True
     if spec.routes:
@@ -125,21 +125,21 @@ def _duration(text: str, path: str, *, may_be_zero: bool) -> str:
     return text
 
 
-def inhibit_rule(spec: InhibitRule, path: str, *, utf8_names: bool, utf8_equal: bool) -> Section:
+def inhibit_rule(spec: InhibitRule, path: str, context: AlertmanagerContext) -> Section:
     """Convert an inhibition rule, or raise ConfigError if it is invalid."""
     config: Section = {}
     if spec.target_match:
-        config["target_matchers"] = matchers(spec.target_match, f"{path}.targetMatch", utf8_names=utf8_names)
+        config["target_matchers"] = matchers(spec.target_match, f"{path}.targetMatch", context)
     if spec.source_match:
-        config["source_matchers"] = matchers(spec.source_match, f"{path}.sourceMatch", utf8_names=utf8_names)
+        config["source_matchers"] = matchers(spec.source_match, f"{path}.sourceMatch", context)
     if spec.equal:
-        config["equal"] = [label_name(name, f"{path}.equal", utf8_names=utf8_equal) for name in spec.equal]
+        config["equal"] = [label_name(name, f"{path}.equal", utf8_names=context.utf8_equal) for name in spec.equal]
     return config
 
 
-def matchers(spec: Iterable[Matcher], path: str, *, utf8_names: bool) -> list[str]:
+def matchers(spec: Iterable[Matcher], path: str, context: AlertmanagerContext) -> list[str]:
     """Convert matchers to Alertmanager's string syntax, or raise ConfigError if one is invalid."""
-    return [_matcher(item, f"{path}[{i}]", utf8_names=utf8_names) for i, item in enumerate(spec)]
+    return [_matcher(item, f"{path}[{i}]", context) for i, item in enumerate(spec)]
 
 
 def equality_matcher(name: str, value: str) -> str:
@@ -154,14 +154,14 @@ def label_name(name: str, path: str, *, utf8_names: bool) -> str:
     return name
 
 
-def _matcher(spec: Matcher, path: str, *, utf8_names: bool) -> str:
+def _matcher(spec: Matcher, path: str, context: AlertmanagerContext) -> str:
     kind = spec.match_type or ("=~" if spec.regex else "=")
     if kind not in _MATCH_TYPES:
         raise ConfigError("InvalidMatcher", f"{path}.matchType: {kind!r} must be one of {', '.join(_MATCH_TYPES)}")
     name = spec.name
     if not _MATCHER_NAME.fullmatch(name):
-        label_name(name, f"{path}.name", utf8_names=utf8_names)
+        label_name(name, f"{path}.name", utf8_names=context.utf8_names)
         name = f'"{name.translate(_ESCAPED)}"'
-    if kind in ("=~", "!~") and (problem := regex_error(spec.value)) is not None:
+    if kind in ("=~", "!~") and (problem := regex_error(spec.value, go_release(context.version))) is not None:
         raise ConfigError("InvalidRegex", f"{path}.value: {problem}")
     return f'{name}{kind}"{spec.value.translate(_ESCAPED)}"'

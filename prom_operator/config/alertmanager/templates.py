@@ -20,12 +20,12 @@ FUNCTIONS_SINCE = {
     **dict.fromkeys(("toDate", "mustToDate", "routeLabels"), (0, 34)),
 }  # fmt: skip
 """Source: Alertmanager, CHANGELOG.md. Functions that 0.28 lacks and whose release is unknown are listed for 0.29."""
-_GO_1_23_SINCE = (0, 28)
+_GO_SINCE = (((0, 30), NEWEST_GO), ((0, 28), (1, 23)), ((0, 0), (1, 19)))
 
 
 def plain_template_error(text: str, version: Version) -> str | None:
     """Return why a template that may use only Go's own functions is invalid, or None."""
-    return template_error(text, (), go=_go(version))
+    return template_error(text, (), go=go_release(version))
 
 
 class _AnyFunction:
@@ -40,8 +40,9 @@ def notification_template_error(text: str, version: Version) -> str | None:
     later = {
         name: f"function {name} {requirement(since)}" for name, since in FUNCTIONS_SINCE.items() if version < since
     }
-    return template_error(text, FUNCTIONS_SINCE.keys() - later.keys(), go=_go(version), unavailable=later)
+    return template_error(text, FUNCTIONS_SINCE.keys() - later.keys(), go=go_release(version), unavailable=later)
 
 
-def _go(version: Version) -> tuple[int, int]:
-    return NEWEST_GO if version >= _GO_1_23_SINCE else (1, 19)
+def go_release(version: Version) -> tuple[int, int]:
+    """Return the Go release whose syntax of templates and regular expressions an official Alertmanager release has."""
+    return next(go for since, go in _GO_SINCE if version >= since)

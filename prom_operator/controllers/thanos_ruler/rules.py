@@ -11,10 +11,13 @@ from common.workload.version import Version
 from prom_operator.api.rules import PROMETHEUS_RULE_KIND
 from prom_operator.controllers.thanos_ruler.objects import manifests
 from prom_operator.controllers.thanos_ruler.objects.files import RulerFiles, build_files
+from prom_operator.controllers.thanos_ruler.objects.pod import CONTAINER, local_probe
 from prom_operator.controllers.thanos_ruler.observation import Observation
 from prom_operator.server.names import RULER
 from prom_operator.server.objects.manifests import Manifest, governing_service, web_secret
+from prom_operator.server.objects.pod import is_distroless
 from prom_operator.server.objects.thanos import without_options
+from prom_operator.server.objects.web import requires_client_certificate
 from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.corrections import (
@@ -112,4 +115,7 @@ def apply(observed: Observation) -> Plan:
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
     spec = replace(observed.spec, grpc_server_tls_config=without_options(observed.spec.grpc_server_tls_config))
+    if spec.listen_local and not is_distroless(spec, CONTAINER) and not requires_client_certificate(spec.web):
+        probe = {"name": CONTAINER, "readinessProbe": local_probe(rendered.web_config.scheme)}
+        spec = replace(spec, containers=[probe, *spec.containers])
     return [manifests.stateful_set(replace(observed, spec=uncorrected_spec(spec)), rendered)]

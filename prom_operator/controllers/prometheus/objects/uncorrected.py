@@ -19,6 +19,8 @@ def uncorrected_pods(spec: PrometheusSpec, version: Version) -> PrometheusSpec:
         url = probes.local_url(spec, "https")
         patch = {f"{probe}Probe": wget_probe(f"{url}/-/{path}") for probe, path in probes.PATHS.items()}
         containers = [{"name": "prometheus", **patch}, *containers]
+    if version < (2, 24):  # these got the flags of later releases, which work if spec.image is one
+        containers = [{"name": "prometheus", "args": arguments.container_args(spec, Version(2, 25, 0))}, *containers]
     return replace(
         spec,
         retention=spec.retention or ("" if spec.retention_size else DEFAULT_RETENTION),

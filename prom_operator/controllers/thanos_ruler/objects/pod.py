@@ -22,6 +22,8 @@ from prom_operator.server.objects.reloader import Reloader
 from prom_operator.server.observation import workload
 
 GRACE_SECONDS = 120  # as in prometheus-operator
+CONTAINER = "thanos-ruler"
+_PROBE_TIMING = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
 
 
 def pod_template(observed: Observation, rendered: RulerFiles) -> dict[str, Any]:
@@ -65,18 +67,22 @@ def _reloader(spec: ThanosRulerSpec, rendered: RulerFiles, directories: Sequence
 def _readiness_probe(spec: ThanosRulerSpec, scheme: str) -> dict[str, Any] | None:
     """Return a probe that stops a rollout at the first crashing pod. Its path ignores the route prefix.
 
-    The kubelet has no client certificate, so a ruler that requires one gets a TCP probe. On localhost, only wget
-    can probe it, and only without a client certificate.
+    The kubelet has no client certificate, so a ruler that requires one gets a TCP probe. Only wget can probe localhost,
+    and the TLS handshake of BusyBox fails with current Thanos releases.
     """
-    timing = {"timeoutSeconds": 3, "periodSeconds": 5, "failureThreshold": 3}
-    port, mutual = spec.port_name or "web", web.requires_client_certificate(spec.web)
-    if not spec.listen_local:
-        if mutual:
-            return {"tcpSocket": {"port": port}, **timing}
-        return {"httpGet": {"path": "/-/ready", "port": port, "scheme": scheme.upper()}, **timing}
-    if mutual or shared.is_distroless(spec, "thanos-ruler"):
-        return None
-    return {**shared.wget_probe(f"{scheme}://localhost:{arguments.HTTP_PORT}/-/ready"), **timing}
+    if spec.listen_local:
+        works = scheme == "http" and not shared.is_distroless(spec, CONTAINER)
+        patched = "readinessProbe" in shared.container_patch(spec, CONTAINER)  # a patch may lack a handler
+        return local_probe(scheme) if works or patched else None
+    port = spec.port_name or "web"
+    if web.requires_client_certificate(spec.web):
+        return {"tcpSocket": {"port": port}, **_PROBE_TIMING}
+    return {"httpGet": {"path": "/-/ready", "port": port, "scheme": scheme.upper()}, **_PROBE_TIMING}
+
+
+def local_probe(scheme: str) -> dict[str, Any]:
+    """Return the readiness probe of a ruler that listens on localhost."""
+    return {**shared.wget_probe(f"{scheme}://localhost:{arguments.HTTP_PORT}/-/ready"), **_PROBE_TIMING}
 
 
 def _ports(spec: ThanosRulerSpec) -> list[dict[str, Any]]:

@@ -18,7 +18,7 @@ SERVER = {"version": "v3.14.0", "serviceMonitorSelector": {}}
 LOCAL_TLS = {**SERVER, "listenLocal": True, "web": {"tlsConfig": TLS}}
 ZONES = {"mode": "Topology", "topology": {"values": ["east"]}}
 SIDECAR = {"version": "v0.42.0", "grpcServerTlsConfig": {**TLS, "minVersion": "TLS12"}}
-RULER = {"version": "v0.42.0", "queryEndpoints": ["query:9090"], "grpcServerTlsConfig": {**TLS, "curves": ["X25519"]}}
+RULER = {"version": "v0.42.0", "queryEndpoints": ["query:9090"]}
 PLAIN = "367d5ac45ab01ffb"
 RELEASED = [
     ("Prometheus", {**SERVER, "schedulerName": "mine"}, PLAIN),
@@ -33,7 +33,12 @@ RELEASED = [
         "7f6882c2d92aa122",
     ),
     ("Prometheus", {**SERVER, "thanos": SIDECAR}, "d189d13b9d8f262e"),
-    ("ThanosRuler", {**RULER, "schedulerName": "mine"}, "cbe18020ee937801"),
+    (
+        "ThanosRuler",
+        {**RULER, "schedulerName": "mine", "grpcServerTlsConfig": {**TLS, "curves": ["X25519"]}},
+        "cbe18020ee937801",
+    ),
+    ("ThanosRuler", {**RULER, "listenLocal": True, "web": {"tlsConfig": TLS}}, "dca24769c330ba9d"),
 ]
 
 

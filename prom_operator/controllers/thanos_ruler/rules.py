@@ -114,7 +114,8 @@ def apply(observed: Observation) -> Plan:
 
 
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
-    spec = replace(observed.spec, grpc_server_tls_config=without_options(observed.spec.grpc_server_tls_config))
+    tls, features = without_options(observed.spec.grpc_server_tls_config), ",".join(observed.spec.enable_features)
+    spec = replace(observed.spec, grpc_server_tls_config=tls, enable_features=(features,))
     if spec.listen_local and not is_distroless(spec, CONTAINER) and not requires_client_certificate(spec.web):
         probe = {"name": CONTAINER, "readinessProbe": local_probe(rendered.web_config.scheme)}
         spec = replace(spec, containers=[probe, *spec.containers])

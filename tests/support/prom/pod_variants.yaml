@@ -209,7 +209,7 @@ ThanosRuler:
     portName: http-web
     logLevel: debug
     logFormat: json
-    enableFeatures: [promql-experimental-functions]
+    enableFeatures: [promql-experimental-functions, promql-duration-expr]
     additionalArgs: [{name: query.http-method, value: GET}]
     objectStorageConfigFile: /files/bucket
     tracingConfigFile: /files/tracing

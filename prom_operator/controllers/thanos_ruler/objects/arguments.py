@@ -69,7 +69,7 @@ def _evaluation(spec: ThanosRulerSpec, version: Version) -> Arguments:
         ((0, 30), "for-grace-period", go_duration(spec.rule_grace_period)),
         ((0, 37), "rule-concurrent-evaluation", str(spec.rule_concurrent_eval or "")),
         ((0, 38), "rule-query-offset", go_duration(spec.rule_query_offset)),
-        ((0, 39), "enable-feature", ",".join(spec.enable_features)),
+        *(((0, 39), "enable-feature", feature) for feature in spec.enable_features),  # Thanos does not split a list
     ):
         if value and version >= since:
             yield name, value

@@ -39,6 +39,7 @@ RELEASED = [
         "cbe18020ee937801",
     ),
     ("ThanosRuler", {**RULER, "listenLocal": True, "web": {"tlsConfig": TLS}}, "dca24769c330ba9d"),
+    ("ThanosRuler", {**RULER, "enableFeatures": ["a", "b"]}, "0f95a22e44df44dd"),
 ]
 
 

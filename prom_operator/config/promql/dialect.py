@@ -104,11 +104,10 @@ class Dialect(NamedTuple):
 def thanos_flags(thanos: Version, features: Iterable[str], arguments: Iterable[str]) -> tuple[str, ...]:
     """Return the flags of a Thanos ruler's dialect, given its feature flags and the names of its other arguments.
 
-    Thanos knows one PromQL feature flag, and does not split the comma-separated list that it gets.
-    Source: Thanos, cmd/thanos/rule.go.
+    Thanos knows one PromQL feature flag. Source: Thanos, cmd/thanos/rule.go.
     """
     flags = [THANOS]
-    if thanos >= (0, 39) and list(features) == [EXPERIMENTAL_FUNCTIONS]:
+    if thanos >= (0, 39) and EXPERIMENTAL_FUNCTIONS in features:
         flags.append(EXPERIMENTAL_FUNCTIONS)
     if X_FUNCTIONS in arguments:
         flags.append(X_FUNCTIONS)

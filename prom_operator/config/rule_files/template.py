@@ -1,6 +1,6 @@
 """Validate the Go templates in alert labels and annotations. One syntax error invalidates the whole rule file.
 
-Source: Prometheus, docs/configuration/template_reference.md and CHANGELOG.md.
+Source: Prometheus, "Template reference" and CHANGELOG.md.
 """
 
 from __future__ import annotations

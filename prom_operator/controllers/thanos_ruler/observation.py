@@ -58,11 +58,15 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
             excluded_from_enforcement=self.spec.excluded_from_enforcement,
             prometheus_rules_excluded_from_enforce=self.spec.prometheus_rules_excluded_from_enforce,
             remote_write=self.spec.remote_write,
-            enable_features=thanos_flags(
-                self.version, self.spec.enable_features, [argument.name for argument in self.spec.additional_args]
-            ),
+            enable_features=thanos_flags(self.version, self._features, [arg.name for arg in self.spec.additional_args]),
         )
         return PrometheusContext(self.meta.namespace, as_prometheus, 1, spec)
+
+    @property
+    def _features(self) -> tuple[str, ...]:
+        """The pods of 0.1.0 and of prometheus-operator get all features in one flag, which Thanos does not split."""
+        joined = any(shard.adoption or shard.corrected_digest != shard.template_digest for shard in self.shards)
+        return (",".join(self.spec.enable_features),) if joined else self.spec.enable_features
 
     @cached_property
     def rules_context(self) -> PrometheusContext:

@@ -121,7 +121,7 @@ def test_message_names_the_replacement_of_a_removed_function() -> None:
         ("xrate(x[5m])", 42, [], [], "query.enable-x-functions in additionalArgs"),
         ("limitk(1, x)", 39, FLAGS[:1], [], ""),
         ("limitk(1, x)", 38, FLAGS[:1], [], "use Thanos 0.39 or later"),
-        ("limitk(1, x)", 42, FLAGS[:2], [], "enableFeatures: [promql-experimental-functions]"),
+        ("limitk(1, x)", 42, FLAGS[1:2], [], "enableFeatures: [promql-experimental-functions]"),
         ("x[2 * 5m]", 42, FLAGS[1:2], [], "Thanos cannot enable it"),
     ],
 )

@@ -4,6 +4,7 @@ from typing import Any
 
 import pytest
 
+from prom_operator.server.names import CORRECTED_ANNOTATION
 from tests.support.prom.observations import Cluster, find_applied, resource, rules
 
 EXPERIMENTAL = {"enableFeatures": ["promql-experimental-functions"]}
@@ -30,3 +31,18 @@ def test_syntax_depends_on_version_and_flags(expression: str, accepts: dict[str,
 
 def test_flag_that_only_prometheus_knows_has_no_effect() -> None:
     assert not is_written("rate(x[2 * 5m])", version="v0.42.5", enableFeatures=["promql-duration-expr"])
+
+
+def test_one_of_several_features_counts_unless_the_pods_get_them_in_one_flag() -> None:
+    spec = {
+        "ruleSelector": {},
+        "queryEndpoints": ["query:10902"],
+        "enableFeatures": ["a", *EXPERIMENTAL["enableFeatures"]],
+    }
+    cluster = Cluster(resource("ThanosRuler", "r", spec), rules("a", {"alert": "A", "expr": "limitk(1, x)"}))
+    plan = cluster.plan("r", kind="ThanosRuler")
+    assert find_applied(plan, "ConfigMap", "thanos-ruler-r-rulefiles-0")["data"]
+    released = find_applied(plan, "StatefulSet", "thanos-ruler-r")
+    del released["metadata"]["annotations"][CORRECTED_ANNOTATION]
+    cluster.put(released)
+    assert not find_applied(cluster.plan("r", kind="ThanosRuler"), "ConfigMap", "thanos-ruler-r-rulefiles-0")["data"]

@@ -130,7 +130,7 @@ parity: venv ## Compare generated configuration with prometheus-operator, and te
 
 .PHONY: parity-record
 parity-record: venv ## Record the output of prometheus-operator for tests/parity/cases
-	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record)
+	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record && $(BIN)/python -m tests.parity.alertmanager)
 
 .PHONY: test
 test: unit integration ## Run the unit and integration tests

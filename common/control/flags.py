@@ -27,7 +27,7 @@ def add_flag(
 
 def add_switch(group: argparse._ActionsContainer, name: str, summary: str, *, default: bool = False) -> None:
     """Add a flag that is given as --name, --name=true or --name=false."""
-    value = os.environ.get(flag_variable(name)) or str(default)
+    value = os.environ.get(flag_variable(name)) or str(default).lower()
     group.add_argument(f"--{name}", type=_boolean, default=value, nargs="?", const=True, metavar="BOOL", help=summary)
 
 

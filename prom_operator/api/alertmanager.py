@@ -238,6 +238,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    revision=2,
     scale=Scale(".spec.replicas", ".status.replicas", ".status.selector"),
     family="alertmanager",
     accepted_spec="annotation",

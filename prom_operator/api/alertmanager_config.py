@@ -127,6 +127,7 @@ def _kind(version: str, *, storage: bool) -> Kind:
         short_names=("amcfg",),
         categories=("prometheus-operator",),
         preserve_unknown=True,
+        revision=2,
         storage=storage,
     )
 

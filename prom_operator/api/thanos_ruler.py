@@ -93,6 +93,7 @@ KIND = Kind(
         *STATUS_COLUMNS,
     ),
     preserve_unknown=True,
+    revision=2,
     family="ruler",
     accepted_spec="annotation",
     live_status=LIVE_STATUS,

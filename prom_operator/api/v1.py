@@ -352,7 +352,7 @@ KIND = Kind(
     ),
     preserve_unknown=True,
     scale=Scale(".spec.shards", ".status.shards", ".status.selector"),
-    revision=3,
+    revision=4,
     accepted_spec="annotation",
     live_status=LIVE_STATUS,
 )

@@ -22,6 +22,9 @@ EXIT_CODES = (
     ("`why`", "0", "The resources were found, whether or not they are healthy."),
     ("`why`", "1", "A resource was not found, or the API server could not be read."),
     ("`crds`", "0", "The CRDs were printed."),
+    ("`crd-diff`", "0", "The CRDs have only expected differences."),
+    ("`crd-diff`", "1", "The CRDs have unexpected differences."),
+    ("`crd-diff`", "2", "A file is unreadable or invalid."),
     ("`plan`, `why`, `crds`", "141", "Standard output was closed early, for example by `head`."),
     ("Job commands", "0", "The command succeeded."),
     ("Job commands", "1", "The command failed, and a retry may succeed."),
@@ -32,6 +35,8 @@ JOBS = """\
 The operators run these commands in Jobs and init containers, so you normally see them only in a pod spec. To take or
 restore a snapshot, create a snapshot or restore resource instead. Each command writes its result as JSON to the
 termination log. [Conditions and events](conditions.md) explains the failure reasons."""
+OTHER_COMMANDS = (("prom_operator", "crd-diff"),)
+"""Commands with a parser of their own that no Job runs."""
 ENVIRONMENT_DEFAULTS = {"--log-format": "`text` on a terminal, otherwise `json`", "--run": "from the pod name"}
 
 
@@ -52,6 +57,14 @@ def page() -> Iterator[str]:
     yield f"The operators also have {link('Job commands', 'Job commands')} for snapshots and restores."
     yield "## Commands"
     yield from shared
+    for package, found in commands.items():
+        for group in _own_groups(found["run"][1]):
+            yield f"## Flags of `{package}`"
+            yield f"These apply to `run`, `plan` and `why`. {escape(group.description)}"
+            yield table(("Option", "Default", "Description"), map(_row, group._group_actions))
+    for package, name in OTHER_COMMANDS:
+        yield f"## Commands of `{package}`"
+        yield from _section(name, commands[package].pop(name)[0], _parser(package, name))
     yield "## Exit codes"
     yield table(("Command", "Code", "Meaning"), EXIT_CODES)
     yield "## Job commands"
@@ -86,12 +99,19 @@ def _commands(parser: argparse.ArgumentParser) -> dict[str, tuple[str, argparse.
 def _section(name: str, help_: str, parser: argparse.ArgumentParser) -> Iterator[str]:
     yield f"### `{name}`"
     yield _sentence(help_)
-    options = [a for a in parser._actions if not isinstance(a, argparse._HelpAction | argparse._SubParsersAction)]
+    own = [action for group in _own_groups(parser) for action in group._group_actions]
+    shared = (action for action in parser._actions if action not in own)
+    options = [a for a in shared if not isinstance(a, argparse._HelpAction | argparse._SubParsersAction)]
     yield table(("Option", "Default", "Description"), map(_row, options))
     for group in parser._mutually_exclusive_groups:
         yield f"Use at most one of {codes(action.option_strings[-1] for action in group._group_actions)}."
     for command, (text, child) in _commands(parser).items():
         yield from _section(f"{name} {command}", text, child)
+
+
+def _own_groups(parser: argparse.ArgumentParser) -> list[argparse._ArgumentGroup]:
+    """The flags that only one operator has."""
+    return [group for group in parser._action_groups if group.description]
 
 
 def _row(action: argparse.Action) -> tuple[str, str, str]:

@@ -1,9 +1,11 @@
 """Which tests run where. Every test file belongs to exactly one CI stage or release slice."""
 
-from deploy.local.builds import OLDER_PROMETHEUSES
+from deploy.local.builds import NEWEST_ALERTMANAGER, NEWEST_PROMETHEUS, OLDER_PROMETHEUS_OPERATOR, OLDER_PROMETHEUSES
 from tests.stages.runner import Stage
 
 OLDER_PROMETHEUS_BUILDS = tuple(f"prometheus-{version}" for version in OLDER_PROMETHEUSES)
+NEWEST_BUILDS = (f"prometheus-{NEWEST_PROMETHEUS}", f"alertmanager-{NEWEST_ALERTMANAGER}")
+UPSTREAM_BUILDS = ("prometheus-operator", f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}")
 
 
 def _files(folder: str, subjects: str) -> tuple[str, ...]:
@@ -68,19 +70,24 @@ RELEASE = (
     _e2e("es-upgrades", "es", "upgrade"),
     _e2e("es-load", "es", "figures"),
     _e2e("opensearch", "es", "opensearch"),
-    _e2e("prom-servers", "prom", "prom agent alertmanager snapshots data_safety"),
-    _e2e("prom-stack", "prom", "thanos kube_prometheus", ("thanos", "node-exporter", "kube-state-metrics")),
+    _e2e("prom-servers", "prom", "prom agent alertmanager snapshots data_safety reloads"),
+    _e2e(
+        "prom-stack",
+        "prom",
+        "thanos kube_prometheus kubelet_service",
+        ("thanos", "node-exporter", "kube-state-metrics"),
+    ),
     _e2e("prom-upgrades", "prom", "upgrade", OLDER_PROMETHEUS_BUILDS),
     Stage(
         "prom-releases",
         ".venv/bin/python -m pytest tests/integration/prom_releases",
         ("tests/integration/prom_releases",),
-        builds=OLDER_PROMETHEUS_BUILDS,
+        builds=(*OLDER_PROMETHEUS_BUILDS, *NEWEST_BUILDS, "thanos"),
     ),
     _e2e("recreation", "recreation", "etcd elasticsearch prometheus"),
     _nodes("nodes", "cluster etcd prometheus"),
     _nodes("es-nodes", "elasticsearch"),
-    Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), ("prometheus-operator",)),
+    Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
     _simulations("etcd-simulations", 5000, "etcd"),
     _simulations("es-simulations", 5000, "es"),

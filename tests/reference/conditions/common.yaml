@@ -129,6 +129,8 @@
     FileInvalid: A file is not YAML, or contains a malformed object. | Give every object `apiVersion`, `kind` and
       `metadata.name`, and correct what the message names.
     NothingToPlan: The files contain no resource of this operator. | Use the operator that serves the kind.
+    NotManaged: The resource belongs to another operator instance. | Pass the [flags](../prometheus/flags.md) of that
+      instance.
     EnvironmentInvalid: An environment variable for the registry mirror or pull secrets is invalid. | Correct the
       variable that the message names.
     NotFound: No resource matches. | Check the name and `--namespace`.

@@ -18,4 +18,4 @@ Elasticsearch: [
   Elasticsearch, OpenSearch, ConnectException, InvalidAccessKeyId, NoSuchBucket, SignatureDoesNotMatch,
   UnknownHostException,
 ]
-Prometheus: [Underscores, VectorSelector]
+Prometheus: [Underscores, VerifyClientCertIfGiven]

@@ -138,4 +138,6 @@
     ResumeRollout: Resumes a paused rollout.
     KeepPods: Records that an adopted StatefulSet keeps its pod template.
     DropKeys: Removes keys that another operator left in a ConfigMap or Secret.
+    RemoveFinalizer: Removes prometheus-operator's finalizer from an adopted resource.
+    RetainShard: Records when a retained shard was scaled down.
     CreateCluster: Creates the Prometheus from the template of a restore.

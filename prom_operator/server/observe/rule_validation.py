@@ -32,12 +32,12 @@ def validating_rules(observe: Observe, *, thanos: bool = False) -> Observe:
         observed = await observe(key, resource, world)
         if not observed.rule_sets or observed.version is None:
             return observed
-        began = time.monotonic()
-        pending = deque(pending_rules(observed.rule_sets, observed.context, thanos=thanos))
+        began, context = time.monotonic(), observed.rules_context if thanos else observed.context
+        pending = deque(pending_rules(observed.rule_sets, context, thanos=thanos))
         if not pending:
             return observed
         while pending:
-            await asyncio.get_running_loop().run_in_executor(_WORKERS, _validate, pending, observed.context, thanos)
+            await asyncio.get_running_loop().run_in_executor(_WORKERS, _validate, pending, context, thanos)
         # After a long validation, the pods and StatefulSets may have changed.
         return observed if time.monotonic() - began < SLICE_SECONDS else await observe(key, resource, world)
 

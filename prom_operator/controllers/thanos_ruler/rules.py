@@ -116,6 +116,12 @@ def apply(observed: Observation) -> Plan:
 def _uncorrected_stateful_sets(observed: Observation, rendered: RulerFiles) -> list[Manifest]:
     tls, features = without_options(observed.spec.grpc_server_tls_config), ",".join(observed.spec.enable_features)
     spec = replace(observed.spec, grpc_server_tls_config=tls, enable_features=(features,))
+    if any(item.sigv4 and item.sigv4.use_fips_sts_endpoint is not None for item in spec.remote_write):
+        # The template has a digest of the remote write file.
+        endpoints = (
+            replace(w, sigv4=w.sigv4 and replace(w.sigv4, use_fips_sts_endpoint=None)) for w in spec.remote_write
+        )
+        rendered = build_files(replace(observed, spec=replace(observed.spec, remote_write=tuple(endpoints))))
     if spec.listen_local and not is_distroless(spec, CONTAINER) and not requires_client_certificate(spec.web):
         probe = {"name": CONTAINER, "readinessProbe": local_probe(rendered.web_config.scheme)}
         spec = replace(spec, containers=[probe, *spec.containers])

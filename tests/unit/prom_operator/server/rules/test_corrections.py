@@ -19,6 +19,7 @@ LOCAL_TLS = {**SERVER, "listenLocal": True, "web": {"tlsConfig": TLS}}
 ZONES = {"mode": "Topology", "topology": {"values": ["east"]}}
 SIDECAR = {"version": "v0.42.0", "grpcServerTlsConfig": {**TLS, "minVersion": "TLS12"}}
 RULER = {"version": "v0.42.0", "queryEndpoints": ["query:9090"]}
+FIPS = {"url": "https://store.example/w", "sigv4": {"region": "eu-west-1", "useFIPSSTSEndpoint": True}}
 PLAIN = "367d5ac45ab01ffb"
 RELEASED = [
     ("Prometheus", {**SERVER, "schedulerName": "mine"}, PLAIN),
@@ -40,6 +41,7 @@ RELEASED = [
     ),
     ("ThanosRuler", {**RULER, "listenLocal": True, "web": {"tlsConfig": TLS}}, "dca24769c330ba9d"),
     ("ThanosRuler", {**RULER, "enableFeatures": ["a", "b"]}, "0f95a22e44df44dd"),
+    ("ThanosRuler", {**RULER, "remoteWrite": [FIPS]}, "1ba342c658d6fae0"),
 ]
 
 

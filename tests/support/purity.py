@@ -17,7 +17,7 @@ PURE_LIBRARIES = {
     *("dataclasses", "datetime", "decimal", "difflib", "enum", "fnmatch", "fractions", "functools", "gzip", "hashlib"),
     *("hmac", "ipaddress", "itertools", "json", "math", "operator", "posixpath", "re", "shlex", "string", "struct"),
     *("textwrap", "types", "typing", "unicodedata", "urllib.parse", "zlib", "zoneinfo", "ast"),
-    *("jinja2", "msgspec", "promql_parser", "re2", "yaml"),
+    *("jinja2", "msgspec", "yaml"),
 }
 CLOCKS = {"now", "utcnow", "today"}
 IMPURE_BUILTINS = {"open", "print", "input", "__import__", "eval", "exec"}

@@ -2,9 +2,8 @@
 
 from __future__ import annotations
 
+import re
 from typing import Any
-
-import re2
 
 from prom_operator.api.scraping import AlertingSpec, Alertmanager
 from prom_operator.config.prometheus import compat, kubernetes_sd, relabeling
@@ -14,6 +13,7 @@ from prom_operator.config.prometheus.job import scheme
 from prom_operator.config.references import Resolver
 
 REPLICA_LABEL = "prometheus_replica"
+_METACHARACTER = re.compile(r"[\\.+*?()|\[\]{}^$]")
 
 
 def alerting(
@@ -30,7 +30,7 @@ def alerting(
     replica = context.spec.replica_external_label_name
     replica = REPLICA_LABEL if replica is None else replica
     # Alertmanager can deduplicate the alerts of replicas only if the replica label is dropped.
-    dropped = [{"action": "labeldrop", "regex": re2.escape(replica)}] if replica else []
+    dropped = [{"action": "labeldrop", "regex": _METACHARACTER.sub(r"\\\g<0>", replica)}] if replica else []
     return {
         "alert_relabel_configs": [*dropped, *(more_relabelings or ())],
         "alertmanagers": [*endpoints, *(more_alertmanagers or ())],

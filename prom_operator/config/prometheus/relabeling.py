@@ -9,8 +9,6 @@ import re
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-import re2
-
 from common.workload.version import Version
 from prom_operator.api.shared import RelabelConfig
 from prom_operator.config.errors import ConfigError
@@ -19,8 +17,8 @@ from prom_operator.config.syntax import prometheus_go, regex_error
 Step = dict[str, Any]
 
 LABEL_NAME = re.compile(r"[a-zA-Z_][a-zA-Z0-9_]*")
-_TARGET_TEMPLATE = re2.compile(r"(?:(?:[a-zA-Z_]|\$(?:\{\w+\}|\w+))+\w*)+")
-"""Uses RE2, like Prometheus. Python's `re` backtracks exponentially on a long name that ends in a hyphen."""
+_TARGET_TEMPLATE = re.compile(r"(?!\d)(?:\w|\$\{\w+\}|\$\w)++", re.ASCII)
+"""Label name characters and references to groups, such as `$1` and `${name}`."""
 _WITH_TARGET = frozenset({"replace", "keepequal", "dropequal", "hashmod", "lowercase", "uppercase"})
 _SINCE = {"lowercase": (2, 36), "uppercase": (2, 36), "keepequal": (2, 41), "dropequal": (2, 41)}
 _ACTIONS = _WITH_TARGET | {"keep", "drop", "labelmap", "labeldrop", "labelkeep"}

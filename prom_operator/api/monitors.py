@@ -192,6 +192,7 @@ def _kind(resource: Resource, spec: type[SpecStruct], short: str) -> Kind:
         short_names=(short,),
         categories=("prometheus-operator",),
         preserve_unknown=True,
+        revision=2,
     )
 
 

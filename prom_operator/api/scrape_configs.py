@@ -81,4 +81,5 @@ SCRAPE_CONFIG_KIND = Kind(
     short_names=("scfg",),
     categories=("prometheus-operator",),
     preserve_unknown=True,
+    revision=2,
 )

@@ -2,8 +2,7 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Literal, NamedTuple
 
 from msgspec import Struct
@@ -16,11 +15,6 @@ Value = str | None
 """None means that the object or the key does not exist."""
 NOT_READ = "(read from its Secret when this is applied)"
 """Placeholder for every value during `plan`, which reads no Secrets."""
-_VARIABLE = re.compile(r"\$\(([a-zA-Z_0-9]+)\)")
-_BUILTIN_VARIABLES = frozenset({"POD_NAME", "STATEFULSET_ORDINAL_NUMBER", "HOSTNAME"})
-"""Set by the container spec, the reloader itself and the container runtime, respectively."""
-ANY_VARIABLE = "*"
-"""Wildcard for variables from `envFrom`, whose names are unknown to the operator."""
 
 
 class Reference(NamedTuple):
@@ -108,20 +102,7 @@ class Resolver:
         return value
 
 
-def check_variables(text: str, variables: Collection[str]) -> None:
-    """Raise ConfigError for a variable that is not defined in the config reloader.
-
-    The reloader fails on an undefined variable, so one monitor would block all later configuration changes.
-    """
-    if ANY_VARIABLE in variables:
-        return
-    for name in _VARIABLE.findall(text):
-        if name not in _BUILTIN_VARIABLES and name not in variables:
-            raise ConfigError("UnknownVariable", f"$({name}) is not an environment variable of the config reloader")
-
-
 def reloader_variables(containers: Iterable[Mapping[str, Any]]) -> frozenset[str]:
     """Return the names of the environment variables that the user added to the config reloader."""
     own = [c for c in containers if c.get("name") == "config-reloader"]
-    names = frozenset(str(e.get("name")) for c in own for e in c.get("env") or () if isinstance(e, dict))
-    return names | {ANY_VARIABLE} if any(c.get("envFrom") for c in own) else names
+    return frozenset(str(e.get("name")) for c in own for e in c.get("env") or () if isinstance(e, dict))

@@ -23,8 +23,6 @@ class AlertmanagerContext(Struct, frozen=True, kw_only=True, dict=True):
     strategy: str = ""
     """The value of `alertmanagerConfigMatcherStrategy.type`."""
     features: tuple[str, ...] = ()
-    variables: frozenset[str] = frozenset()
-    """Additional environment variables of the config reloader."""
     file_system_mode: str | None = None
     generated: bytes | Raw = b"{}"
     """The data of the generated Secret, as JSON."""

@@ -26,7 +26,7 @@ from prom_operator.config.alertmanager.time_intervals import time_intervals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_route
 from prom_operator.config.alertmanager.writer import SectionWriter
 from prom_operator.config.errors import ConfigError, ResourceRef, crd_name
-from prom_operator.config.references import Reference, Resolver, Value, check_variables, references_in
+from prom_operator.config.references import Reference, Resolver, Value, references_in
 from prom_operator.config.yaml_text import dump_yaml
 
 Section = dict[str, Any]
@@ -126,7 +126,7 @@ def convert_config(
     spec, version = am_config.spec, context.version
     rules = tuple(inhibit_rule(item, f"spec.inhibitRules[{i}]", context) for i, item in enumerate(spec.inhibit_rules))
     if spec.route is None:
-        return _check_variables(ConfigFragment(inhibit_rules=rules), context)
+        return ConfigFragment(inhibit_rules=rules)
     values = Resolver(am_config.namespace, resolved)
     writer = SectionWriter(version, values)
     receivers = tuple(_receiver(item, am_config, writer, context, i) for i, item in enumerate(spec.receivers))
@@ -145,7 +145,8 @@ def convert_config(
     check_route(own, names, check_intervals(intervals, "spec.muteTimeIntervals"), "spec.route")
     _check_files(receivers, context, am_config.namespace, is_base=is_base)
     config = ConfigFragment(route=own, receivers=receivers, inhibit_rules=rules, mute_time_intervals=intervals)
-    return replace(_check_variables(config, context), assets=dict(values.assets))
+    dump_yaml({"route": own, **config.lists})  # a name that is too long for YAML must fail only this resource
+    return replace(config, assets=dict(values.assets))
 
 
 def _receiver(
@@ -180,8 +181,3 @@ def _enforce_namespace(config: ConfigFragment, namespace: str) -> ConfigFragment
 
 def _with_matcher(matchers: list[str], item: str) -> list[str]:
     return matchers if item in matchers else [*matchers, item]
-
-
-def _check_variables(config: ConfigFragment, context: AlertmanagerContext) -> ConfigFragment:
-    check_variables(dump_yaml({"route": config.route or {}, **config.lists}), context.variables)
-    return config

@@ -17,7 +17,6 @@ from prom_operator.config.alertmanager.fragment import ConfigFragment
 from prom_operator.config.alertmanager.integrations import check_globals
 from prom_operator.config.alertmanager.validation import check_intervals, check_receivers, check_root_route, check_route
 from prom_operator.config.errors import ConfigError
-from prom_operator.config.references import check_variables
 from prom_operator.config.yaml_text import compose_yaml, dump_yaml, load_yaml
 
 Section = Mapping[str, Any]
@@ -66,7 +65,6 @@ def validate_config(text: str, context: AlertmanagerContext, path: str) -> BaseC
         raise ConfigError(problem.code, f"{path}: {problem.message}") from None
     except (AttributeError, TypeError):
         raise ConfigError("InvalidYAML", f"{path}: a field has the wrong type; check the lists and mappings") from None
-    check_variables(text, context.variables)
     return base
 
 

@@ -15,7 +15,7 @@ from prom_operator.config.packing import MAX_SECRET_BYTES, compress
 from prom_operator.config.prometheus import pod_monitor, probe, scrape_config, service_monitor
 from prom_operator.config.prometheus.context import JobSource, PrometheusContext
 from prom_operator.config.prometheus.unsupported import ALL_SUPPORTED_SINCE, unsupported_fields
-from prom_operator.config.references import Reference, Resolver, Value, check_variables, references_in
+from prom_operator.config.references import Reference, Resolver, Value, references_in
 from prom_operator.config.yaml_text import dump_items
 
 FRAGMENT_CACHE_SIZE = 16_384  # about 4 KiB each; with more monitors, every reconcile regenerates all of them
@@ -87,7 +87,6 @@ def scrape_fragment(
     try:
         jobs = generator.jobs(monitor.spec, source)
         text = dump_items(jobs)
-        check_variables(text, context.variables)
     except Exception as error:
         return as_config_error(error)
     if len(text.encode()) > MAX_SECRET_BYTES and len(compress(text)) > MAX_SECRET_BYTES:

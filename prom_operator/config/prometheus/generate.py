@@ -19,7 +19,7 @@ from prom_operator.config.prometheus.relabeling import check_labels
 from prom_operator.config.prometheus.scrape_config import name_schemes
 from prom_operator.config.prometheus.storage import agent_storage, server_storage
 from prom_operator.config.prometheus.telemetry import otlp, tracing
-from prom_operator.config.references import Resolver, check_variables
+from prom_operator.config.references import Resolver
 from prom_operator.config.yaml_text import dump_items, dump_yaml
 
 LOG_DIR = "/var/log/prometheus"
@@ -103,9 +103,7 @@ def check_scrape_classes(context: PrometheusContext, values: Resolver) -> None:
 def _render(before: dict[str, Any], jobs: str, after: dict[str, Any], context: PrometheusContext) -> str:
     scrape = f"scrape_configs:\n{jobs}" if jobs else "scrape_configs: []\n"
     config = {section: content for section, content in after.items() if content is not None}
-    text = dump_yaml(before) + scrape + (dump_yaml(config) if config else "")
-    check_variables(text, context.variables)
-    return text
+    return dump_yaml(before) + scrape + (dump_yaml(config) if config else "")
 
 
 def _header(name: str, context: PrometheusContext) -> dict[str, Any]:

@@ -137,13 +137,11 @@ def _check_downgrade(observed: Observation) -> None:
 
 def _check_durations(observed: Observation) -> None:
     spec = observed.spec
-    intervals = (("scrapeInterval", spec.scrape_interval), ("evaluationInterval", spec.evaluation_interval))
-    for path, text in intervals:
-        if text and not duration_ms(text):
-            raise Refused("InvalidSpec", f"spec.{path}: {text!r} is not a duration such as 30s")
     query, alert = spec.query or Query(), spec.rules.alert
     refuse_durations(
         {
+            "scrapeInterval": spec.scrape_interval,
+            "evaluationInterval": spec.evaluation_interval,
             "retention": spec.retention,
             "query.lookbackDelta": query.lookback_delta,
             "query.timeout": query.timeout,

@@ -82,7 +82,6 @@
     InvalidScrapeConfig: An additional scrape configuration is malformed.
     InvalidScrapeClass: The scrape classes are inconsistent, for example several are the default.
     UnknownScrapeClass: The Prometheus does not define the requested scrape class.
-    UnknownVariable: A value contains a `$(NAME)` variable that the config reloader cannot expand.
     InvalidProber: The prober URL of a Probe is not a host with an optional port.
     NoTargets: A Probe has neither static nor Ingress targets.
     InvalidRemote: A remote write or remote read entry is invalid.

@@ -160,7 +160,6 @@ def test_invalid_base_config_is_rejected() -> None:
     assert refusal(own="route: []") == f"InvalidRoute: {where}: route: the root route requires a default receiver"
     assert "global.smtp_smarthost: 'mail' is not" in refusal(own=f"global: {{smtp_smarthost: mail}}\n{BASE_CONFIG}")
     assert "global.http_config: no_proxy" in refusal(own=f"global: {{http_config: {{no_proxy: a}}}}\n{BASE_CONFIG}")
-    assert "$(HOME)" in refusal(own=f"# $(HOME)\n{BASE_CONFIG}")
     assert ("global.pagerduty_url: must be a URL") in refusal(
         own=f"global: {{pagerduty_url: example.com}}\n{BASE_CONFIG}"
     )

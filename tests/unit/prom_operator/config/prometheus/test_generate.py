@@ -217,11 +217,10 @@ def test_long_list_of_skipped_monitors_is_truncated() -> None:
         ({"version": "v1.8.0"}, "UnsupportedVersion"),
         ({"version": "v4.0.0"}, "UnsupportedVersion"),
         ({"scrapeTimeout": "1m"}, "InvalidSpec: spec.scrapeTimeout 1m is longer"),
-        ({"scrapeInterval": "0s"}, "InvalidSpec: spec.scrapeInterval"),
+        ({"scrapeInterval": "1.5s"}, "InvalidSpec: spec.scrapeInterval"),
         ({"retentionSize": "10"}, "InvalidSpec: spec.retentionSize"),
         ({"replicas": -1}, "InvalidSpec: spec.replicas"),
         ({"replicas": "two"}, "InvalidSpec: spec.replicas"),
-        ({"externalLabels": {"a": "$(HOME)"}}, "UnknownVariable"),
         ({"remoteWrite": [{"url": "nonsense"}]}, "InvalidURL: spec.remoteWrite[0].url"),
         (
             {"version": "v3.4.0", "remoteWrite": [{"url": "http://w", "azureAd": {"managedIdentity": {}}}]},
@@ -239,12 +238,15 @@ def test_invalid_prometheus_is_rejected(spec: dict[str, Any], expected: str) -> 
     assert expected in refusal(**spec)
 
 
-def test_reloader_variables_are_allowed() -> None:
-    containers = [{"name": "config-reloader", "env": [{"name": "REGION", "value": "eu"}]}]
-    assert refusal(externalLabels={"a": "$(REGION)"}, containers=containers) == ""
-    assert refusal(externalLabels={"a": "$(SHARD) $(STATEFULSET_ORDINAL_NUMBER) $(HOSTNAME)"}) == ""
-    from_a_secret = [{"name": "config-reloader", "envFrom": [{"secretRef": {"name": "s"}}]}]
-    assert refusal(externalLabels={"a": "$(ANYTHING)"}, containers=from_a_secret) == ""
+def test_variable_that_the_reloader_lacks_is_kept_as_text() -> None:
+    monitor = service_monitor(endpoints=[{"port": "web", "path": "/$(unset)"}])
+    text = config_text(Cluster(prometheus(**EVERYTHING, externalLabels={"a": "$(UNSET)"}), monitor).plan())
+    assert "/$(unset)" in text
+    assert "$(UNSET)" in text
+
+
+def test_zero_intervals_select_the_defaults_of_prometheus() -> None:
+    assert refusal(scrapeInterval="0", evaluationInterval="0s") == ""
 
 
 def test_configuration_compresses_well() -> None:

@@ -262,7 +262,6 @@ def test_scrape_classes() -> None:
         ({"port": "web", "interval": "10 s"}, "interval"),
         ({"port": "web", "scheme": "ftp"}, "must be http or https"),
         ({"port": "web", "proxyUrl": "nonsense"}, "proxyUrl"),
-        ({"port": "web", "path": "$(SECRET)"}, "$(SECRET)"),
         ({"port": "web", "bearerTokenFile": "/t", "authorization": {"type": "X"}}, "are mutually exclusive"),
         ({"port": "web", "authorization": {"type": "Basic"}}, "use basicAuth"),
         ({"port": "web", "tlsConfig": {"certFile": "/c"}}, "certificate and key must be set together"),

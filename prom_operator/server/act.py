@@ -49,16 +49,6 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
                 await client.create(secret)
         case calls.TellVerdicts(verdicts=states):
             await asyncio.gather(*(write_binding(key, ref, state, client, cache, world.now) for ref, state in states))
-        case calls.KeepPods(stateful_set=name, uid=uid, resource_version=version, note=note, replicas=replicas):
-            patch: dict[str, Any] = {
-                "metadata": {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
-            }
-            if replicas is not None:
-                patch["spec"] = {"replicas": replicas}
-            await _patch(STATEFUL_SET, name, patch, key, world, client)
-        case calls.RetainShard(stateful_set=name, uid=uid, note=note):
-            patch = {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
-            await _patch(STATEFUL_SET, name, patch, key, world, client)
         case calls.DropKeys(kind=kind, name=name, uid=uid, keys=keys):
             resource = SECRET if kind == SECRET.kind else CONFIG_MAP
             dropped = {"metadata": {"uid": uid}, "data": dict.fromkeys(keys)}
@@ -67,11 +57,8 @@ async def act(call: Call, key: Key, world: World, client: Client, cache: Referen
             await _remove_finalizer(finalizer, key, world, client)
         case calls.ConfirmClaims(claims=pvcs):
             await _confirm_pvcs(pvcs, key, client)
-        case calls.PauseRollout(partition=partition, previous=previous):
-            patch = _rollout_patch(call, partition, str(previous))
-            await _patch(STATEFUL_SET, call.stateful_set, patch, key, world, client)
-        case calls.ResumeRollout(partition=partition):
-            await _patch(STATEFUL_SET, call.stateful_set, _rollout_patch(call, partition, None), key, world, client)
+        case calls.KeepPods() | calls.RetainShard() | calls.PauseRollout() | calls.ResumeRollout():
+            await _patch(STATEFUL_SET, call.stateful_set, _stateful_set_patch(call), key, world, client)
         case _:
             raise TypeError(f"Unknown call: {type(call).__name__}")
 
@@ -91,6 +78,21 @@ async def _confirm_pvcs(pvcs: tuple[str, ...], key: Key, client: Client) -> None
     for live in await asyncio.gather(*(client.get_as(PVC, key.namespace, name, Object) for name in pvcs)):
         if live is not None and live.metadata.deletion_timestamp is not None:
             raise Conflict(409, "Changed", f"PVC {live.metadata.name} is being deleted, so its pod is not restarted")
+
+
+def _stateful_set_patch(
+    call: calls.KeepPods | calls.RetainShard | calls.PauseRollout | calls.ResumeRollout,
+) -> dict[str, Any]:
+    match call:
+        case calls.KeepPods(uid=uid, resource_version=version, note=note, replicas=replicas):
+            metadata = {"uid": uid, "resourceVersion": version, "annotations": {ADOPTION_ANNOTATION: note}}
+            return {"metadata": metadata, **({} if replicas is None else {"spec": {"replicas": replicas}})}
+        case calls.RetainShard(uid=uid, note=note):
+            return {"metadata": {"uid": uid, "annotations": {names.RETAINED_ANNOTATION: note}}}
+        case calls.PauseRollout(partition=partition, previous=previous):
+            return _rollout_patch(call, partition, str(previous))
+        case calls.ResumeRollout(partition=partition):
+            return _rollout_patch(call, partition, None)
 
 
 def _rollout_patch(

@@ -176,6 +176,10 @@ openshift-test: venv ## Snapshot and restore each application under assigned UID
 upgrade-test: venv ## Upgrade the operators from release 0.1.0 to the working tree on a new local cluster
 	@$(call on_fresh_cluster,default,tests/upgrade)
 
+.PHONY: handover-test
+handover-test: venv ## Hand a running Prometheus over from prometheus-operator and back, on a new local cluster
+	@$(call on_fresh_cluster,none,tests/handover)
+
 .PHONY: release-check
 release-check: venv ## Run all tests that CI skips; SLICE="name ..." selects slices (docs/development/testing.md)
 	@$(BIN)/python -m tests.stages release $(SLICE)

@@ -1,10 +1,19 @@
 """Which tests run where. Every test file belongs to exactly one CI stage or release slice."""
 
-from deploy.local.builds import NEWEST_ALERTMANAGER, NEWEST_PROMETHEUS, OLDER_PROMETHEUS_OPERATOR, OLDER_PROMETHEUSES
+from deploy.local.builds import (
+    NEWEST_ALERTMANAGER,
+    NEWEST_PROMETHEUS,
+    OLDER_ALERTMANAGER,
+    OLDER_PROMETHEUS_OPERATOR,
+    OLDER_PROMETHEUSES,
+)
 from tests.stages.runner import Stage
 
 OLDER_PROMETHEUS_BUILDS = tuple(f"prometheus-{version}" for version in OLDER_PROMETHEUSES)
 NEWEST_BUILDS = (f"prometheus-{NEWEST_PROMETHEUS}", f"alertmanager-{NEWEST_ALERTMANAGER}")
+OLDER_RELOADER = f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}"
+RELEASED_BUILDS = ("prometheus-3.5.0", f"alertmanager-{OLDER_ALERTMANAGER}", OLDER_RELOADER)
+"""The default versions of 0.1.0."""
 UPSTREAM_BUILDS = ("prometheus-operator", f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}")
 
 
@@ -57,7 +66,8 @@ CI = (
 
 RELEASE = (
     Stage("installation", "make install-test", ("tests/installation",)),
-    Stage("upgrade", "make upgrade-test", ("tests/upgrade",)),
+    Stage("upgrade", "make upgrade-test", ("tests/upgrade",), builds=RELEASED_BUILDS),
+    Stage("handover", "make handover-test", ("tests/handover",), builds=(*UPSTREAM_BUILDS, OLDER_RELOADER)),
     Stage("openshift", "make openshift-test", ("tests/openshift",)),
     Stage("promises", "make e2e E2E=promises", _files("e2e", "all_three")),
     _e2e("etcd-clusters", "etcd", "etcd coreos_cases remediation maintenance forward"),

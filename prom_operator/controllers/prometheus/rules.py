@@ -21,12 +21,13 @@ from prom_operator.config.syntax import duration_ms, size_bytes
 from prom_operator.config.version import parse
 from prom_operator.controllers.prometheus.objects import manifests
 from prom_operator.controllers.prometheus.objects.files import PrometheusFiles, build_files
-from prom_operator.controllers.prometheus.objects.probes import probe_files, refuse_failing_probes
+from prom_operator.controllers.prometheus.objects.probes import refuse_failing_probes
 from prom_operator.controllers.prometheus.objects.topology import zones
 from prom_operator.controllers.prometheus.objects.uncorrected import uncorrected_config, uncorrected_pods
 from prom_operator.controllers.prometheus.observation import MAX_SHARDS, Observation
 from prom_operator.server import names
 from prom_operator.server.objects.manifests import Manifest, web_secret
+from prom_operator.server.objects.web import probe_files
 from prom_operator.server.observation.calls import CreateConfiguration
 from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.rules import status

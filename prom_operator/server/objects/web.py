@@ -79,6 +79,13 @@ def web_config(observed: Workload) -> WebConfig:
     return build_web_config(spec.tls_config, spec.http_config)
 
 
+def probe_files(spec: Any, scheme: str) -> dict[str, str]:
+    """Return the files that the probes of a server on localhost need next to the web configuration."""
+    # The connection stays in the pod, and the certificate is not issued for localhost.
+    needed = spec.listen_local and scheme == "https"
+    return {"probe-client.yaml": "tls_config: {insecure_skip_verify: true}\n"} if needed else {}
+
+
 def requires_client_certificate(web: Any) -> bool:
     """Whether spec.web rejects clients without a certificate, such as the kubelet and the config reloader."""
     return web is not None and web.tls_config is not None and web.tls_config.client_auth_type.startswith("Require")

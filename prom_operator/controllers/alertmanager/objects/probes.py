@@ -8,10 +8,10 @@ from common.workload.version import Version
 from prom_operator.api.alertmanager import AlertmanagerSpec
 from prom_operator.controllers.alertmanager.objects.arguments import WEB_DIR
 from prom_operator.server.objects.pod import is_distroless, route_prefix, wget_probe
+from prom_operator.server.objects.web import probe_files
 
 AMTOOL_SINCE = (0, 25)
 """The first version whose amtool reads a file with HTTP client settings."""
-_CLIENT_FILE = "probe-client.yaml"
 
 
 def probes(spec: AlertmanagerSpec, version: Version, scheme: str, *, corrected: bool) -> dict[str, Any]:
@@ -33,10 +33,3 @@ def probes(spec: AlertmanagerSpec, version: Version, scheme: str, *, corrected: 
         "liveness_probe": {**handler("healthy"), **timing, "periodSeconds": 10},
         "readiness_probe": {**handler("ready"), **timing, "periodSeconds": 5, "initialDelaySeconds": 3},
     }
-
-
-def probe_files(spec: AlertmanagerSpec, scheme: str) -> dict[str, str]:
-    """Return the files that the probes need next to the web configuration."""
-    # The connection stays in the pod, and the certificate is not issued for localhost.
-    needed = spec.listen_local and scheme == "https"
-    return {_CLIENT_FILE: "tls_config: {insecure_skip_verify: true}\n"} if needed else {}

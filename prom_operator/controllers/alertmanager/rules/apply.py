@@ -11,10 +11,10 @@ from common.control.plan import Condition, Plan, Refused
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.controllers.alertmanager.objects import manifests
 from prom_operator.controllers.alertmanager.objects.files import AlertmanagerFiles, build_files
-from prom_operator.controllers.alertmanager.objects.probes import probe_files
 from prom_operator.controllers.alertmanager.observation import Observation
 from prom_operator.server.names import ALERTMANAGER
 from prom_operator.server.objects.manifests import Manifest, governing_service
+from prom_operator.server.objects.web import probe_files
 from prom_operator.server.rules.adoption import replace_adopted
 from prom_operator.server.rules.apply import apply_objects
 from prom_operator.server.rules.corrections import (

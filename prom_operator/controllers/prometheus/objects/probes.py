@@ -9,13 +9,12 @@ from common.workload.version import Version
 from prom_operator.api.v1 import PrometheusSpec
 from prom_operator.controllers.prometheus.objects.arguments import WEB_DIR
 from prom_operator.server.objects.pod import container_patch, is_distroless, route_prefix, wget_probe
-from prom_operator.server.objects.web import requires_client_certificate
+from prom_operator.server.objects.web import probe_files, requires_client_certificate
 
 STARTUP_PERIOD_SECONDS = 3
 MAX_STARTUP_SECONDS = 900  # default time allowed for WAL replay
 PROMTOOL_SINCE = Version(2, 44, 0)
 PATHS = {"startup": "ready", "liveness": "healthy", "readiness": "ready"}
-_CLIENT_FILE = "probe-client.yaml"
 
 
 def probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any]:
@@ -30,13 +29,6 @@ def probes(spec: PrometheusSpec, version: Version, scheme: str) -> dict[str, Any
         f"{probe}_probe": {**_handler(path, spec, version, scheme), "timeoutSeconds": 3, **timing[probe]}
         for probe, path in PATHS.items()
     }
-
-
-def probe_files(spec: PrometheusSpec, scheme: str) -> dict[str, str]:
-    """Return the files that the probes need next to the web configuration."""
-    # The connection stays in the pod, and the certificate is not issued for localhost.
-    needed = spec.listen_local and scheme == "https"
-    return {_CLIENT_FILE: "tls_config: {insecure_skip_verify: true}\n"} if needed else {}
 
 
 def local_url(spec: PrometheusSpec, scheme: str) -> str:

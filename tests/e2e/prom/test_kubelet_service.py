@@ -22,6 +22,8 @@ RELEASE = {"release": "demo"}
 RBAC = "rbac.authorization.k8s.io"
 UP_WITHIN = 120  # seconds
 
+pytestmark = pytest.mark.alone  # it restarts the operator
+
 
 @pytest.fixture
 def kubelet_service(cluster: Cluster, operators: tuple[Installation, ...], kubectl: Kubectl) -> Iterator[None]:

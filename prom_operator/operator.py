@@ -42,8 +42,9 @@ from prom_operator.server.observation.selectors import SELECTABLE_KINDS
 from prom_operator.server.observe import views
 from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.reports import with_reports
-from prom_operator.server.observe.rule_validation import Observe, validating_rules
+from prom_operator.server.observe.rule_validation import validating_rules
 from prom_operator.server.observe.versions import with_versions
+from prom_operator.server.observe.workload import Observe
 from prom_operator.watches import affected_alertmanagers, affected_prometheuses, affected_rulers, workload_owner
 
 _MANAGED = f"{MANAGED_BY}={names.OPERATOR}"

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable
 from functools import lru_cache
 
 import msgspec
@@ -15,10 +14,9 @@ from common.resources.kind import CustomResource, Kind
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
 from prom_operator.server.observe.reloads import ReloadChecks
+from prom_operator.server.observe.workload import Observe
 
 SPEC_CACHE_SIZE = 1024
-
-Observe = Callable[[Key, CustomResource, World], Awaitable[Workload]]
 
 
 def with_reports(observe: Observe) -> Observe:

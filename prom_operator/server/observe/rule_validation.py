@@ -8,7 +8,6 @@ from __future__ import annotations
 import asyncio
 import time
 from collections import deque
-from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
@@ -17,12 +16,11 @@ from common.control.operator import World
 from common.resources.kind import CustomResource
 from prom_operator.config.prometheus.context import PrometheusContext
 from prom_operator.config.rule_files.generate import SelectedRule, pending_rules, rule_files
+from prom_operator.server.observe.workload import Observe
 
 SLICE_SECONDS = 0.05  # a worker then turns to the next server that waits
 _WORKERS = ThreadPoolExecutor(2, "rule-validation")
 """Two, so that one huge PrometheusRule does not block the others. asyncio's own pool must stay free for DNS lookups."""
-
-Observe = Callable[[Key, CustomResource, World], Awaitable[Any]]
 
 
 def validating_rules(observe: Observe, *, thanos: bool = False) -> Observe:

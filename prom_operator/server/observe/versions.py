@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
 import msgspec
@@ -21,9 +21,7 @@ from prom_operator.server import names
 from prom_operator.server.observation import versions
 from prom_operator.server.observation.versions import SIDECAR, VERSIONS_ANNOTATION
 from prom_operator.server.observation.workload import VERSION_LABEL, Workload, pod_version
-from prom_operator.server.observe.workload import has_status_of_0_1_0
-
-Observe = Callable[[Key, CustomResource, World], Awaitable[Workload]]
+from prom_operator.server.observe.workload import Observe, has_status_of_0_1_0
 
 _DEFAULTS = {
     "prometheus": v1.DEFAULT_VERSION,

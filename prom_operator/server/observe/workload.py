@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Awaitable, Callable, Collection, Iterable, Iterator
 from datetime import datetime
 from typing import Any, TypeVar
 
@@ -29,6 +29,7 @@ from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import find_referenced
 
 Observed = TypeVar("Observed", bound=workload.Workload)
+Observe = Callable[[Key, CustomResource, World], Awaitable[Any]]
 
 
 def epoch_seconds(timestamp: str) -> float:

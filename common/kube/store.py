@@ -6,7 +6,7 @@ A Store sends no requests. It is filled by informers, by responses to writes, an
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Hashable, Iterator
+from collections.abc import Callable, Hashable, Iterable, Iterator
 from typing import Generic, Protocol, TypeVar
 
 import msgspec
@@ -68,6 +68,10 @@ class Store(Generic[T]):
         return [
             found[object_key] for object_key in sorted(found, key=lambda object_key: (object_key[1], object_key[0]))
         ]
+
+    def unsorted(self, key: Hashable) -> Iterable[T]:
+        """Return the same objects as `of`, in no order and without a copy. Do not iterate across an await."""
+        return self._index.get(key, {}).values()
 
     def all(self) -> list[T]:
         """Return all objects in a new list, which is safe to iterate while the store changes."""

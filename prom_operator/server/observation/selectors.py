@@ -29,7 +29,7 @@ _FIELD_PREFIXES = {
 
 def matches(selector: LabelSelector, labels: Labels) -> bool:
     """Whether the labels satisfy every label and expression of the selector."""
-    if any(labels.get(name) != value for name, value in selector.match_labels.items()):
+    if not selector.match_labels.items() <= labels.items():
         return False
     return all(_matches_requirement(item, labels) for item in selector.match_expressions)
 

@@ -51,9 +51,8 @@ def select(resource: Resource, selector: LabelSelector | None, within: Iterable[
     store, settings = world.store(resource), settings_of(world)
     own = settings.alertmanager_config_namespaces if resource == V1ALPHA1.resource else frozenset()
     for namespace in sorted(name for name in within if settings.includes(name, own)):
-        for item in store.of(namespace):
-            if item.metadata.deletion_timestamp is None and matches(selector, item.metadata.labels):
-                yield item
+        found = [item for item in store.unsorted(namespace) if matches(selector, item.metadata.labels)]
+        yield from sorted((i for i in found if i.metadata.deletion_timestamp is None), key=lambda i: i.metadata.name)
 
 
 def selected_monitors(

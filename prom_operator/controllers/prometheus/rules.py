@@ -240,6 +240,7 @@ def prometheus_conditions(observed: Observation, rendered: PrometheusFiles) -> I
     if not rendered.configuration:
         secret = observed.names.config_secret(observed.name)
         message = f"No monitor selector is set, so you manage the configuration in Secret {secret}"
+        message += ". Otherwise set one, or the flag --disable-unmanaged-prometheus-configuration"
         yield Condition("Reconciled", "True", "ConfigurationUnmanaged", message)
     else:
         message = f"{rendered.jobs} scrape jobs, {rendered.rule_files} rule files"

@@ -12,13 +12,14 @@ import os
 import platform
 import sys
 from collections.abc import Callable
-from contextlib import closing
+from contextlib import AsyncExitStack, closing
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
 from tests.bench import baseline, table
+from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
 from tests.bench.many import ManyRun
@@ -111,10 +112,14 @@ async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
 async def _measure(
     name: str, process: type[OperatorProcess], module: str, make: Callable[..., AnyRun]
 ) -> dict[str, Any]:
-    async with environment(name) as place, process(module, place.kubeconfig, LOGS / f"{module}.log") as operator:
-        with closing(Cluster(place.kubeconfig)) as cluster:
-            run = make(client=place.client, cluster=cluster, operator=operator, namespace=place.namespace)
-            figures = await run.measure()
+    async with environment(name) as place, AsyncExitStack() as stack:
+        # The comparison with prometheus-operator must not count the kubeconfig loader, which no Deployment imports.
+        compared = name.startswith("prometheus")
+        in_a_pod = stack.enter_context(as_in_a_pod(place.kubeconfig, place.namespace)) if compared else ()
+        operator = await stack.enter_async_context(process(module, place.kubeconfig, LOGS / f"{module}.log", in_a_pod))
+        cluster = stack.enter_context(closing(Cluster(place.kubeconfig)))
+        run = make(client=place.client, cluster=cluster, operator=operator, namespace=place.namespace)
+        figures = await run.measure()
     if isinstance(run, ManyRun):
         async with environment("bare") as place:
             bare = await baseline.seconds(place.client, run.subject, place.namespace, run.sample, run.clusters)

@@ -6,7 +6,7 @@ import asyncio
 import os
 import sys
 import time
-from collections.abc import AsyncIterator
+from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from pathlib import Path
 from types import TracebackType
@@ -26,7 +26,9 @@ class OperatorProcess:
 
     ready_path = "/readyz"
 
-    def __init__(self, module: str, kubeconfig: str, log: Path) -> None:
+    def __init__(self, module: str, kubeconfig: str, log: Path, in_a_pod: Sequence[str] = ()) -> None:
+        """With `in_a_pod`, from `account.as_in_a_pod`, the process does not read the kubeconfig."""
+        self._in_a_pod = in_a_pod
         self.module = module
         self._kubeconfig = kubeconfig
         self._log = log
@@ -36,7 +38,7 @@ class OperatorProcess:
         """Return the command line. `address` is where the health endpoints listen."""
         return [
             sys.executable, "-m", self.module, "run", "--all-namespaces", "--leader-elect",
-            "--kubeconfig", self._kubeconfig, "--metrics-bind-address", address,
+            *(() if self._in_a_pod else ("--kubeconfig", self._kubeconfig)), "--metrics-bind-address", address,
         ]  # fmt: skip
 
     async def __aenter__(self) -> Self:
@@ -56,7 +58,7 @@ class OperatorProcess:
         self._log.parent.mkdir(parents=True, exist_ok=True)
         began = time.perf_counter()
         with self._log.open("wb") as log:
-            command = self.command(self.address)
+            command = [*self._in_a_pod, *self.command(self.address)]
             self._process = await asyncio.create_subprocess_exec(*command, stdout=log, stderr=log)
         try:
             await self._until_ready(f"http://{self.address}{self.ready_path}")

@@ -17,19 +17,13 @@ _THROTTLED = re.compile(r"^prometheus_operator_kubernetes_client_rate_limiter_du
 
 
 class PrometheusOperator(OperatorProcess):
-    """The upstream process. It needs its CRDs to be installed."""
+    """The upstream process. It needs its CRDs, and `in_a_pod`."""
 
     ready_path = "/metrics"
 
     def command(self, address: str) -> list[str]:
         """Return the command line."""
-        return [
-            "env",
-            f"KUBECONFIG={self._kubeconfig}",
-            str(PROGRAM.output / "operator"),
-            "--web.listen-address",
-            address,
-        ]
+        return [str(PROGRAM.output / "operator"), "--web.listen-address", address]
 
     async def throttled_seconds(self) -> float:
         """Return the time that requests have waited for its rate limiters, from its own metrics."""

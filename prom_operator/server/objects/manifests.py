@@ -113,9 +113,21 @@ def rule_config_maps(observed: Workload, chunks: Iterable[Mapping[str, str]]) ->
 
 def governing_service(observed: Workload, template: str, **values: object) -> Iterator[Manifest]:
     """Build the Service that gives the pods their DNS names, unless spec.serviceName names another one."""
-    if not observed.spec.service_name:
+    if not observed.spec.service_name and _writes_service(observed):
         port, owners = observed.spec.port_name or "web", service_owners(observed, observed.names.resource)
         yield TEMPLATES.render(template, namespace=observed.meta.namespace, port=port, owners=owners, **values)
+
+
+def _writes_service(observed: Workload) -> bool:
+    """Whether this resource has a reason to write the shared Service. Otherwise the first of them maintains it.
+
+    In a burst of reconciles, each would write back the owners that it observed, and undo the others' writes.
+    """
+    service = observed.service
+    first = service.sharers[:1] == ((observed.name, observed.meta.uid),)
+    edited = bool(observed.reported) and not observed.carried_out
+    joins = not owns_service(observed) and seconds_until_owner(observed) == 0
+    return not service.owners or first or edited or joins
 
 
 def service_owners(observed: Workload, resource: Resource) -> list[dict[str, Any]]:

@@ -232,9 +232,8 @@ def test_the_service_is_shared() -> None:
     assert find_applied(cluster.plan("a"), "Service", "prometheus-operated") == first, (
         "an existing owner does not rewrite the list"
     )
-    assert find_applied(cluster.plan("c"), "Service", "prometheus-operated") == first, (
-        "more resources may be created soon"
-    )
+    for name, why in (("b", "its observation may be stale"), ("c", "more resources may be created soon")):
+        assert "Service" not in {manifest["kind"] for manifest in applied(cluster.plan(name))}, why
     wait = cluster.plan("c").requeue_after
     assert wait is not None
     assert 3 <= wait <= 6

@@ -16,6 +16,7 @@ import pytest
 
 from common.snapshot.arguments import format_args
 from deploy.install.waiting import State, eventually
+from deploy.local.builds import PROMETHEUS_VERSION
 from tests.integration.prom.loopback import Prometheus
 from tests.support.minio import KMS_KEY, MinIO
 from tests.support.oidc import SigningKey
@@ -98,10 +99,10 @@ def test_restored_server_returns_the_same_samples(programs: Programs, tmp_path: 
     assert programs.left() == [], "hard links would keep old blocks on the disk"
     key, _, size, *_ = result["taken"]
     manifest = json.loads(s3.read(f"{key}.json"))
-    assert (manifest["size"], manifest["version"]) == (size, "3.5.0")
+    assert (manifest["size"], manifest["version"]) == (size, PROMETHEUS_VERSION)
     again = Prometheus(tmp_path / "again", scrapes=False)
-    assert programs.restore(again.data) == {"key": key, "exit": 0}
-    assert programs.restore(again.data) == {"key": key, "exit": 0}, (
+    assert programs.restore(again.data) == {"key": key, "version": PROMETHEUS_VERSION, "exit": 0}
+    assert programs.restore(again.data) == {"key": key, "version": PROMETHEUS_VERSION, "exit": 0}, (
         "the pod may be terminated before the result is read"
     )
     again.start()
@@ -228,4 +229,4 @@ def test_snapshot_and_restore_without_keys_in_a_locked_and_encrypted_bucket(
         locked.delete("m/p/shard-1/.owner.json")  # a removed shard, of which only a delete marker is left
         into = tmp_path / "into"
         into.mkdir()
-        assert programs.restore(into, key=first, **keyless) == {"key": first, "exit": 0}
+        assert programs.restore(into, key=first, **keyless) == {"key": first, "version": PROMETHEUS_VERSION, "exit": 0}

@@ -18,7 +18,9 @@ A path in the author's own pods:
     remoteRead[].authorization.credentialsFile remoteRead[].bearerTokenFile
     queryLogFile thanos.objectStorageConfigFile thanos.tracingConfigFile
     thanos.grpcServerTlsConfig.caFile thanos.grpcServerTlsConfig.certFile thanos.grpcServerTlsConfig.keyFile
-  Alertmanager: clusterTLS.server.certFile clusterTLS.server.keyFile clusterTLS.server.clientCAFile
+  Alertmanager: >
+    clusterTLS.server.certFile clusterTLS.server.keyFile clusterTLS.server.clientCAFile
+    alertmanagerConfiguration.global.telegram.botTokenFile
   ThanosRuler: >
     objectStorageConfigFile tracingConfigFile alertRelabelConfigFile
     grpcServerTlsConfig.caFile grpcServerTlsConfig.certFile grpcServerTlsConfig.keyFile

@@ -27,7 +27,7 @@ def validating_rules(observe: Observe, *, thanos: bool = False) -> Observe:
     """Wrap the observe function of a kind of server that selects PrometheusRules."""
 
     async def observe_and_validate(key: Key, resource: CustomResource, world: World) -> Any:
-        observed = await observe(key, resource, world)
+        observed: Any = await observe(key, resource, world)
         if not observed.rule_sets or observed.version is None:
             return observed
         began, context = time.monotonic(), observed.rules_context if thanos else observed.context

@@ -29,7 +29,7 @@ from prom_operator.server.observe.references import ReferenceCache
 from prom_operator.server.observe.views import find_referenced
 
 Observed = TypeVar("Observed", bound=workload.Workload)
-Observe = Callable[[Key, CustomResource, World], Awaitable[Any]]
+Observe = Callable[[Key, CustomResource, World], Awaitable[workload.Workload]]
 
 
 def epoch_seconds(timestamp: str) -> float:

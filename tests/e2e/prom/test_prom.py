@@ -92,14 +92,14 @@ def test_invalid_monitor_and_rule_do_not_block_the_others(server: Server) -> Non
     server.create()
     server.wait()
     server.apply("PodMonitor", "wrong", {**ITSELF, "podMetricsEndpoints": [{"port": "("}]})
-    server.apply("PodMonitor", "variable", {**ITSELF, "podMetricsEndpoints": [{"port": "web", "path": "/$(HOME)"}]})
+    server.apply("PodMonitor", "variable", {**ITSELF, "podMetricsEndpoints": [{"port": "web", "path": "/$(UNSET)"}]})
     server.apply("PrometheusRule", "wrong", {"groups": [{"name": "g", "rules": [{"record": "a", "expr": "foo{"}]}]})
     server.apply("PodMonitor", "right", ITSELF)
     eventually(lambda: up(server, f"podMonitor/{server.namespace}/right/0"), 60)
     conditions = {c["type"]: c for c in server.resource()["status"]["conditions"]}
     message = conditions["ConfigurationComplete"]["message"]
-    assert all(f"{server.namespace}/{name}" in message for name in ("wrong", "variable"))
-    assert f"{server.namespace}/right" not in message
+    assert all(f"{kind} {server.namespace}/wrong" in message for kind in ("PodMonitor", "PrometheusRule"))
+    assert not any(f"{server.namespace}/{name}" in message for name in ("right", "variable"))
 
 
 def test_certificates_are_mounted_and_rules_are_limited_to_their_namespace(server: Server) -> None:

@@ -46,6 +46,7 @@ class Build:
     prebuilt: tuple[str, ...] = ()  # conda-forge packages that make the build unnecessary
     toolchain: str = ""  # for a module that needs a newer Go than the rest; the go command downloads it
     placeholders: tuple[str, ...] = ()  # embedded files that upstream generates and its module lacks, by import path
+    tags: str = ""  # build tags
 
     @property
     def environment(self) -> dict[str, str]:
@@ -62,7 +63,7 @@ class Build:
     def flags(self) -> tuple[str, ...]:
         """Compiler flags that omit local paths and debug symbols."""
         words = ["-s -w", *(f"-X {variable}={value}" for variable, value in self.stamps)]
-        return ("-trimpath", "-ldflags", " ".join(words))
+        return ("-trimpath", *(("-tags", self.tags) if self.tags else ()), "-ldflags", " ".join(words))
 
     @property
     def output(self) -> Path:
@@ -128,7 +129,8 @@ BUILDS = {
         _alertmanager("alertmanager", ALERTMANAGER_VERSION),
         _stamped(f"alertmanager-{OLDER_ALERTMANAGER}", 40, OLDER_ALERTMANAGER),
         _alertmanager(f"alertmanager-{NEWEST_ALERTMANAGER}", NEWEST_ALERTMANAGER),
-        _stamped("thanos", 240, THANOS_VERSION, NEWER_GO),
+        # Thanos casts labels to its own type, and crashes in gRPC calls unless they are stored as slices.
+        replace(_stamped("thanos", 240, THANOS_VERSION, NEWER_GO), tags="slicelabels"),
         _stamped("node-exporter", 30, NODE_EXPORTER_VERSION),
         _stamped("kube-state-metrics", 100, KUBE_STATE_METRICS_VERSION),
         Build("config-reloader", 120, toolchain=NEWER_GO),

@@ -27,6 +27,8 @@ MAX_FILE_BYTES = 2 * CHUNK_BYTES - 64 * 1024  # the ConfigMap limit, less room f
 MAX_KEY_CHARS = 253  # of a ConfigMap
 _LEGACY_SCHEME_SINCE = (3, 6)  # before, nameValidationScheme applies only to scrapes
 _METRIC_NAME = re.compile(r"[a-zA-Z_:][a-zA-Z0-9_:]*")
+GROUP_FIELDS_SINCE = {"limit": (2, 31), "query_offset": (2, 53), "labels": (3, 0)}
+KEEP_FIRING_SINCE = (2, 42)
 
 
 class _Reader(NamedTuple):
@@ -118,13 +120,13 @@ def _group(group: RuleGroup, path: str, reader: _Reader, enforced: Mapping[str, 
     result: dict[str, Any] = {"name": group.name}
     if group.interval:
         result["interval"] = _duration(group.interval, f"{path}.interval")
-    if group.query_offset and reader.version >= (2, 53):
+    if group.query_offset and reader.version >= GROUP_FIELDS_SINCE["query_offset"]:
         result["query_offset"] = _duration(group.query_offset, f"{path}.query_offset")
-    if group.limit is not None and reader.version >= (2, 31):
+    if group.limit is not None and reader.version >= GROUP_FIELDS_SINCE["limit"]:
         if not -(2**63) <= group.limit < 2**63:
             raise ConfigError("InvalidRuleGroup", f"{path}.limit: {group.limit} is out of range")
         result["limit"] = group.limit
-    if group.labels and reader.version >= (3, 0):
+    if group.labels and reader.version >= GROUP_FIELDS_SINCE["labels"]:
         result["labels"] = _labels(group.labels, f"{path}.labels", reader)
     if group.rules:
         result["rules"] = [_rule(rule, f"{path}.rules[{i}]", reader, enforced) for i, rule in enumerate(group.rules)]
@@ -147,7 +149,7 @@ def _rule(rule: Rule, path: str, reader: _Reader, enforced: Mapping[str, str]) -
     result["expr"] = checked_expression(str(rule.expr), path, reader.version, reader.features, enforced)
     if rule.for_:
         result["for"] = _duration(rule.for_, f"{path}.for")
-    if rule.keep_firing_for and reader.version >= (2, 42):
+    if rule.keep_firing_for and reader.version >= KEEP_FIRING_SINCE:
         result["keep_firing_for"] = _duration(rule.keep_firing_for, f"{path}.keep_firing_for")
     if rule.labels or enforced:
         result["labels"] = _labels({**rule.labels, **enforced}, f"{path}.labels", reader)

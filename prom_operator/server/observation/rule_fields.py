@@ -10,11 +10,9 @@ from msgspec.structs import replace
 from common.resources.shapes import MAX_PATHS
 from common.workload.version import Version
 from prom_operator.api.rules import RuleGroup
-from prom_operator.config.rule_files.generate import SelectedRule
+from prom_operator.config.rule_files.generate import GROUP_FIELDS_SINCE, KEEP_FIRING_SINCE, SelectedRule
 
-_GROUP_SINCE = {"limit": (2, 31), "query_offset": (2, 53), "labels": (3, 0)}
-_KEEP_FIRING_SINCE = (2, 42)
-_ALL_SINCE = max(_KEEP_FIRING_SINCE, *_GROUP_SINCE.values())
+_ALL_SINCE = max(KEEP_FIRING_SINCE, *GROUP_FIELDS_SINCE.values())
 
 
 def with_omitted_fields(rules: SelectedRule, version: Version | None) -> SelectedRule:
@@ -31,7 +29,7 @@ def with_omitted_fields(rules: SelectedRule, version: Version | None) -> Selecte
 
 
 def _omitted(group: RuleGroup, version: Version) -> Iterator[tuple[str, tuple[int, int]]]:
-    yield from ((name, since) for name, since in _GROUP_SINCE.items() if version < since and getattr(group, name))
-    if version < _KEEP_FIRING_SINCE:
+    yield from ((name, since) for name, since in GROUP_FIELDS_SINCE.items() if version < since and getattr(group, name))
+    if version < KEEP_FIRING_SINCE:
         set_in = (index for index, rule in enumerate(group.rules) if rule.keep_firing_for)
-        yield from ((f"rules[{index}].keep_firing_for", _KEEP_FIRING_SINCE) for index in set_in)
+        yield from ((f"rules[{index}].keep_firing_for", KEEP_FIRING_SINCE) for index in set_in)

@@ -62,7 +62,7 @@ class Observation(Workload, frozen=True, kw_only=True, dict=True):
         """The inputs of the configuration generator. Requires a valid version."""
         assert self.version is not None  # noqa: S101 - validated earlier
         own = reloader_variables(self.spec.containers) | {"SHARD"}
-        # A reloader stops at a variable that it lacks, so sharding by zone starts when the last shard rolls out.
+        # A reloader leaves a variable that it lacks as text, so sharding by zone starts when the last shard rolls out.
         active = (shard for shard in self.shards if shard.number < self.shard_count)
         if (strategy := self.spec.sharding_strategy) and strategy.zones and all(shard.has_zone for shard in active):
             own |= ZONE_VARIABLES

@@ -32,12 +32,12 @@ from common.snapshot.api import (
     DrillStatus,
     LastSnapshotTime,
     ScheduleName,
-    ScheduleWithDrill,
     SnapshotTime,
 )
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_security import TLS, Auth
+from etcd_operator.api.v1_stream import EtcdSchedule
 
 DEFAULT_REPOSITORY = "quay.io/coreos/etcd"
 VERSION_PATTERN = r"v?[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}(-[0-9A-Za-z.-]{1,40})?"
@@ -220,7 +220,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     tls: TLS = TLS()
     auth: Annotated[Auth | None, doc("Users and roles. If unset, any client that can connect has full access.")] = None
     snapshots: Annotated[
-        list[ScheduleWithDrill], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
+        list[EtcdSchedule], doc("Schedules of snapshots to S3."), keyed("name"), Meta(max_length=16)
     ] = []
     restore_from: Annotated[RestoreFrom | None, doc("Snapshot to create the cluster from. Ignored afterwards.")] = None
     recovery: Recovery = Recovery()

@@ -11,7 +11,7 @@ from common.control.plan import Refused
 from common.kube.resource import Resource
 from common.resources.fields import SCHEMALESS, Embedded, EmbeddedList, Image, ObjectName, Resources, Text, doc
 from common.resources.kind import AGE, Column, CustomResource, Kind
-from common.snapshot.api import Destination, Retention, ScheduleWithDrill
+from common.snapshot.api import Destination, Retention
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.coreos import (
     CLUSTER_API,
@@ -28,6 +28,7 @@ from etcd_operator.api.coreos_v1beta2 import DEFAULT_VERSION
 from etcd_operator.api.hub import Hub
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1 import DEFAULT_REPOSITORY, EtcdClusterSpec, EtcdOptions, RestoreFrom, Size, Storage, Version
+from etcd_operator.api.v1_stream import EtcdSchedule
 
 StorageType = Literal["PersistentVolume", "S3", "ABS"]
 
@@ -178,9 +179,7 @@ def to_hub(resource: CustomResource) -> Hub:
 DEFAULT_BACKUP_INTERVAL_SECONDS = 1800  # the default of coreos/etcd-operator
 
 
-def _snapshots(
-    resource: CustomResource, backup: BackupPolicy | None
-) -> tuple[list[ScheduleWithDrill], dict[str, object]]:
+def _snapshots(resource: CustomResource, backup: BackupPolicy | None) -> tuple[list[EtcdSchedule], dict[str, object]]:
     """Return the backup policy as snapshot schedules, and the fields that are ignored if they are set."""
     if backup is None:
         return [], {}
@@ -192,7 +191,7 @@ def _snapshots(
     meta = resource.metadata
     prefix = _prefix(backup.s3, resource, meta.name)
     destination = Destination(bucket=backup.s3.s3_bucket, prefix=prefix, secret_name=backup.s3.aws_secret)
-    schedule = ScheduleWithDrill(
+    schedule = EtcdSchedule(
         name="backup",
         schedule=f"@every {backup.backup_interval or DEFAULT_BACKUP_INTERVAL_SECONDS}s",
         destination=destination,

@@ -41,11 +41,35 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
     """Only for a selected snapshot."""
 
 
+class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
+    """An unbroken range of a continuous backup. Any revision in it can be restored."""
+
+    prefix: str
+    timeline: str
+    first_revision: int
+    first_time: str
+    last_revision: int
+    last_time: str
+
+
+class RecoveryPoint(Struct, frozen=True, rename="camel", kw_only=True):
+    """The revision that a point-in-time restore would reach."""
+
+    timeline: str
+    revision: int
+    time: str
+    warning: str = ""
+
+
 class Listing(Struct, frozen=True, rename="camel", kw_only=True):
     """The result of the Job."""
 
     snapshots: tuple[StoredSnapshot, ...] = ()
     """Newest first."""
+    windows: tuple[RecoverableWindow, ...] = ()
+    """Newest first."""
+    target: RecoveryPoint | None = None
+    """Only if a target was requested. `snapshots` then has only the snapshot from which the replay starts."""
 
 
 def newest_first(snapshots: Iterable[StoredSnapshot]) -> list[StoredSnapshot]:

@@ -16,6 +16,7 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.s3 import Bucket
+from etcd_operator.jobs.replay.options import add_target_options
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
     DRILL_DIFFERS,
@@ -69,6 +70,10 @@ def _query_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--before", default="", metavar="TIME", help="only snapshots taken before this RFC 3339 time")
     command.add_argument("--before-revision", type=int, help="only snapshots at or below this revision")
     command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
+    add_target_options(command)
+    command.add_argument(
+        "--best-effort", action="store_true", help="with --to-latest, accept a broken or absent continuous backup"
+    )
 
 
 def _object_options(command: argparse.ArgumentParser) -> None:
@@ -76,6 +81,7 @@ def _object_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--key", required=True, help="key of the selected snapshot")
     command.add_argument("--size", required=True, type=int, help="expected size in bytes")
     command.add_argument("--sha256", required=True, help="expected SHA-256 digest")
+    command.add_argument("--replay", default="", metavar="JSON", help="the revisions to replay, as choose reports them")
 
 
 def _folder_options(command: argparse.ArgumentParser) -> None:

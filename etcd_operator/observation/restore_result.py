@@ -13,6 +13,25 @@ VOLUME_TOO_SMALL = "VolumeTooSmall"
 RESTORE_NOT_PENDING = "RestoreNotPending"
 DRILL_DIFFERS = "DrillDiffers"
 ETCD_UNREACHABLE = "EtcdUnreachable"
+STREAM_MISSING = "StreamMissing"
+STREAM_BROKEN = "StreamBroken"
+TARGET_NOT_RECOVERABLE = "TargetNotRecoverable"
+TIMELINE_AMBIGUOUS = "TimelineAmbiguous"
+
+
+class Replay(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
+    """The revisions of a continuous backup that are applied on top of a snapshot."""
+
+    prefix: str
+    timeline: str
+    revision: int
+    """The target: the last revision that is applied."""
+    time: str = ""
+    """When the target revision was recorded, in RFC 3339."""
+    size: int = 0
+    """The most bytes that the revisions add to the database."""
+    sha256: str = ""
+    """The digest of the revisions, by which each member knows that it replays what was verified."""
 
 
 class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -28,6 +47,15 @@ class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", 
     time: str = ""
     hash_kv: int = 0
     compact_revision: int = 0
+    replay: Replay | None = None
+    """Set for a point-in-time restore. The other fields then describe the base snapshot."""
+    warning: str = ""
+    """How the selection differs from what was requested, for the user."""
+
+    @property
+    def restored_revision(self) -> int:
+        """The revision of the restored data, before any bump."""
+        return self.replay.revision if self.replay is not None else self.revision
 
 
 class RestoreResult(BaseResult, frozen=True, kw_only=True):

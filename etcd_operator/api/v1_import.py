@@ -1,0 +1,59 @@
+"""The live import of a running etcd cluster into a v1 EtcdCluster."""
+
+from __future__ import annotations
+
+from typing import Annotated
+
+from msgspec import Meta, Struct
+
+from common.resources.fields import ObjectName, StatusMessage, doc, matching
+from common.snapshot.api import Destination
+
+ENDPOINT_PATTERN = r"https?://([A-Za-z0-9][-A-Za-z0-9._]*|\[[0-9A-Fa-f:.]+\]):[0-9]{1,5}/?"
+Endpoint = Annotated[
+    str, matching(ENDPOINT_PATTERN, "a URL with a port, such as http://etcd.default.svc:2379"), Meta(max_length=300)
+]
+
+
+class ImportFrom(Struct, rename="camel", frozen=True, kw_only=True):
+    """A running etcd cluster to take over. If it has authentication enabled, also set spec.auth.rootPasswordSecret."""
+
+    endpoints: Annotated[
+        list[Endpoint],
+        doc("Client URLs of the source cluster, such as http://etcd.default.svc:2379. One is enough."),
+        Meta(min_length=1, max_length=16),
+    ]
+    client_secret: Annotated[
+        ObjectName | None,
+        doc(
+            "Secret for https endpoints, with ca.crt and, if the source requires a client certificate, tls.crt and "
+            "tls.key. Defaults to the Secret that the operator uses for this cluster's members."
+        ),
+    ] = None
+    destination: Annotated[
+        Destination | None,
+        doc("S3 location of the snapshot that precedes any change. Defaults to that of the first schedule."),
+    ] = None
+    skip_snapshot: Annotated[bool, doc("Import without taking a snapshot first.")] = False
+    cutover: Annotated[
+        bool, doc("Move the leadership to the new members and remove the source's members. This cannot be undone.")
+    ] = False
+    abort: Annotated[
+        bool, doc("Remove the new members from the source and delete their volumes. Ignored once the cutover began.")
+    ] = False
+
+    def __post_init__(self) -> None:
+        if self.skip_snapshot and self.destination is not None:
+            raise ValueError("set destination or skipSnapshot, not both")
+
+
+class ImportStatus(Struct, rename="camel", frozen=True, kw_only=True):
+    """Progress of the live import."""
+
+    phase: Annotated[
+        str,
+        doc("Checking, Snapshotting, Joining, ReadyForCutover, CuttingOver, Completed, Aborting or Aborted."),
+    ] = ""
+    message: StatusMessage = ""
+    source_members: Annotated[list[str], doc("Names of the source's members that are still in the cluster.")] = []
+    snapshot_key: Annotated[str, doc("Object key of the snapshot that was taken before the first change.")] = ""

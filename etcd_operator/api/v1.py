@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import Annotated, Literal
 
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, field
 
 from common.control.accepted_spec import LastAcceptedSpec
 from common.kube.resource import Resource
@@ -36,6 +36,7 @@ from common.snapshot.api import (
 )
 from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
+from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
 from etcd_operator.api.v1_stream import EtcdSchedule
 
@@ -227,6 +228,7 @@ class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):
     maintenance: Maintenance = Maintenance()
     jobs: JobSettings = JobSettings()
     service: ClientService = ClientService()
+    import_from: ImportFrom | None = None
 
 
 class EtcdMember(Struct, rename="camel", frozen=True):
@@ -263,6 +265,7 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
+    import_: ImportStatus | None = field(default=None, name="import")
 
 
 KIND = Kind(

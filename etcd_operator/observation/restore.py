@@ -23,6 +23,8 @@ SnapshotLocation = tuple[Destination, str]
 ID_LENGTH = 12
 RESTORE_FROM_FIELD = "spec.restoreFrom"
 """The `asked_by` value of a new cluster's initial restore."""
+_ALWAYS_IN_ID = frozenset({"snapshotName", "destination", "key", "before", "beforeRevision", "bumpRevision"})
+"""The fields of release 0.1.0. A later one is part of a restore's ID only if it is set."""
 
 
 class RestoreSource(Struct, frozen=True, kw_only=True):
@@ -151,7 +153,7 @@ def build_request(id_: str, asked_by: str, source: RestoreSource | str, resource
 
 def restore_from_id(uid: str, requested: RestoreFrom) -> str:
     """Return the restore ID for `spec.restoreFrom`. Changing the field changes the ID."""
-    fields = msgspec.to_builtins(requested)
+    fields = {name: value for name, value in msgspec.to_builtins(requested).items() if value or name in _ALWAYS_IN_ID}
     if requested.destination is not None:
         fields["destination"] = requested.destination.digest_fields()
     return make_restore_id(uid, msgspec.json.encode(fields).decode())

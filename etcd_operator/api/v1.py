@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import datetime
 from typing import Annotated, Literal
 
 from msgspec import Meta, Struct, field
@@ -111,8 +112,8 @@ class Recovery(Struct, rename="camel", frozen=True, kw_only=True):
         Literal["Report", "Rebuild"],
         doc(
             "Action when a majority of members has lost its data. Report (the default) waits for manual action. "
-            "Rebuild recovers from the survivor with the highest revision, or else the latest snapshot, and reports "
-            "the loss."
+            "Rebuild recovers from the best survivor or a continuous backup, whichever has the higher revision, or "
+            "else from the latest snapshot, and reports the loss."
         ),
     ] = "Report"
 
@@ -174,10 +175,11 @@ class RecoveryStatus(Struct, rename="camel", frozen=True, kw_only=True):
     source: Annotated[str, doc("Name of the surviving pod, or key of the snapshot, that provided the data.")] = ""
     revision_before: Annotated[int, doc("Highest known revision before the recovery.")] = 0
     revision_after: Annotated[int, doc("Revision at which the cluster resumed.")] = 0
+    message: Annotated[str, doc("For a recovery from a continuous backup, what was reached and what was lost.")] = ""
 
 
 class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
-    """Selects a snapshot by name, or the newest one that matches."""
+    """Selects a snapshot by name, the newest one that matches, or a point in a continuous backup."""
 
     snapshot_name: Annotated[ObjectName | None, doc("Name of an EtcdSnapshot in the same namespace.")] = None
     destination: Annotated[Destination | None, doc("S3 location to search, with the source cluster's prefix.")] = None
@@ -194,10 +196,51 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     bump_revision: Annotated[
         Annotated[int, Meta(ge=0)] | None,
         doc(
-            "Amount to add to the revision, so that watchers never see it decrease. Defaults to 1000000000 if the "
-            "etcd version supports it."
+            "Amount to add to the revision, so that watchers never see it decrease. If the etcd version supports it, "
+            "defaults to 1000000000, or to a multiple of that to exceed the revisions after an earlier restore."
         ),
     ] = None
+    to_revision: Annotated[
+        Annotated[int, Meta(ge=1, le=2**63 - 1)] | None,
+        doc("Replay the continuous backup up to and including this revision."),
+    ] = None
+    to_time: Annotated[
+        Timestamp | None, doc("Replay the continuous backup up to this time, such as 2026-01-31T12:00:00.250+01:00.")
+    ] = None
+    to_latest: Annotated[bool, doc("Replay the continuous backup to its end.")] = False
+    timeline: Annotated[
+        Annotated[
+            str,
+            matching(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", "a timeline that `triad backups` lists"),
+            Meta(max_length=64),
+        ]
+        | None,
+        doc("Timeline of the continuous backup to replay. Needed only if several contain the revision or time."),
+    ] = None
+
+    def __post_init__(self) -> None:
+        targets = {"toRevision": self.to_revision, "toTime": self.to_time, "toLatest": self.to_latest}
+        snapshots = {
+            "snapshotName": self.snapshot_name,
+            "key": self.key,
+            "before": self.before,
+            "beforeRevision": self.before_revision,
+        }
+        given = [name for name, value in (targets | snapshots).items() if value]
+        if self.point_in_time and len(given) > 1:
+            raise ValueError(f"{given[0]} cannot be combined with {given[1]}; remove one of them")
+        if self.timeline is not None and not self.point_in_time:
+            raise ValueError("timeline requires toRevision, toTime or toLatest; set one of them, or remove timeline")
+        if self.to_time is not None:
+            try:
+                datetime.fromisoformat(self.to_time)
+            except ValueError:
+                raise ValueError("toTime is not a valid time; use one such as 2026-01-31T12:00:00Z") from None
+
+    @property
+    def point_in_time(self) -> bool:
+        """Whether the data comes from a continuous backup, and not only from a snapshot."""
+        return bool(self.to_revision or self.to_time or self.to_latest)
 
 
 class EtcdClusterSpec(Struct, rename="camel", frozen=True, kw_only=True):

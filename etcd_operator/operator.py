@@ -69,6 +69,7 @@ OPERATOR = Operator(
         Watch(kinds.DISRUPTION_BUDGET, RawObject, MANAGED_SELECTOR, owner_key),
         Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
         Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
+        Watch(kinds.DEPLOYMENT, RawObject, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
         Watch(kinds.SECRET, Object, key_of=owner_key, only_metadata=True),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
     ),

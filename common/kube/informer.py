@@ -50,6 +50,8 @@ class Watch(Generic[T]):
 
     It gets those namespaces, and returns the objects that matter, or None if they are unknown.
     """
+    optional: bool = False
+    """For a namespaced kind that only one feature needs. Where RBAC forbids the list, `Store.forbids` says so."""
 
 
 class Informer(Generic[T]):
@@ -112,7 +114,7 @@ class Informer(Generic[T]):
                 if not self._position[namespace]:
                     with self.around_request("list", self.watch.resource):
                         await self._list_or_fall_back(namespace)
-                if not self._polling:
+                if not self._polling and namespace not in self.store.forbidden:
                     with self.around_request("watch", self.watch.resource):
                         await self._watch_changes(namespace)
                 if clock() - since >= BACKOFF_RESET_SECONDS:
@@ -141,6 +143,9 @@ class Informer(Generic[T]):
         try:
             await self._list(namespace)
         except Forbidden:
+            if self.watch.optional:
+                self._continue_without(namespace)
+                return
             if self.watch.fallback is None or not self._scope:
                 raise
             self._replace(await self.watch.fallback(self._client, self._scope))
@@ -152,6 +157,18 @@ class Informer(Generic[T]):
             self.synced.set()
         else:
             self._polling = self.store.unknown = False
+            self.store.forbidden.discard(namespace)
+
+    def _continue_without(self, namespace: str | None) -> None:
+        if namespace not in self.store.forbidden:
+            log.info("No permission to list this optional kind; continuing", extra=self._log_fields(namespace))
+        self.store.forbidden.add(namespace)
+        self._mark_listed(namespace)
+
+    def _mark_listed(self, namespace: str | None) -> None:
+        self._unlisted.discard(namespace)
+        if not self._unlisted:
+            self.synced.set()
 
     def _replace(self, polled: Sequence[T] | None) -> None:
         self.store.unknown = polled is None
@@ -177,9 +194,7 @@ class Informer(Generic[T]):
             if in_scope and (meta.namespace, meta.name) not in existing:
                 # The store keeps an object that was created after the list, since its version is newer.
                 self.store.discard(meta.namespace, meta.name, listing.resource_version)
-        self._unlisted.discard(namespace)
-        if not self._unlisted:
-            self.synced.set()
+        self._mark_listed(namespace)
         self._position[namespace] = listing.resource_version
 
     async def _watch_changes(self, namespace: str | None) -> None:

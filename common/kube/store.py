@@ -51,10 +51,16 @@ class Store(Generic[T]):
         """Decodes an API response into an object of this store. The informer sets it."""
         self.unknown = False
         """True while the operator may not read this kind: an object that is not in the store may still exist."""
+        self.forbidden: set[str | None] = set()
+        """The namespaces in which the operator may not list this optional kind. None stands for all."""
         self._key_of = key_of
         self._objects: dict[tuple[str, str], T] = {}
         self._index: dict[Hashable, dict[tuple[str, str], T]] = {}
         self._tombstones: dict[tuple[str, str], int] = {}
+
+    def forbids(self, namespace: str) -> bool:
+        """Whether RBAC hides the objects of a namespace."""
+        return None in self.forbidden or namespace in self.forbidden
 
     def get(self, namespace: str, name: str) -> T | None:
         """Return the object, or None if it is not cached."""

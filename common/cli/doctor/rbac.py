@@ -60,10 +60,10 @@ def check_user(survey: Survey) -> Iterator[Finding]:
 
 
 def operator_permissions(application: Application) -> list[Permission]:
-    """Return what an operator needs in a namespace that it watches. Watches with a fallback are optional."""
+    """Return what an operator needs in a namespace that it watches. Some watches are optional."""
     operator = application.operator()
     kinds = [kind.resource for kind in operator.kinds]
-    watches = [watch for watch in operator.watches if watch.fallback is None]
+    watches = [watch for watch in operator.watches if watch.fallback is None and not watch.optional]
     applied = [w.resource for w in watches if w.label_selector and not w.only_metadata and w.resource not in (POD, PVC)]
     return [
         *permissions("list watch", *kinds, *(watch.resource for watch in watches)),

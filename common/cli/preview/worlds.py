@@ -127,7 +127,8 @@ async def _list(
         try:
             items += await read(namespace)
         except Forbidden:
-            if await client.serves(watch.resource):  # nobody has rights to the kinds of an absent operator
+            # Nobody has rights to the kinds of an absent operator.
+            if not watch.optional and await client.serves(watch.resource):
                 forbidden.setdefault(namespace, set()).add(watch.resource)
                 complete = False
     return items, complete

@@ -27,6 +27,8 @@ from common.snapshot.termination import defer_sigterm
 CONNECT_SECONDS = 5
 READ_SECONDS = 60
 MAX_ATTEMPTS = 3
+STREAM_FOLDER = ".stream/"
+"""The folder of a continuous backup under its prefix. It has too many objects to list them with the snapshots."""
 
 
 class BucketConfig(Struct, frozen=True, kw_only=True):
@@ -107,15 +109,28 @@ class Bucket:
         return Failure(failure.ENDPOINT_UNREACHABLE, message)
 
     def list_(self, prefix: str) -> list[StoredObject]:
-        """Return all objects whose keys start with the prefix, sorted by key."""
+        """Return all objects whose keys start with the prefix, sorted by key, except those of continuous backups."""
         found: list[StoredObject] = []
+        after = ""
+        while True:
+            for stored in self.scan(prefix, after):
+                parent, stream, _ = stored.key.partition(f"/{STREAM_FOLDER}")
+                if not stream:
+                    found.append(stored)
+                elif after < (end := f"{parent}{stream}~"):
+                    after = end
+                    break
+            else:
+                return found
+
+    def scan(self, prefix: str, after: str = "", *, recursive: bool = True) -> Iterator[StoredObject]:
+        """Lazily yield the objects whose keys start with the prefix and sort after `after`, in that order."""
+        options = ({"StartAfter": after} if after else {}) | ({} if recursive else {"Delimiter": "/"})
         with self.translate_errors():
-            pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix)
+            pages = self._client.get_paginator("list_objects_v2").paginate(Bucket=self.name, Prefix=prefix, **options)
             for page in pages:
-                found += [
-                    StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp()) for o in page.get("Contents", ())
-                ]
-        return found
+                for o in page.get("Contents", ()):
+                    yield StoredObject(o["Key"], o["Size"], o["LastModified"].timestamp())
 
     def folders(self, prefix: str) -> list[str]:
         """Return the common prefixes under a prefix that contain objects, each with its trailing slash."""
@@ -153,13 +168,13 @@ class Bucket:
         with self.translate_errors(key):
             yield from self._client.get_object(Bucket=self.name, Key=key)["Body"].iter_chunks(chunk)
 
-    def write(self, key: str, body: bytes, *, only_new: bool = False) -> bool:
+    def write(self, key: str, body: bytes, *, only_new: bool = False, content_type: str = "application/json") -> bool:
         """Write a small object. With `only_new`, return False if it already exists."""
         options = {"ContentMD5": _md5(body), **self._encryption} | ({"IfNoneMatch": "*"} if only_new else {})
         try:
             with self.translate_errors(key):
                 response = self._client.put_object(
-                    Bucket=self.name, Key=key, Body=body, ContentType="application/json", **options
+                    Bucket=self.name, Key=key, Body=body, ContentType=content_type, **options
                 )
         except Failure as refused:
             if only_new and (

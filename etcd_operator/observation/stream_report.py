@@ -1,0 +1,49 @@
+"""What the streamer of a continuous backup serves at `/status`."""
+
+from __future__ import annotations
+
+from msgspec import Struct
+
+STREAM_PORT = 8080
+CHAIN_BROKEN = "ChainBroken"
+"""The reason of a restore that needs a missing or corrupt segment."""
+
+
+class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
+    """A range of one timeline in which every revision can be restored. Times are RFC 3339."""
+
+    timeline: str
+    first_revision: int
+    first_time: str
+    last_revision: int
+    last_time: str
+
+
+class StreamGap(Struct, frozen=True, rename="camel", kw_only=True):
+    """Revisions that etcd compacted before they were streamed."""
+
+    time: str
+    message: str
+
+
+class StreamReport(Struct, frozen=True, rename="camel", kw_only=True):
+    """The state of one streamer."""
+
+    streaming: bool = False
+    """The watch is open, uploads succeed, and the stored revision is reachable from a full snapshot."""
+    reason: str = ""
+    """Why it is not streaming: `Starting`, `TakingSnapshot`, or the reason of a failed snapshot Job."""
+    message: str = ""
+    warning: str = ""
+    """A failure of retention, merging or an additional snapshot, which does not stop the stream."""
+    timeline: str = ""
+    stored_revision: int = 0
+    cluster_revision: int = 0
+    """The newest revision that etcd reported."""
+    lag_revisions: int = 0
+    lag_seconds: float = 0.0
+    """The time since everything was last known to be recoverable. It grows while etcd or S3 is unreachable."""
+    windows: tuple[RecoverableWindow, ...] = ()
+    """Oldest first. While the cluster is idle, the last time of the current window advances."""
+    last_gap: StreamGap | None = None
+    """The newest gap among the retained timelines."""

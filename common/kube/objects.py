@@ -141,11 +141,20 @@ class StatefulSet(RawObject, kw_only=True):
         return int(_payload(self.spec).get("replicas", 1))
 
 
+class DeploymentCondition(Struct, frozen=True):
+    """A condition of a Deployment."""
+
+    type: str
+    status: str
+    message: str = ""
+
+
 class DeploymentStatus(Struct, rename="camel", frozen=True):
     """The rollout progress of a Deployment."""
 
     observed_generation: int = 0
     ready_replicas: int = 0
+    conditions: tuple[DeploymentCondition, ...] = ()
 
 
 class Deployment(RawObject, kw_only=True):

@@ -22,7 +22,7 @@ SECRETS_DIRECTORY = "/var/run/triad"
 """Each Secret is mounted in its own subdirectory."""
 MAX_CRON_JOB_NAME_LENGTH = 52
 MAX_JOB_NAME_LENGTH = 63
-_SNAPSHOT, _DRILL = "-snapshot-", "-drill"
+_SNAPSHOT, _STREAM, _DRILL = "-snapshot-", "-stream-", "-drill"
 _TEMPLATES = Templates("common.snapshot")
 Manifest = dict[str, Any]
 
@@ -88,9 +88,14 @@ def drill_name(cluster: str, schedule: str) -> str:
     return _schedule_name(cluster + _DRILL, schedule, f"{cluster} drill {schedule}")
 
 
-def _schedule_name(cluster: str, schedule: str, exact: str, *, alone: bool = True) -> str:
-    readable = f"{cluster}{_SNAPSHOT}{schedule}"
-    alone = alone and _SNAPSHOT not in f"{cluster}-" and _SNAPSHOT not in f"-{schedule}"
+def stream_name(cluster: str, schedule: str) -> str:
+    """Return the name of the Deployment that runs a schedule's continuous backup."""
+    return _schedule_name(cluster, schedule, f"{cluster} stream {schedule}", infix=_STREAM)
+
+
+def _schedule_name(cluster: str, schedule: str, exact: str, *, alone: bool = True, infix: str = _SNAPSHOT) -> str:
+    readable = f"{cluster}{infix}{schedule}"
+    alone = alone and infix not in f"{cluster}-" and infix not in f"-{schedule}"
     short = len(readable) <= MAX_CRON_JOB_NAME_LENGTH
     return readable if alone and short else _hashed_name(readable, exact, MAX_CRON_JOB_NAME_LENGTH)
 
@@ -122,6 +127,13 @@ def _metadata(name: str, job_template: JobTemplate) -> Manifest:
 
 
 def _spec(job_template: JobTemplate) -> Manifest:
+    deadline = job_template.settings.deadline(job_template.longest)
+    pod = build_job_pod(job_template)
+    return _TEMPLATES.render("job_spec", program=job_template.program, longest=round(deadline), template=pod)
+
+
+def build_job_pod(job_template: JobTemplate) -> Manifest:
+    """Return the pod template of a Job."""
     template = _TEMPLATES.render(
         "job_pod",
         labels=job_template.labels,
@@ -140,7 +152,7 @@ def _spec(job_template: JobTemplate) -> Manifest:
         pod_security=pod_security(JOB_USER_ID),
         container_security=container_security(),
     )
-    whole = fit_job_pod(
+    return fit_job_pod(
         template,
         image=job_template.image,
         application=job_template.pod_template,
@@ -148,5 +160,3 @@ def _spec(job_template: JobTemplate) -> Manifest:
         location=job_template.location,
         more=job_template.more,
     )
-    deadline = job_template.settings.deadline(job_template.longest)
-    return _TEMPLATES.render("job_spec", program=job_template.program, longest=round(deadline), template=whole)

@@ -1,0 +1,78 @@
+"""Builds the Deployment that runs a schedule's continuous backup, and its PodMonitor."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from msgspec.structs import replace
+
+from common.kube.resource import DEPLOYMENT
+from common.snapshot.job_settings import JobSettings
+from common.snapshot.jobs import build_job_pod, stream_name
+from common.snapshot.observation import SCHEDULE_LABEL
+from common.workload import names
+from common.workload.pod_template import as_mapping, as_mappings
+from etcd_operator.api.v1_stream import EtcdSchedule
+from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
+from etcd_operator.objects.names import OPERATOR, TEMPLATES, Manifest
+from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.stream import ObservedStreamer
+from etcd_operator.observation.stream_report import STREAM_PORT
+
+STREAM_APPLICATION = "etcd-stream"
+"""The application label, which keeps these pods out of the members' selectors."""
+NODE_FAILURE_SECONDS = 30
+"""How long the pod stays on a failed node. By default that is 300 seconds, and members may tolerate it forever."""
+_NODE_FAILURES = ("node.kubernetes.io/not-ready", "node.kubernetes.io/unreachable")
+
+
+def stream_deployment(observed: Observation, schedule: EtcdSchedule) -> Manifest:
+    """Return the Deployment. Its pod is that of the schedule's snapshot Jobs, with another program."""
+    task = snapshot_task(observed_source(observed), snapshot_options(observed.key, schedule.destination, schedule))
+    values = _template_values(observed, schedule)
+    module, _, *options = task.arguments
+    task = replace(
+        task,
+        program="stream",
+        arguments=[module, "stream", *options, f"--port={STREAM_PORT}"],
+        labels=values["labels"],
+        more=TEMPLATES.render("stream_pod", port=STREAM_PORT),
+    )
+    pod = build_job_pod(task)
+    return TEMPLATES.render(
+        "stream_deployment",
+        **values,
+        name=stream_name(observed.key.name, schedule.name),
+        owner=task.owner,
+        template={**pod, "spec": _long_running(pod["spec"], task.settings)},
+    )
+
+
+def stream_pod_monitor(observed: Observation, schedule: EtcdSchedule, streamer: ObservedStreamer) -> Manifest:
+    """Return the PodMonitor. The Deployment owns it, because the operator may not delete PodMonitors."""
+    owner = {"apiVersion": DEPLOYMENT.api_version, "kind": DEPLOYMENT.kind, "name": streamer.name, "uid": streamer.uid}
+    return TEMPLATES.render(
+        "stream_pod_monitor",
+        **_template_values(observed, schedule),
+        name=f"{observed.key.name}.stream.{schedule.name}",  # no cluster, and so no members' PodMonitor, has a dot
+        owner=owner,
+    )
+
+
+def _template_values(observed: Observation, schedule: EtcdSchedule) -> dict[str, Any]:
+    key = observed.key
+    selector = {**names.selector(STREAM_APPLICATION, key.kind, key.name), SCHEDULE_LABEL: schedule.name}
+    return {"namespace": key.namespace, "selector": selector, "labels": {**selector, names.MANAGED_BY: OPERATOR}}
+
+
+def _long_running(spec: Manifest, settings: JobSettings) -> Manifest:
+    """Remove what only a Job's pod may have, and leave a failed node early unless `spec.jobs` says otherwise."""
+    chosen = [t.get("key") for t in as_mappings(as_mapping(settings.pod_template.get("spec")).get("tolerations"))]
+    brief = [
+        {"key": key, "operator": "Exists", "effect": "NoExecute", "tolerationSeconds": NODE_FAILURE_SECONDS}
+        for key in _NODE_FAILURES
+        if key not in chosen
+    ]
+    kept = {field: value for field, value in spec.items() if field != "activeDeadlineSeconds"}
+    # The first toleration that matches a taint decides.
+    return {**kept, "restartPolicy": "Always", "tolerations": [*brief, *as_mappings(spec.get("tolerations"))]}

@@ -1,0 +1,79 @@
+"""Reads the reports of streamers, so that one that hangs does not delay reconciliation."""
+
+from __future__ import annotations
+
+import asyncio
+import time
+from dataclasses import dataclass
+
+import aiohttp
+import msgspec
+from yarl import URL
+
+from common.control.condition import epoch
+from etcd_operator.observation.stream_report import STREAM_PORT, StreamReport
+
+REQUEST_TIMEOUT_SECONDS = 5.0
+WAIT_SECONDS = 1.0
+MIN_INTERVAL_SECONDS = 2.0
+FORGET_AFTER_SECONDS = 600.0
+MAX_REPORT_BYTES = 1 << 20
+
+
+@dataclass
+class _Poll:
+    task: asyncio.Task[StreamReport | None]
+    started: float
+    previous: StreamReport | None
+    """The result of the request before, which stands until this one ends."""
+
+    @property
+    def report(self) -> StreamReport | None:
+        return self.task.result() if self.task.done() and not self.task.cancelled() else self.previous
+
+
+class StreamerPoller:
+    """Keeps the last report of each pod. Requests outlive the reconcile that started them."""
+
+    def __init__(self, port: int = STREAM_PORT) -> None:
+        self._port = port
+        self._polls: dict[str, _Poll] = {}
+
+    async def report(self, pod_uid: str, address: str) -> StreamReport | None:
+        """Return the newest report, or None if the last request failed. Waits briefly, and not after a failure."""
+        now, last = time.monotonic(), self._polls.get(pod_uid)
+        if last is None:
+            self._polls = {uid: p for uid, p in self._polls.items() if now - p.started < FORGET_AFTER_SECONDS}
+        elif not last.task.done() or now - last.started < MIN_INTERVAL_SECONDS:
+            return last.report
+        request = asyncio.create_task(fetch_report(address, self._port))
+        poll = self._polls[pod_uid] = _Poll(request, now, last.report if last is not None else None)
+        if last is None or poll.previous is not None:
+            await asyncio.wait([request], timeout=WAIT_SECONDS)
+        return poll.report
+
+
+async def fetch_report(address: str, port: int) -> StreamReport | None:
+    """Return a streamer's report, or None if it does not answer with a valid one."""
+    url, body = URL.build(scheme="http", host=address, port=port, path="/status"), bytearray()
+    try:
+        async with (
+            aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(REQUEST_TIMEOUT_SECONDS)) as session,
+            session.get(url, allow_redirects=False) as response,
+        ):
+            async for chunk in response.content.iter_any():
+                body += chunk
+                if len(body) > MAX_REPORT_BYTES:
+                    return None
+        return _checked(msgspec.json.decode(body, type=StreamReport)) if response.status == 200 else None
+    except (aiohttp.ClientError, OSError, ValueError, msgspec.MsgspecError):
+        return None
+
+
+def _checked(report: StreamReport) -> StreamReport:
+    """Raise ValueError for values that would fail a rule or the status write, and with it the whole reconcile."""
+    if report.reason and not (report.reason.isascii() and report.reason.isalnum() and report.reason[0].isalpha()):
+        raise ValueError("invalid reason")
+    for moment in (*(w.last_time for w in report.windows), report.last_gap.time if report.last_gap else ""):
+        epoch(moment)
+    return report

@@ -16,7 +16,7 @@ STREAMING_SINCE = Version(3, 4, 0)
 """Older versions cannot be asked for the progress of a watch, or split a large revision into fragments."""
 
 
-def validate_continuous_backup(observed: Observation) -> None:
+def validate_streams(observed: Observation) -> None:
     """Reject an etcd version that cannot be streamed, and two streams that would write the same objects."""
     version = parse_version(observed.spec.version)
     places: dict[tuple[str, str, str], str] = {}

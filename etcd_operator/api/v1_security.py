@@ -21,7 +21,7 @@ class IssuerReference(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class TLS(Struct, rename="camel", frozen=True, kw_only=True):
-    """TLS for peer and client traffic. It cannot be turned on or off after the cluster is created."""
+    """TLS for peer and client traffic. It can be turned on for a running cluster, but not off."""
 
     mode: Annotated[
         Literal["Own", "Secrets", "CertManager", "Off", "Disabled"] | None,
@@ -52,6 +52,13 @@ class TLS(Struct, rename="camel", frozen=True, kw_only=True):
         "2160h"
     )
     names: Annotated[list[Text], doc("Extra DNS names and IPs for the server certificate."), Meta(max_length=32)] = []
+    plaintext_clients: Annotated[
+        Literal["Allow", "Deny"] | None,
+        doc(
+            "Whether the client port also accepts connections without TLS. Either value turns TLS on for a running "
+            "cluster that lacks it. If unset, a cluster with TLS denies them, and one without TLS stays as it is."
+        ),
+    ] = None
 
     def __post_init__(self) -> None:
         force_setattr(self, "validity", go_duration(self.validity))

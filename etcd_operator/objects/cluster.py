@@ -24,7 +24,7 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.state import ClusterRecord, MaintenanceState, encode_maintenance_state, encode_record
-from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, encode_tls_config
+from etcd_operator.observation.tls import PVC_PEER_TLS, TLS_ANNOTATION, TLS_OFF, encode_tls_config
 from etcd_operator.observation.v2_log import with_frequent_snapshots
 
 DEFAULT_RESOURCES = Resources(requests={"cpu": "100m", "memory": "128Mi"})
@@ -94,7 +94,8 @@ class ClusterObjects:
         yield self.client_service()
         yield self.budget()
         yield from self.certificates()
-        if self._observed.stateful_set is not None or not self._observed.tls.pending:
+        tls = self._observed.tls
+        if self._observed.stateful_set is not None or not tls.pending or tls.config.stage == "Issuing":
             yield self.stateful_set()
         if self._observed.monitored:
             yield self.pod_monitor()
@@ -106,10 +107,11 @@ class ClusterObjects:
     def certificates(self) -> Iterator[names.Manifest]:
         """Yield the cert-manager Certificates, if the cluster uses cert-manager."""
         observed = self._observed
-        if observed.tls.config.mode == "CertManager" and observed.tls.cert_manager_installed:
+        target = observed.tls.config.target
+        if target.mode == "CertManager" and observed.tls.cert_manager_installed:
             metadata = {k: self._values[k] for k in ("namespace", "labels")}
             metadata["ownerReferences"] = [self._values["owner"]]
-            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, observed.tls.config, metadata)
+            yield from tls_objects.cert_manager_certificates(observed.key, observed.spec, target, metadata)
 
     def headless_service(self) -> names.Manifest:
         """Return the Service that gives each member a DNS name."""
@@ -173,7 +175,7 @@ class ClusterObjects:
 
     def _tls_annotation(self) -> dict[str, str]:
         effective = self._observed.tls.config
-        return {} if effective.mode == "Off" else {TLS_ANNOTATION: encode_tls_config(effective)}
+        return {} if effective == TLS_OFF else {TLS_ANNOTATION: encode_tls_config(effective)}
 
     def _pvc_spec_annotation(self) -> dict[str, str]:
         """Record the PVC spec that the StatefulSet was created for. Like the PVC template, it never changes."""
@@ -195,22 +197,25 @@ class ClusterObjects:
         observed = self._observed
         user = observed.spec.pod_template
         options = with_frequent_snapshots(self._version, observed.spec.etcd, self._record)
+        domain = names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
+        tls = observed.tls.config.mounted
         generated = names.TEMPLATES.render(
             "pod",
             **self._values,
             image=self._image,
-            domain=names.member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain),
+            domain=domain,
             token=self._token(),
             flags=[
                 *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
-                *tls_objects.tls_flags(observed.tls.config, self._version, observed.key, observed.spec),
+                *tls_objects.tls_flags(tls, self._version, observed.key, observed.spec),
             ],
             peer_scheme=observed.tls.config.peer_scheme,
-            client_scheme=observed.tls.config.client_scheme,
+            listen_client_urls=tls_objects.client_urls(tls, "0.0.0.0"),  # noqa: S104 - the pod's own addresses
+            advertise_client_urls=tls_objects.client_urls(tls, f"$(POD_NAME).{domain}"),
             notes=tls_objects.member_annotations(observed.tls),
             mounts=tls_objects.member_mounts(observed.tls),
             volumes=[*tls_objects.member_volumes(observed.tls), *([_EMPTY_DIR] if observed.ephemeral else [])],
-            health=flags.health_endpoints(self._version, secured=bool(observed.tls.config.server)),
+            health=flags.health_endpoints(self._version, secured=bool(tls.server)),
             resources=observed.spec.resources if observed.spec.resources != Resources() else DEFAULT_RESOURCES,
             pod_security=pod_security(names.RUN_AS_USER),
             container_security=container_security(),

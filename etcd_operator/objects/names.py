@@ -65,7 +65,7 @@ def member_domain(key_name: str, namespace: str, cluster_domain: str | None) -> 
     return f"{key_name}.{namespace}.svc{suffix}"
 
 
-def peer_url(observed: Observation, ordinal: int) -> str:
+def peer_url(observed: Observation, ordinal: int, scheme: str = "") -> str:
     """Return a member's peer URL. It uses a DNS name, because pod IP addresses change."""
     domain = member_domain(observed.key.name, observed.key.namespace, observed.spec.cluster_domain)
-    return f"{observed.tls.config.peer_scheme}://{observed.pod_name(ordinal)}.{domain}:{PEER_PORT}"
+    return f"{scheme or observed.tls.config.peer_scheme}://{observed.pod_name(ordinal)}.{domain}:{PEER_PORT}"

@@ -9,6 +9,7 @@ from common.certificates import secret_keys
 from common.certificates.secret_keys import CA_BUNDLE, CERTIFICATE, KEY, STANDARD_KEYS, SecretKeys
 from common.certificates.spec import MAX_COMMON_NAME_LENGTH, DesiredCertificates, Subject, is_ip_address
 from common.control.key import Key
+from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.flags import milliseconds
@@ -119,6 +120,12 @@ def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClust
     return [f"--{name}={value}" for name, value in flags.items()]
 
 
+def client_urls(tls_config: TlsConfig, host: str) -> str:
+    """Return a member's client URLs. Given one address twice, etcd tells the protocols apart by their first bytes."""
+    schemes = ("https", "http") if tls_config.plaintext_clients else (tls_config.client_scheme,)
+    return ",".join(f"{scheme}://{host}:{CLIENT_PORT}" for scheme in schemes)
+
+
 def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
     """Return the flags that admit a peer by a member host name, which no client certificate contains.
 
@@ -143,11 +150,12 @@ def member_mounts(observed: TlsObservation) -> list[dict[str, Any]]:
 
 def member_annotations(observed: TlsObservation) -> dict[str, str]:
     """Return the TLS annotations of a member pod. A changed value restarts the members."""
-    return {TRUST_ANNOTATION: observed.trust} if observed.config.mode != "Off" else {}
+    return {TRUST_ANNOTATION: observed.trust} if observed.config.mounted.mode != "Off" else {}
 
 
 def _member_secrets(observed: TlsObservation) -> list[tuple[CertRole, str]]:
-    names: dict[CertRole, str] = {"peer": observed.config.peer, "server": observed.config.server}
+    mounted = observed.config.mounted
+    names: dict[CertRole, str] = {"peer": mounted.peer, "server": mounted.server}
     return [(role, names[role]) for role in CERT_ROLES if names.get(role)]
 
 

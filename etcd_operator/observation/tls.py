@@ -1,7 +1,7 @@
 """A cluster's TLS configuration, its observed certificates and the operator's client credentials.
 
-The TLS mode is fixed at creation, because all members must share one peer URL scheme and CA. It is recorded on the
-StatefulSet, and the use of peer TLS also on the PVCs, which outlive it.
+All members must share one peer URL scheme and CA, so the only change of mode is turning TLS on; see `tls_switch`. The
+configuration is recorded on the StatefulSet, and the use of peer TLS also on the PVCs, which outlive it.
 """
 
 from __future__ import annotations
@@ -24,10 +24,21 @@ TLS_ANNOTATION = "triad.dev/etcd-tls"
 """Holds the TlsConfig on the StatefulSet, and PVC_PEER_TLS on the PVCs."""
 PVC_PEER_TLS = "peers"
 DEFAULT_TLS_MODE: TlsMode = "Own"
+SwitchStage = Literal["Issuing", "Preparing", "Advertising", "Encrypting"]
+
+
+class TlsSwitch(Struct, frozen=True):
+    """The progress of turning TLS on for a running cluster."""
+
+    stage: SwitchStage
+    target: TlsConfig
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """The TLS mode of a cluster and the names of its Secrets. An empty name means that the certificate is not used."""
+    """The TLS mode of a cluster and the names of its Secrets. An empty name means that the certificate is not used.
+
+    During a switch, these fields say how to reach any member, whether or not it has restarted yet.
+    """
 
     mode: TlsMode = "Off"
     peer: str = ""
@@ -35,6 +46,27 @@ class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
     client: str = ""
     """The Secret that the operator and its Jobs connect with."""
     client_authentication: bool = True
+    plaintext_clients: bool = False
+    """True if the client port accepts plaintext as well as TLS."""
+    switch: TlsSwitch | None = None
+
+    @property
+    def stage(self) -> SwitchStage | None:
+        """The stage of the switch, if one is in progress."""
+        return None if self.switch is None else self.switch.stage
+
+    @property
+    def target(self) -> TlsConfig:
+        """The configuration whose certificates must exist."""
+        return self if self.switch is None else self.switch.target
+
+    @property
+    def mounted(self) -> TlsConfig:
+        """The certificates and client protocols of the pod template. Its peer port still follows `peer_scheme`."""
+        if self.stage not in ("Preparing", "Advertising"):
+            return self
+        plaintext = self.plaintext_clients or self.target.plaintext_clients or not self.server
+        return msgspec.structs.replace(self.target, plaintext_clients=plaintext and bool(self.target.server))
 
     @property
     def peer_scheme(self) -> str:
@@ -55,6 +87,11 @@ class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
         """Whether a rolling restart can move the members from one configuration to the other."""
         return (self.mode, bool(self.peer), bool(self.server)) == (other.mode, bool(other.peer), bool(other.server))
 
+    def extends(self, other: TlsConfig) -> bool:
+        """Whether this configuration adds peer TLS, client TLS or both to the other, and takes nothing away."""
+        keeps = bool(self.peer) >= bool(other.peer) and bool(self.server) >= bool(other.server)
+        return other.mode in ("Off", self.mode) and keeps and not self.is_compatible_with(other)
+
 
 TLS_OFF = TlsConfig()
 
@@ -71,6 +108,7 @@ def desired_tls_config(name: str, tls: TLS) -> TlsConfig:
             server=tls.server_secret or "",
             client=(tls.client_secret or "") if tls.server_secret else "",
             client_authentication=tls.client_authentication,
+            plaintext_clients=tls.plaintext_clients == "Allow" and bool(tls.server_secret),
         )
     return TlsConfig(
         mode=mode,
@@ -78,6 +116,7 @@ def desired_tls_config(name: str, tls: TLS) -> TlsConfig:
         server=f"{name}-server-tls",
         client=f"{name}-client-tls",
         client_authentication=tls.client_authentication,
+        plaintext_clients=tls.plaintext_clients == "Allow",
     )
 
 
@@ -98,12 +137,25 @@ def effective_tls_config(desired: TlsConfig, deployed: TlsConfig | None, by_tls:
     return desired
 
 
-def tls_change_blocker(tls: TLS, desired: TlsConfig, effective: TlsConfig) -> str:
-    """Return why the desired TLS mode cannot be applied; empty if it can be or the spec sets no mode."""
-    if tls.mode is None or desired.is_compatible_with(effective):
+def tls_change_blocker(tls: TLS, desired: TlsConfig, effective: TlsConfig, *, can_switch: bool = True) -> str:
+    """Return why the desired TLS mode is not applied; empty if it is or the spec sets no mode.
+
+    `can_switch` is False for the legacy kinds, which have no field to request a switch.
+    """
+    current = effective.target
+    if tls.mode is None or desired.is_compatible_with(current):
         return ""
-    was = "without TLS" if effective.mode == "Off" else f"with spec.tls.mode {effective.mode}"
-    return f"spec.tls (the cluster was created {was}, which cannot change; restore a snapshot into a new cluster)"
+    if not desired.extends(current):
+        why = "TLS cannot be turned off" if desired.mode in ("Off", current.mode) else "the mode cannot change"
+        return f"spec.tls (the cluster uses mode {current.mode}, and {why}; restore a snapshot into a new cluster)"
+    lacking = "TLS" if current.mode == "Off" else "peer TLS" if current.server else "client TLS"
+    if not can_switch:
+        remedy = "restore a snapshot into a new cluster"
+    elif effective.switch is not None:
+        remedy = "it is added next if spec.tls.plaintextClients is set"
+    else:
+        remedy = f"to turn it on, set spec.tls.plaintextClients to {'Deny' if current.server else 'Allow'}"
+    return f"spec.tls (the cluster runs without {lacking}; {remedy})"
 
 
 def encode_tls_config(tls_config: TlsConfig) -> str:
@@ -139,13 +191,15 @@ class TlsObservation(ObservedCertificates, frozen=True, kw_only=True):
     @property
     def trust(self) -> str:
         """Identifies the CAs that the members must trust. It changes when they must restart to load them."""
-        if self.config.mode == "Own":
+        mounted = self.config.mounted
+        if mounted.mode == "Own":
             return (
                 str(self.authority.trust) if self.authority is not None else self.deployed_trust or FIRST_TRUST_REVISION
             )
         if self.pending and self.deployed_trust:
             return self.deployed_trust  # deleting a Secret to have it issued again must not restart the members
-        return "-".join(leaf.trust for role, leaf in sorted(self.leaves.items()) if role != "client")
+        secrets = {"peer": mounted.peer, "server": mounted.server}
+        return "-".join(leaf.trust for role, leaf in sorted(self.leaves.items()) if secrets.get(role))
 
 
 NO_CERTIFICATES = TlsObservation()

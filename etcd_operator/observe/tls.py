@@ -64,11 +64,11 @@ async def observe_tls(
     key: Key, resource: CustomResource, spec: EtcdClusterSpec, tls_config: TlsConfig, deployed_trust: str, world: World
 ) -> TlsAccess:
     """Observe the certificates of a cluster with this TLS configuration."""
-    if tls_config.mode == "Off":
+    if tls_config.target.mode == "Off":
         return TlsAccess(TlsObservation(config=tls_config))
     if world.secrets is None:
         return TlsAccess(_observe_offline(resource, tls_config, deployed_trust))
-    if tls_config.mode != "Own":
+    if tls_config.target.mode != "Own":
         return await _observe_provided(key, spec, tls_config, deployed_trust, world)
     observed = _observe_issued(key, resource, spec, tls_config, deployed_trust, world)
     return TlsAccess(observed, await _credentials(key, spec, observed, world))
@@ -112,8 +112,8 @@ async def _observe_provided(
     provided: dict[CertRole, ProvidedCertificate] = {}
     problems: list[str] = []
     pending: list[str] = []
-    requested = tls_config.mode == "CertManager"
-    for role, name in _secrets_by_role(tls_config):
+    requested = tls_config.target.mode == "CertManager"
+    for role, name in _secrets_by_role(tls_config.target):
         secret = await world.secret(key.namespace, name)
         unusable, misnamed = [], []
         if secret is None:
@@ -148,7 +148,8 @@ async def _observe_provided(
     # Connect despite a trust problem: the members may still use their previous files.
     credentials = await _credentials(key, spec, observed, world)
     if not problems and not pending:
-        observed = msgspec.structs.replace(observed, problems=tuple(trust_problems(provided, tls_config, spec.size)))
+        distrusted = trust_problems(provided, tls_config.target, spec.size)
+        observed = msgspec.structs.replace(observed, problems=tuple(distrusted))
     return TlsAccess(observed, credentials)
 
 

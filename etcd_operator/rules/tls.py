@@ -21,6 +21,8 @@ from etcd_operator.objects import tls as tls_objects
 from etcd_operator.objects.flags import env_var_name, etcd_env, milliseconds
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
+from etcd_operator.observation.tls import desired_tls_config
+from etcd_operator.observation.tls_switch import BOTH_PROTOCOLS_SINCE
 
 MIN_VALIDITY_SECONDS = 3600.0
 """Also cert-manager's minimum. A shorter validity leaves no time to notice a failing renewal."""
@@ -30,7 +32,7 @@ CERT_MANAGER_GROUP = "cert-manager.io"
 
 def validate_peer_names(observed: Observation) -> None:
     """Reject a cluster domain that does not cover the existing peer URLs: the members could no longer connect."""
-    if observed.tls.config.mode not in MANAGED_MODES or not observed.tls.config.peer or observed.record is None:
+    if observed.tls.config.target.mode not in MANAGED_MODES or observed.record is None:
         return
     peer_names = tls_objects.peer_names(observed.key, observed.spec)
     for _, url in observed.record.initial_cluster:
@@ -43,7 +45,7 @@ def validate_peer_names(observed: Observation) -> None:
 
 def validate_tls_spec(observed: Observation) -> None:
     """Reject an inconsistent or incomplete `spec.tls`."""
-    tls, tls_config = observed.spec.tls, observed.tls.config
+    tls, tls_config = observed.spec.tls, observed.tls.config.target
     if tls.mode == "Secrets" and not (tls.peer_secret or tls.server_secret):
         raise Refused("InvalidSpec", "spec.tls: mode Secrets requires peerSecret, or serverSecret and clientSecret")
     if tls.mode == "Secrets" and tls.server_secret and tls.client_authentication and not tls.client_secret:
@@ -56,12 +58,29 @@ def validate_tls_spec(observed: Observation) -> None:
     if milliseconds(tls.validity) < MIN_VALIDITY_SECONDS * 1000:
         raise Refused("InvalidSpec", f"spec.tls.validity: {tls.validity} is too short; use at least 1h")
     validate_peer_names(observed)
+    _validate_plaintext_clients(observed)
     version = parse_version(observed.spec.version)
     if tls_config.mode in MANAGED_MODES and version is not None and version < tls_objects.ALLOWED_HOSTNAME_SINCE:
         raise Refused(
             "InvalidSpec",
             f"spec.tls.mode: {tls_config.mode} requires etcd 3.4 or later, because older versions let a client "
             "impersonate a member; use a newer version, or mode Secrets or Off",
+        )
+
+
+def _validate_plaintext_clients(observed: Observation) -> None:
+    tls = observed.spec.tls
+    if tls.plaintext_clients is None:
+        return
+    if tls.plaintext_clients == "Deny" and not desired_tls_config(observed.key.name, tls).server:
+        remedy = "set spec.tls.serverSecret" if tls.mode == "Secrets" else "set spec.tls.mode to Own"
+        raise Refused("InvalidSpec", f"spec.tls.plaintextClients: Deny requires client TLS; {remedy}, or use Allow")
+    deployed = observed.stateful_set.version if observed.stateful_set is not None else None
+    if any(v is not None and v < BOTH_PROTOCOLS_SINCE for v in (parse_version(observed.spec.version), deployed)):
+        raise Refused(
+            "InvalidSpec",
+            f"spec.tls.plaintextClients requires etcd {BOTH_PROTOCOLS_SINCE} or later; remove the field, and set it "
+            "again after upgrading",
         )
 
 
@@ -85,7 +104,7 @@ def validate_tls_variables(observed: Observation) -> None:
     """Reject variables that duplicate the TLS flags: etcd exits if a setting is given both ways."""
     version = parse_version(observed.spec.version)
     assert version is not None  # noqa: S101 - checked by validate_version
-    flags = tls_objects.tls_flags(observed.tls.config, version, observed.key, observed.spec)
+    flags = tls_objects.tls_flags(observed.tls.config.target, version, observed.key, observed.spec)
     ours = {env_var_name(flag.removeprefix("--").partition("=")[0]) for flag in flags}
     taken = [name for name in etcd_env(observed.spec.pod_template) if name in ours]
     if taken:
@@ -104,8 +123,8 @@ def validate_certificates(observed: Observation) -> None:
         raise Refused("CertificateUnusable", f"spec.tls: {observed.tls.problems[0]}")
     if (
         not observed.tls.cert_manager_installed
-        and observed.tls.config.mode == "CertManager"
-        and observed.stateful_set is None
+        and observed.tls.config.target.mode == "CertManager"
+        and (observed.stateful_set is None or observed.tls.config.stage == "Issuing")
     ):
         raise Refused("CertManagerMissing", "spec.tls.mode: no Certificate CRD; install cert-manager or use mode Own")
 
@@ -123,7 +142,8 @@ def validate_retained_pvc_tls(observed: Observation) -> None:
 def await_certificates(observed: Observation) -> Plan | None:
     """Wait for cert-manager to issue the Secrets, without which the pods cannot start or the operator connect."""
     reason = warn_certificates_pending(observed)
-    if reason is None or (observed.stateful_set is not None and observed.credentials is not None):
+    can_connect = not observed.tls.config.server or observed.credentials is not None
+    if reason is None or (observed.stateful_set is not None and can_connect):
         return None
     return wait(reason.code, reason.message)
 
@@ -162,7 +182,7 @@ TLS_VALIDATIONS = (validate_tls_spec, validate_tls_variables, validate_certifica
 
 def certificate_steps(observed: Observation) -> tuple[Step, ...]:
     """Return the steps that are due for the CA and the peer, server and client certificates."""
-    if observed.tls.config.mode != "Own":
+    if observed.tls.config.target.mode != "Own":
         return ()
     return rules.certificate_steps(
         tls_objects.desired_certificates(observed.key, observed.spec), observed.tls, _rotation_state(observed)
@@ -171,7 +191,7 @@ def certificate_steps(observed: Observation) -> tuple[Step, ...]:
 
 def renew_despite_invalid_spec(observed: Observation) -> Plan | None:
     """Keep renewing certificates while the spec is rejected, unless the TLS settings themselves are invalid."""
-    if observed.stateful_set is None or observed.tls.config.mode != "Own":
+    if observed.stateful_set is None or observed.tls.config.target.mode != "Own":
         return None
     try:
         for check in (validate_tls_spec, validate_certificates):
@@ -214,11 +234,12 @@ def can_drop_previous_ca(observed: Observation) -> bool:
 
 def _rotation_state(observed: Observation) -> RotationContext:
     trusted = all_members_trust_ca(observed)
+    restarting = observed.tls.config.switch is not None or any(p.outdated for p in observed.pods)
     return RotationContext(
         now=observed.now,
         notes=observed.meta.annotations,
         all_trust=trusted,
         # a rotation restarts every member, twice
-        at_rest=observed.leader is not None and trusted and not any(p.outdated for p in observed.pods),
+        at_rest=observed.leader is not None and trusted and not restarting,
         trust_before=observed.tls.deployed_trust,
     )

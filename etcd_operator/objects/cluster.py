@@ -16,6 +16,7 @@ from common.workload.manifests import container_security, disruption_budget, own
 from common.workload.pod_template import merge_pod_template
 from etcd_operator.api.ports import METRICS_PORT
 from etcd_operator.api.v1 import Storage
+from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.api.versions import Version
 from etcd_operator.objects import flags, names, restore_containers
 from etcd_operator.objects import tls as tls_objects
@@ -142,7 +143,8 @@ class ClusterObjects:
     def pod_monitor(self) -> names.Manifest:
         """Return the PodMonitor through which Prometheus discovers the members."""
         port = "metrics" if flags.health_endpoints(self._version).port == METRICS_PORT else "client"
-        return names.TEMPLATES.render("pod_monitor", **self._values, port=port)
+        streams = len(streaming_schedules(self._observed.spec.snapshots))
+        return names.TEMPLATES.render("pod_monitor", **self._values, port=port, streams=streams)
 
     def stateful_set(self) -> names.Manifest:
         """Return the StatefulSet that runs the members."""

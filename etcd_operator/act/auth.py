@@ -21,10 +21,11 @@ from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
 from etcd_operator.client.cluster import session
 from etcd_operator.objects.cluster import auth_config_map
-from etcd_operator.objects.names import OPERATOR
+from etcd_operator.objects.names import OPERATOR, object_labels
 from etcd_operator.objects.secrets import password_secret, secret_owner
 from etcd_operator.observation import auth as auth_state
 from etcd_operator.observation import calls
+from etcd_operator.observation.login import decode_password_history, encode_password_history, password_text
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.auth import auth_digest, read_auth_config_map
 from etcd_operator.rules.auth import diff_auth
@@ -43,13 +44,18 @@ class AuthExecutor:
         self._client = client
         self._owner = owner_reference(resource.kind.resource, resource.metadata)
 
-    async def execute(self, call: calls.AuthCall, leader: str, credentials: Credentials | None) -> None:
-        """Execute the call. Raises Conflict or EtcdError if that is not possible now."""
+    async def execute(
+        self, call: calls.AuthCall, leader: str, credentials: Credentials | None, *, logs_in: bool = False
+    ) -> None:
+        """Execute the call. Raises Conflict or EtcdError if that is not possible now.
+
+        `logs_in` means that the operator depends on the root password.
+        """
         match call:
             case calls.MakeRootPassword(secret=name):
                 await self._make_root_password(name)
             case calls.ChangeAuth():
-                await self._change(leader, credentials)
+                await self._change(leader, credentials, logs_in=logs_in)
             case _:
                 raise TypeError(f"Unknown authentication call {type(call).__name__}")
 
@@ -61,7 +67,7 @@ class AuthExecutor:
         answer = await self._client.create(password_secret(self._key, owner, name, {PASSWORD_KEY: value}))
         self._world.remember(SECRET, answer)
 
-    async def _change(self, leader: str, credentials: Credentials | None) -> None:
+    async def _change(self, leader: str, credentials: Credentials | None, *, logs_in: bool) -> None:
         """Record new users before creating them, and password versions afterwards, so that a retry is safe."""
         auth = hub_of(self._resource).spec.auth
         found = await self._client.get_as(
@@ -79,13 +85,30 @@ class AuthExecutor:
                 passwords = await self._passwords(desired)
                 states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
                 changes = diff_auth(desired, live, managed, states, enabled=enabled)
+                if logs_in:
+                    await self._remember_root_password(password_text(passwords[auth_state.ROOT][1]))
+                    # An imported cluster arrives with authentication enabled. From now on the spec decides.
+                    managed = msgspec.structs.replace(managed, enabled=managed.enabled or (enabled and live.enabled))
             managed = _managed_before_changes(managed, changes)
             await self._write(managed, "")
             for change in changes:
                 await apply_auth_change(member, change, lambda user: _password_text(passwords.get(user)))
             managed = managed_after_changes(managed, changes, states)
             revision = (await read_auth_status(member)).revision
-            await self._write(managed, f"{auth_digest(desired, states, enabled)} {revision}")
+            await self._write(managed, f"{auth_digest(desired, states, enabled, logs_in=logs_in)} {revision}")
+
+    async def _remember_root_password(self, password: str) -> None:
+        """Store a password before etcd gets it. Only the previous password can set the next one."""
+        name = auth_state.password_history_name(self._key.name)
+        found = await read_secret(self._client, self._key.namespace, name)
+        if found is not None and not object_labels(self._key).items() <= found.metadata.labels.items():
+            raise Conflict(409, "Unmet", f"Secret {name} does not belong to this cluster; rename or delete it")
+        earlier = decode_password_history(found.data) if found is not None else []
+        if earlier[:1] == [password]:
+            return
+        data = {k: base64.b64encode(v).decode() for k, v in encode_password_history([password, *earlier]).items()}
+        manifest = password_secret(self._key, secret_owner(self._resource, name), name, data)
+        self._world.remember(SECRET, await self._client.apply(manifest, OPERATOR))
 
     async def _passwords(self, desired: auth_state.DesiredAuth) -> dict[str, tuple[Secret, bytes]]:
         found = {}
@@ -111,7 +134,7 @@ class AuthExecutor:
 
 
 def _password_text(password: tuple[Secret, bytes] | None) -> str | None:
-    return None if password is None else password[1].decode(errors="replace")
+    return None if password is None else password_text(password[1])
 
 
 def refresh_managed_users(managed: auth_state.ManagedAuth, live: auth_state.LiveAuth) -> auth_state.ManagedAuth:

@@ -5,11 +5,15 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import TYPE_CHECKING
 
+from common.certificates.parse import InvalidCertificate, parse_certificate
 from common.cli.clusters import Cluster
 from common.cli.connection.endpoint import Endpoint, deployed_stateful_set, read_data
 from common.cli.errors import CommandError
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.observation.tls import TLS_ANNOTATION, decode_tls_config
+from etcd_operator.api.v1 import KIND
+from etcd_operator.observation.auth import ROOT
+from etcd_operator.observation.login import verifies_client_certificate
+from etcd_operator.observation.tls import TLS_ANNOTATION, TlsConfig, decode_tls_config
 from etcd_operator.observation.tls_keys import CertRole, describe_missing_keys, find_secret_keys
 
 if TYPE_CHECKING:
@@ -17,9 +21,29 @@ if TYPE_CHECKING:
 
 
 def endpoint(api: Api, cluster: Cluster) -> Endpoint:
-    """Use the operator's client certificate, which is that of `root` if authentication is enabled."""
+    """Connect as the operator does: with its client certificate, and with root's password if that is not enough."""
     annotations = deployed_stateful_set(api, cluster)["metadata"].get("annotations", {})
     config = decode_tls_config(annotations.get(TLS_ANNOTATION, ""))
+    found = _transport(api, cluster, config)
+    source = (
+        (cluster.spec.get("auth") or {}).get("rootPasswordSecret")
+        if cluster.object["apiVersion"] == KIND.resource.api_version
+        else None
+    )
+    if not source or (verifies_client_certificate(config) and _names_root(found.certificate)):
+        return found
+    key = source.get("key", "password")
+    return replace(found, user=ROOT, password=read_data(api, cluster, source["name"], key)[key])
+
+
+def _names_root(certificate: bytes) -> bool:
+    try:
+        return parse_certificate(certificate).common_name == ROOT
+    except InvalidCertificate:
+        return False
+
+
+def _transport(api: Api, cluster: Cluster, config: TlsConfig) -> Endpoint:
     plain = Endpoint(port=CLIENT_PORT, client="etcdctl", example="etcdctl member list")
     if not config.server:
         return plain

@@ -13,3 +13,24 @@ EMPTY_USER_ERROR = "user name is empty"
 """etcd's error for a request without credentials while authentication is enabled."""
 PERMISSION_DENIED_ERROR = "etcdserver: permission denied"
 """etcd's error for a user other than root. Since 3.5.28, 3.6.9 and 3.7, even Status requires root."""
+WRONG_PASSWORD_ERROR = "authentication failed"  # noqa: S105 - an error text
+AUTH_DISABLED_ERROR = "authentication is not enabled"
+_DENIALS = (
+    EMPTY_USER_ERROR,
+    PERMISSION_DENIED_ERROR,
+    "auth: permission denied",
+    "invalid auth token",
+    "revision of auth store is old",
+    "auth: revision in header is old",
+)
+"""Some calls of 3.4 and 3.5 return the auth store's own errors with the code UNKNOWN, so only the text tells."""
+
+
+def is_denial(details: str) -> bool:
+    """Whether etcd rejected a call, without executing it, for a missing, expired or insufficient identity."""
+    return any(text in details for text in _DENIALS)
+
+
+def token_metadata(token: str) -> tuple[tuple[str, str], ...]:
+    """Return the call metadata for an auth token. etcd prefers a token to the name in a client certificate."""
+    return (("token", token),) if token else ()

@@ -9,16 +9,19 @@ from __future__ import annotations
 import asyncio
 import os
 from collections.abc import AsyncIterator, Awaitable, Iterable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.certificates.handshake_error import HandshakeError, parse_handshake_error
 from common.kube.address import endpoint, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT
-from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR, PERMISSION_DENIED_ERROR
+from etcd_operator.client.channel import AUTH_DISABLED_ERROR, BASE_CHANNEL_OPTIONS, WRONG_PASSWORD_ERROR, is_denial
 from etcd_operator.client.handshake import diagnose, needs_probe
+from etcd_operator.client.login import LoginChannel, token_of
+from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
 
@@ -27,6 +30,7 @@ os.environ.setdefault("GRPC_VERBOSITY", "NONE")
 READ_TIMEOUT_SECONDS = 2.0
 WRITE_TIMEOUT_SECONDS = 5.0
 _LOG_BATCH_SIZE = 50
+_MAX_LOGIN_ATTEMPTS = 3
 _STORAGE_VERSION, _DOWNGRADE_INFO = 11, 13
 """Field numbers that 3.6 added to StatusResponse (rpc.proto)."""
 MAINTENANCE_TIMEOUT_SECONDS = 240.0
@@ -77,6 +81,8 @@ class MemberListEntry(Struct, frozen=True):
     learner: bool
     started: bool
     """True once the member has published its client URLs. Its name is no evidence: initial members always have one."""
+    name: str = ""
+    client_urls: tuple[str, ...] = ()
 
 
 class Session:
@@ -85,6 +91,7 @@ class Session:
     def __init__(self, rpc: Any, channel: Any, address: str) -> None:
         self._rpc = rpc
         self._address = address
+        self._channel = channel
         self._read_timeout = timeout_for(address, READ_TIMEOUT_SECONDS)
         self._write_timeout = timeout_for(address, WRITE_TIMEOUT_SECONDS)
         self._cluster = rpc.ClusterStub(channel)
@@ -134,7 +141,8 @@ class Session:
         request = self._rpc.MemberListRequest(linearizable=linearizable)
         response = await self._call(self._cluster.MemberList(request, timeout=self._read_timeout))
         return tuple(
-            MemberListEntry(m.ID, tuple(m.peerURLs), m.isLearner, bool(m.clientURLs)) for m in response.members
+            MemberListEntry(m.ID, tuple(m.peerURLs), m.isLearner, bool(m.clientURLs), m.name, tuple(m.clientURLs))
+            for m in response.members
         )
 
     async def alarms(self) -> tuple[Alarm, ...]:
@@ -226,12 +234,16 @@ class Session:
         try:
             await self._call(self._auth.Authenticate(self._rpc.AuthenticateRequest(), timeout=self._read_timeout))
         except EtcdError as refused:
-            if "authentication is not enabled" in str(refused):
+            if AUTH_DISABLED_ERROR in str(refused):
                 return False
-            if "authentication failed" in str(refused):
+            if WRONG_PASSWORD_ERROR in str(refused):
                 return True
             raise
         return True
+
+    async def log_in(self) -> bool:
+        """Get a new token with the session's PasswordCredentials, and return False if every password is wrong."""
+        return bool(await self._call(self._channel.log_in()))
 
     async def auth(self, method: str, **fields: Any) -> Any:
         """Call a method of the Auth API. The request may contain a password and never appears in an error."""
@@ -245,7 +257,7 @@ class Session:
         except self._rpc.AioRpcError as error:
             response = error.details() or ""
             kind = UnhealthyClusterError if "unhealthy cluster" in response else EtcdError
-            if EMPTY_USER_ERROR in response or PERMISSION_DENIED_ERROR in response:
+            if is_denial(response):
                 kind = PermissionDeniedError
             raise kind(f"{self._address}: {error.code().name}: {response}") from None
 
@@ -254,11 +266,13 @@ class Session:
 async def session(
     address: str, port: int = CLIENT_PORT, credentials: Credentials | None = None
 ) -> AsyncIterator[Session]:
-    """Connect to the member at an address, using TLS if there are credentials."""
+    """Connect to the member at an address, with the TLS settings and the passwords that the credentials have."""
     from aetcd import rpc
 
     host, port = endpoint(address, port)
     channel = _channel(rpc, f"[{host}]:{port}" if ":" in host else f"{host}:{port}", credentials)
+    if isinstance(credentials, PasswordCredentials):
+        channel = LoginChannel(rpc, channel, credentials, timeout_for(address, WRITE_TIMEOUT_SECONDS))
     try:
         yield Session(rpc, channel, address)
     finally:
@@ -266,7 +280,7 @@ async def session(
 
 
 def _channel(rpc: Any, target: str, credentials: Credentials | None) -> Any:
-    if credentials is None:
+    if credentials is None or not credentials.authorities:
         return rpc.insecure_channel(target, options=_CHANNEL_OPTIONS)
     from grpc import ssl_channel_credentials  # type: ignore[import-untyped]
 
@@ -283,8 +297,39 @@ _CHANNEL_OPTIONS = (*BASE_CHANNEL_OPTIONS, ("grpc.use_local_subchannel_pool", 1)
 async def fetch_statuses(
     addresses: Iterable[str], port: int = CLIENT_PORT, credentials: Credentials | None = None
 ) -> dict[str, MemberStatus]:
-    """Query the status of all members concurrently, omitting those that do not respond in time."""
+    """Query the status of all members concurrently, omitting those that do not respond in time.
+
+    A member that needs a token also counts as not responding while there is no quorum to issue one.
+    """
     targets = list(addresses)
+    if not isinstance(credentials, PasswordCredentials):
+        return await _fetch_statuses(targets, port, credentials)
+    # Log in once for all members, and not on a learner, which accepts tokens but issues none.
+    token_only = replace(credentials, passwords=())
+    found = await _fetch_statuses(targets, port, token_only)
+    denied = [address for address, status in found.items() if status.denied]
+    if not found and token_of(credentials).value:
+        token_of(credentials).doubted = True
+    elif not denied:
+        return found
+    led = [address for address, status in found.items() if status.leader_id and not status.learner]
+    accepted = await _log_in([*led[:1], *denied] or targets, port, credentials)
+    answers = {address: status for address, status in found.items() if not status.denied}
+    if accepted is None:
+        return answers
+    return answers | await _fetch_statuses([a for a in targets if a not in answers], port, token_only)
+
+
+async def _log_in(addresses: list[str], port: int, credentials: PasswordCredentials) -> bool | None:
+    """Return whether a password was accepted, or None if no member could check it."""
+    for address in addresses[:_MAX_LOGIN_ATTEMPTS]:
+        with suppress(EtcdError):
+            async with session(address, port, credentials) as member:
+                return await member.log_in()
+    return None
+
+
+async def _fetch_statuses(targets: list[str], port: int, credentials: Credentials | None) -> dict[str, MemberStatus]:
     statuses = await asyncio.gather(*(_fetch_status(a, port, credentials) for a in targets))
     return {a: answer for a, answer in zip(targets, statuses, strict=True) if answer is not None}
 
@@ -296,7 +341,9 @@ async def _fetch_status(address: str, port: int, credentials: Credentials | None
     except PermissionDeniedError:
         return _empty_status(address, denied=True)
     except EtcdError as error:
-        failed = None if credentials is None else await _handshake_error(str(error), address, port, credentials)
+        if credentials is None or not credentials.authorities:
+            return None
+        failed = await _handshake_error(str(error), address, port, credentials)
         return None if failed is None else _empty_status(address, handshake_error=failed)
 
 

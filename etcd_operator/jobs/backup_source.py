@@ -14,8 +14,10 @@ from msgspec import Struct
 
 from common.certificates.handshake_error import HandshakeError, describe_handshake_errors
 from common.snapshot.failure import Failure
-from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, EMPTY_USER_ERROR
+from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, is_denial
 from etcd_operator.client.handshake import diagnose
+from etcd_operator.jobs.login import ETCD_REFUSED, Login, LoginChannel
+from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.tls_keys import ACCEPTED_SECRET_KEYS, describe_missing_keys, find_secret_keys
 
 READ_TIMEOUT_SECONDS = 5.0
@@ -23,7 +25,6 @@ MAX_LAG_ENTRIES = 1000
 """The number of Raft entries that a follower may lag and still be preferred to the leader."""
 UNREACHABLE = "EtcdUnreachable"
 NO_QUORUM = "NoQuorum"
-ETCD_REFUSED = "EtcdRefused"
 TLS_SECRET_INVALID = "TLSSecretInvalid"  # noqa: S105 - a reason, not a secret
 CA_FILE_NAMES = {keys.authorities for names in ACCEPTED_SECRET_KEYS.values() for keys in names}
 WINDOW_BYTES = 4 << 20
@@ -72,7 +73,15 @@ def select_member(members: Iterable[Candidate]) -> Candidate:
 class SnapshotClient:
     """A client for the members behind a list of endpoints."""
 
-    def __init__(self, endpoints: Sequence[str], tls_folder: str = "", server_name: str = "") -> None:
+    def __init__(
+        self,
+        endpoints: Sequence[str],
+        tls_folder: str = "",
+        server_name: str = "",
+        user: str = ROOT,
+        password_file: str = "",
+    ) -> None:
+        self._login = Login(user, Path(password_file)) if password_file else None
         self._endpoints = [e if "://" in e else f"http://{e}" for e in endpoints]
         self._tls = _tls_files(Path(tls_folder)) if tls_folder else (None, None, None)
         named = (("grpc.ssl_target_name_override", server_name),) if server_name else ()
@@ -96,20 +105,25 @@ class SnapshotClient:
         return list(found.values())
 
     @contextmanager
+    def channel(self, url: str) -> Iterator[Any]:
+        """Connect to one member, for any stub. With a password, a call raises Failure if etcd rejects it."""
+        with self._connect(url) as channel:
+            yield channel if self._login is None else LoginChannel(channel, self._login)
+
+    @contextmanager
     def maintenance(self, url: str) -> Iterator[Any]:
         """Connect to the Maintenance API of one member."""
-        with self._channel(url) as channel:
+        with self.channel(url) as channel:
             yield rpc.MaintenanceStub(channel)
 
     def _status(self, url: str) -> Candidate | None:
         try:
-            with self._channel(url) as channel:
+            with self.channel(url) as channel:
                 stub = rpc.MaintenanceStub(channel)
                 response = stub.Status(rpc.StatusRequest(), timeout=READ_TIMEOUT_SECONDS)
                 alarms = stub.Alarm(rpc.AlarmRequest(), timeout=READ_TIMEOUT_SECONDS).alarms if response.errors else ()
         except grpc.RpcError as error:
-            denied = error.code() in (grpc.StatusCode.PERMISSION_DENIED, grpc.StatusCode.UNAUTHENTICATED)
-            if denied or EMPTY_USER_ERROR in str(error.details()):
+            if is_denial(error.details() or ""):
                 raise Failure(ETCD_REFUSED, f"{url}: {error.details()}") from None
             self._record_handshake_error(url, error.details() or "")
             return None
@@ -135,14 +149,17 @@ class SnapshotClient:
     def _client_urls(self, url: str) -> list[str]:
         """Return one client URL per member, or none if there is no quorum."""
         try:
-            with self._channel(url) as channel:
+            with self.channel(url) as channel:
                 request = rpc.MemberListRequest(linearizable=True)
                 response = rpc.ClusterStub(channel).MemberList(request, timeout=READ_TIMEOUT_SECONDS)
         except grpc.RpcError:
             return []
-        return [m.clientURLs[0] for m in response.members if m.clientURLs]
+        # Never leave TLS for a member that also serves plain HTTP: the request may carry a password.
+        schemes = ("https://",) if url.startswith("https://") else ("http://", "https://")
+        usable = ([u for s in schemes for u in m.clientURLs if u.startswith(s)] for m in response.members)
+        return [urls[0] for urls in usable if urls]
 
-    def _channel(self, url: str) -> Any:
+    def _connect(self, url: str) -> Any:
         scheme, _, address = url.partition("://")
         address = address.rstrip("/")
         if scheme == "http":

@@ -11,7 +11,7 @@ from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import TEMPLATES, Manifest, object_labels
-from etcd_operator.observation.auth import root_secret_name
+from etcd_operator.observation.auth import password_history_name, root_secret_name
 from etcd_operator.observation.tls import ca_secret_name
 
 
@@ -50,9 +50,9 @@ def _mappings(value: Any) -> list[Mapping[str, Any]]:
     return [item for item in value if isinstance(item, Mapping)] if isinstance(value, list) else []
 
 
-def credential_secrets(cluster: str) -> tuple[str, str]:
-    """Return the names of the generated Secrets that clients depend on: the CA and the root password."""
-    return ca_secret_name(cluster), root_secret_name(cluster)
+def credential_secrets(cluster: str) -> tuple[str, ...]:
+    """Return the names of the generated Secrets that access depends on: the CA and the root passwords."""
+    return ca_secret_name(cluster), root_secret_name(cluster), password_history_name(cluster)
 
 
 def certificate_secret(

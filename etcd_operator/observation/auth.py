@@ -71,6 +71,11 @@ def root_secret_name(cluster: str) -> str:
     return f"{cluster}-root"
 
 
+def password_history_name(cluster: str) -> str:
+    """Return the name of the Secret with the root passwords that the operator has set, if it logs in with them."""
+    return f"{cluster}-root-history"
+
+
 def to_grant(permission: Permission) -> Grant:
     """Convert a permission to etcd's form, in which a prefix is a key range."""
     key, end = permission.key.encode(), (permission.range_end or "").encode()
@@ -124,6 +129,10 @@ class AuthObservation(Struct, frozen=True, kw_only=True):
     """Messages about Secrets that exist but cannot be used."""
     settled: bool = False
     """True if neither the spec nor etcd's auth state has changed since they last matched."""
+    login: PasswordSource | None = None
+    """The root password with which the operator and its Jobs log in; None if their certificate makes them root."""
+    denied: bool = False
+    """True if the leader accepts none of the passwords. Before 3.5.28 and 3.6.9, it still reports its status."""
 
 
 NO_AUTH = AuthObservation()

@@ -9,19 +9,67 @@ from msgspec import UnsetType
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import RawObject
+from common.kube.objects import ObjectMeta, RawObject
 from common.kube.resource import CONFIG_MAP, SECRET
 from common.kube.secrets import secret_version
+from common.resources.fields import PasswordSource
 from common.workload.manifests import json_digest
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.client.auth import read_auth_state, read_auth_status
-from etcd_operator.client.cluster import EtcdError, session
+from etcd_operator.client.cluster import EtcdError, PermissionDeniedError, session
 from etcd_operator.observation import auth as auth_state
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.observation.login import (
+    PasswordCredentials,
+    certificate_is_root,
+    decode_password_history,
+    password_text,
+    with_passwords,
+)
+from etcd_operator.observation.tls import Credentials, TlsObservation
+
+
+def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: World) -> PasswordSource | None:
+    """Return the root password with which the operator and its Jobs log in, or None if they need none.
+
+    A cluster that has used a password keeps using it, because members adopt new TLS settings one at a time.
+    """
+    if spec.auth is None or spec.auth.root_password_secret is None:
+        return None
+    return None if certificate_is_root(tls) and _history(key, world) is None else spec.auth.root_password_secret
+
+
+async def observe_credentials(
+    key: Key, uid: str, login: PasswordSource | None, tls: Credentials | None, world: World
+) -> Credentials | None:
+    """Add the root password to the TLS credentials, and the earlier ones.
+
+    etcd has an earlier password until the operator has changed it, and again after a restore.
+    """
+    history = _history(key, world)
+    if login is None and history is None:
+        return tls
+    secret = await world.secret(key.namespace, login.name) if login is not None else None
+    current = secret.data.get(login.key) if secret is not None and login is not None else None
+    earlier = await world.secret(key.namespace, history.name) if history is not None else None
+    passwords = [
+        *([password_text(current)] if current else []),
+        *decode_password_history(earlier.data if earlier else {}),
+    ]
+    return with_passwords(tls, uid, passwords)
+
+
+def _history(key: Key, world: World) -> ObjectMeta | None:
+    name = auth_state.password_history_name(key.name)
+    return next((secret.metadata for secret in world.owned(key, SECRET) if secret.metadata.name == name), None)
 
 
 async def observe_auth(
-    key: Key, spec: EtcdClusterSpec, leader: str, credentials: Credentials | None, world: World
+    key: Key,
+    spec: EtcdClusterSpec,
+    leader: str,
+    credentials: Credentials | None,
+    world: World,
+    login: PasswordSource | None = None,
 ) -> auth_state.AuthObservation:
     """Observe users and roles if they are or were managed. `leader` is the leader's address, or empty."""
     config_map = world.store(CONFIG_MAP).get(key.namespace, auth_state.auth_config_map_name(key.name))
@@ -29,13 +77,13 @@ async def observe_auth(
         return auth_state.NO_AUTH
     managed, settled = read_auth_config_map(config_map)
     if spec.auth is None:
-        live = await _read_live_auth(leader, credentials, None)
-        return auth_state.AuthObservation(live=live, managed=managed)
+        live, denied = await _read_live_auth(leader, credentials, None)
+        return auth_state.AuthObservation(live=live, managed=managed, denied=denied)
     desired = auth_state.desired_auth(key.name, spec.auth)
     secrets, missing, unusable = await _password_versions(key, desired, managed, world)
-    current = auth_digest(desired, secrets, spec.auth.enabled)
+    current = auth_digest(desired, secrets, spec.auth.enabled, logs_in=login is not None)
     synced_revision = settled.removeprefix(f"{current} ") if settled.startswith(f"{current} ") else None
-    live = await _read_live_auth(leader, credentials, synced_revision)
+    live, denied = await _read_live_auth(leader, credentials, synced_revision)
     return auth_state.AuthObservation(
         live=live,
         managed=managed,
@@ -43,6 +91,8 @@ async def observe_auth(
         missing=missing,
         unusable=unusable,
         settled=live is not None and settled == f"{current} {live.revision}",
+        login=login,
+        denied=denied,
     )
 
 
@@ -54,26 +104,31 @@ def read_auth_config_map(config_map: RawObject | None) -> tuple[auth_state.Manag
     return auth_state.decode_managed_auth(data), data.get(auth_state.SYNCED_KEY, "")
 
 
-def auth_digest(desired: auth_state.DesiredAuth, secrets: Mapping[str, str], enabled: bool) -> str:
+def auth_digest(
+    desired: auth_state.DesiredAuth, secrets: Mapping[str, str], enabled: bool, *, logs_in: bool = False
+) -> str:
     """Return a digest of the desired auth state."""
-    return json_digest((desired, dict(secrets), enabled))
+    return json_digest((desired, dict(secrets), enabled, *(["login"] if logs_in else [])))
 
 
 async def _read_live_auth(
     leader: str, credentials: Credentials | None, settled: str | None
-) -> auth_state.LiveAuth | None:
-    """Read all users and roles, or only the auth status if its revision still equals `settled`."""
+) -> tuple[auth_state.LiveAuth | None, bool]:
+    """Read all users and roles, or only the auth status if its revision still equals `settled`.
+
+    Also return whether the passwords were rejected.
+    """
     if not leader:
-        return None
+        return None, False
     try:
         async with session(leader, credentials=credentials) as member:
             if settled is not None:
                 current = await read_auth_status(member)
                 if str(current.revision) == settled:
-                    return current
-            return await read_auth_state(member)
-    except EtcdError:
-        return None
+                    return current, False
+            return await read_auth_state(member), False
+    except EtcdError as error:
+        return None, isinstance(error, PermissionDeniedError) and isinstance(credentials, PasswordCredentials)
 
 
 async def _password_versions(

@@ -20,6 +20,7 @@ from etcd_operator.observation.auth import (
     to_grant,
 )
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.login import PasswordCredentials, certificate_is_root, verifies_client_certificate
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
@@ -50,7 +51,8 @@ def validate_auth(observed: Observation) -> None:
     ]
     if missing:
         raise Refused("SecretMissing", f"spec.auth refers to Secret {missing[0]}, which does not exist; create it")
-    locks_out = observed.auth.managed.enabled and not observed.tls.config.client_authentication
+    needs_password = isinstance(observed.credentials, PasswordCredentials)
+    locks_out = observed.auth.managed.enabled and (needs_password or not observed.tls.config.client_authentication)
     if (observed.stateful_set is None or locks_out) and (message := auth_blocker(observed)):
         raise Refused("AuthNotPossible", f"spec.auth: {message}")
 
@@ -58,17 +60,19 @@ def validate_auth(observed: Observation) -> None:
 def auth_blocker(observed: Observation) -> str:
     """Return why this cluster cannot use authentication, or "" if it can.
 
-    The operator authenticates as root with its client certificate. Without one it would have to send a password with
-    every request, because tokens do not survive a restart.
+    The operator is root through its client certificate, or else logs in. It logs in only with a password that the spec
+    names, because that sends the password over connections that may not be encrypted.
     """
     if observed.spec.auth is None:
         return ""
-    tls_config = observed.tls.config
-    if not tls_config.server or not tls_config.client or not tls_config.client_authentication:
-        return "requires TLS with client certificates (spec.tls), because the operator uses one to authenticate as root"
-    leaf = observed.tls.leaves.get("client")
-    if tls_config.mode != "Own" and leaf is not None and leaf.common_name != ROOT:
-        return f"the operator's certificate in Secret {tls_config.client} must have the common name root"
+    if observed.spec.auth.root_password_secret is None and not certificate_is_root(observed.tls):
+        config, otherwise = (
+            observed.tls.config,
+            "unless spec.auth.rootPasswordSecret gives it a password to log in with",
+        )
+        if verifies_client_certificate(config):
+            return f"the operator's certificate in Secret {config.client} must have the common name root, {otherwise}"
+        return f"requires TLS with client certificates (spec.tls) to make the operator root, {otherwise}"
     managed = (
         observed.stateful_set.version if observed.stateful_set is not None else parse_version(observed.spec.version)
     )
@@ -106,19 +110,25 @@ def sync_auth(observed: Observation) -> Plan | None:
 
 
 def warn_operator_denied(observed: Observation) -> Reason | None:
-    """Report that authentication was enabled manually: the cluster may be serving, but the operator cannot manage it.
+    """Report that the operator is not root: the cluster may be serving, but the operator cannot manage it.
 
     Before 3.5.28 and 3.6.9, members reported their status to any client. Source: etcd-io/etcd #21663.
     """
-    if not observed.denying:
+    if not observed.denying and not observed.auth.denied:
         return None
+    if (login := observed.auth.login) is not None:
+        return Reason(
+            "OperatorDenied",
+            f"etcd rejects the root password in key {login.key} of Secret {login.name}. The cluster may be serving but "
+            "is not managed. Put the password that root has now, or had in the restored snapshot, in that Secret",
+        )
     client = observed.tls.config.client
     advice = f", or give the certificate in Secret {client} the common name root" if client else ""
     return Reason(
         "OperatorDenied",
-        f"Authentication was enabled manually, and {join_names(observed.denying)} denies the operator access. The "
-        "cluster may be serving but is not managed. Disable authentication (etcdctl --user root auth "
-        f"disable){advice}",
+        f"Authentication was enabled manually, and {join_names(observed.denying) or 'etcd'} denies the operator "
+        "access. The cluster may be serving but is not managed. Disable authentication (etcdctl --user root auth "
+        f"disable), or name root's password in spec.auth.rootPasswordSecret{advice}",
     )
 
 

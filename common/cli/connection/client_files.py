@@ -26,6 +26,8 @@ class ClientFiles:
     """The content of each path."""
     verified: bool
     """False if the client does not verify the server's certificate."""
+    secret_variables: dict[str, str] = field(default_factory=dict)
+    """Variables whose value is a secret, each with the path of the file that holds it."""
 
 
 def client_files(endpoint: Endpoint, local_port: int, folder: str) -> ClientFiles:
@@ -38,14 +40,19 @@ def client_files(endpoint: Endpoint, local_port: int, folder: str) -> ClientFile
     paths = {option: os.path.join(folder, f"{option}.pem") for option, content in pem.items() if content}
     files = {path: pem[option] for option, path in paths.items()}
     verified = not endpoint.tls or host is not None
+    secret_variables = {}
     if endpoint.client == "etcdctl":
         variables = {"ETCDCTL_ENDPOINTS": url}
         variables |= {f"ETCDCTL_{option.upper()}": path for option, path in paths.items()}
         variables |= {} if verified else {"ETCDCTL_INSECURE_SKIP_TLS_VERIFY": "true"}
+        if endpoint.user:  # etcdctl has no option for a password file
+            variables["ETCDCTL_USER"] = endpoint.user
+            secret_variables["ETCDCTL_PASSWORD"] = os.path.join(folder, "password")
+            files[secret_variables["ETCDCTL_PASSWORD"]] = endpoint.password
     else:
         variables = {"CURL_HOME": folder}
         files |= _curl_files(endpoint, host or LOOPBACK, local_port, paths, folder, verified=verified)
-    return ClientFiles(url, {URL_VARIABLE: url, **variables}, files, verified)
+    return ClientFiles(url, {URL_VARIABLE: url, **variables}, files, verified, secret_variables)
 
 
 def _curl_files(

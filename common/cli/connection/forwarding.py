@@ -60,8 +60,9 @@ def forwarded(
 def run_client(command: Sequence[str], client: ClientFiles) -> int:
     """Run a command with the client's variables, and return its exit code."""
     arguments = [argument.replace(URL_PLACEHOLDER, client.url) for argument in command]
+    secrets = {name: os.fsdecode(client.files[path]) for name, path in client.secret_variables.items()}
     try:
-        process = subprocess.Popen(arguments, env={**os.environ, **client.variables})  # noqa: S603 - the user's own
+        process = subprocess.Popen(arguments, env=os.environ | client.variables | secrets)  # noqa: S603 - the user's own
     except OSError as error:
         code = NOT_FOUND if isinstance(error, FileNotFoundError) else NOT_EXECUTABLE
         raise CommandError(f"Cannot run {command[0]}: {error.strerror}", code) from None
@@ -77,11 +78,14 @@ def run_client(command: Sequence[str], client: ClientFiles) -> int:
 def serve(cluster: Cluster, endpoint: Endpoint, pod: str, client: ClientFiles, output: str | None) -> None:
     """Print how to connect, and wait for an interrupt."""
     if output:
-        write_data({"pod": pod, "url": client.url, "environment": client.variables}, output)
+        from_files = {"environmentFromFiles": client.secret_variables} if client.secret_variables else {}
+        write_data({"pod": pod, "url": client.url, "environment": client.variables, **from_files}, output)
     else:
         note(f"Forwarding {client.url} to pod {pod} of {cluster}. Press Ctrl-C to stop. In another terminal, run:")
         for name, value in client.variables.items():
             say(f"export {name}={shlex.quote(value)}")
+        for name, path in client.secret_variables.items():
+            say(f'export {name}="$(cat {shlex.quote(path)})"')
         note(endpoint.example.replace(URL_PLACEHOLDER, f"${URL_VARIABLE}"))
     with suppress(KeyboardInterrupt):
         while True:

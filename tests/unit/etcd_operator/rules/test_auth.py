@@ -78,7 +78,7 @@ def test_edit_that_would_lock_the_operator_out_is_rejected() -> None:
     """The operator is root by its certificate, so a rollout would stall at the first member that ignores it."""
     there = AuthObservation(live=LiveAuth(enabled=True), managed=ManagedAuth(enabled=True), settled=True)
     open_to_all = {"mode": "Own", "clientAuthentication": False}
-    with pytest.raises(Refused, match="uses one to authenticate as root"):
+    with pytest.raises(Refused, match="to make the operator root, unless"):
         validate_auth(with_auth({}, there, tls=open_to_all))
     validate_auth(with_auth({}, there))
 

@@ -1,0 +1,94 @@
+"""Password login for the blocking client of Jobs."""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+import grpc  # type: ignore[import-untyped]
+from aetcd import rpc
+
+from common.snapshot.failure import Failure
+from etcd_operator.client.channel import AUTH_DISABLED_ERROR, WRONG_PASSWORD_ERROR, is_denial, token_metadata
+from etcd_operator.observation.auth import ROOT
+from etcd_operator.observation.login import password_text
+
+ETCD_REFUSED = "EtcdRefused"
+LOGIN_TIMEOUT_SECONDS = 10.0
+
+
+def add_login_options(command: argparse.ArgumentParser) -> None:
+    """Add the options that SnapshotClient takes as `user` and `password_file`."""
+    command.add_argument("--user", default=ROOT, help="etcd user for --password-file (default: root)")
+    command.add_argument("--password-file", default="", metavar="FILE", help="file that holds exactly the password")
+
+
+class Login:
+    """A user's token. The password file is read at each login, because the kubelet updates it with its Secret."""
+
+    def __init__(self, user: str, password_file: Path) -> None:
+        self._user = user
+        self._password_file = password_file
+        self.token = ""
+
+    def renew(self, channel: Any) -> None:
+        """Log in. Raises Failure for a wrong password, and RpcError on a learner or without a quorum."""
+        try:
+            password = password_text(self._password_file.read_bytes())
+        except OSError as error:
+            raise Failure(
+                ETCD_REFUSED, f"Cannot read --password-file {self._password_file}: {error.strerror}"
+            ) from None
+        request = rpc.AuthenticateRequest(name=self._user, password=password)
+        try:
+            self.token = rpc.AuthStub(channel).Authenticate(request, timeout=LOGIN_TIMEOUT_SECONDS).token
+        except grpc.RpcError as error:
+            if WRONG_PASSWORD_ERROR in (error.details() or ""):
+                message = f"etcd rejects the password of user {self._user}; put the current one in its Secret"
+                raise Failure(ETCD_REFUSED, message) from None
+            if AUTH_DISABLED_ERROR not in (error.details() or ""):
+                raise
+            self.token = ""
+
+
+class LoginChannel:
+    """A gRPC channel whose calls carry a token.
+
+    A unary call that is denied is repeated once after logging in. A stream cannot be repeated, so it logs in first.
+    """
+
+    def __init__(self, channel: Any, login: Login) -> None:
+        self._channel = channel
+        self._login = login
+
+    def __getattr__(self, name: str) -> Any:
+        return getattr(self._channel, name)
+
+    def unary_unary(self, *args: Any, **options: Any) -> Callable[..., Any]:
+        """Return the function with which a stub calls a method."""
+        return partial(self._call, self._channel.unary_unary(*args, **options))
+
+    def unary_stream(self, *args: Any, **options: Any) -> Callable[..., Any]:
+        """Return the function with which a stub opens a stream of responses."""
+        return partial(self._open, self._channel.unary_stream(*args, **options))
+
+    def stream_stream(self, *args: Any, **options: Any) -> Callable[..., Any]:
+        """Return the function with which a stub opens a bidirectional stream."""
+        return partial(self._open, self._channel.stream_stream(*args, **options))
+
+    def _call(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
+        try:
+            return call(request, metadata=token_metadata(self._login.token), **options)
+        except grpc.RpcError as error:
+            if error.code() == grpc.StatusCode.DEADLINE_EXCEEDED:
+                self._login.token = ""  # a token from before a restore makes every call hang
+            if not is_denial(error.details() or ""):
+                raise
+        return self._open(call, request, **options)
+
+    def _open(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
+        self._login.renew(self._channel)
+        return call(request, metadata=token_metadata(self._login.token), **options)

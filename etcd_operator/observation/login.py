@@ -1,0 +1,59 @@
+"""Logging in with a password, for clusters in which the operator's certificate does not make it root."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Mapping
+
+import msgspec
+
+from etcd_operator.observation.auth import ROOT
+from etcd_operator.observation.tls import Credentials, TlsConfig, TlsObservation
+
+MAX_REMEMBERED_PASSWORDS = 5
+"""Each one that etcd rejects costs it a bcrypt comparison."""
+
+
+class PasswordCredentials(Credentials, frozen=True, kw_only=True):
+    """Credentials with which the client logs in when etcd asks for it. Without `authorities`, TLS is not used."""
+
+    scope: str
+    """Identifies the cluster. Connections with the same scope share a token."""
+    user: str = ROOT
+    passwords: tuple[str, ...] = ()
+    """Tried in this order."""
+
+
+def with_passwords(
+    tls: Credentials | None, scope: str, passwords: Iterable[str], user: str = ROOT
+) -> PasswordCredentials:
+    """Add passwords to TLS credentials, or to a connection without TLS."""
+    fields = msgspec.structs.asdict(tls or Credentials(authorities=b"", server_name=""))
+    return PasswordCredentials(**fields | {"scope": scope, "user": user, "passwords": tuple(dict.fromkeys(passwords))})
+
+
+def verifies_client_certificate(config: TlsConfig) -> bool:
+    """Whether the members take the user name from the operator's certificate."""
+    return bool(config.server and config.client and config.client_authentication)
+
+
+def certificate_is_root(tls: TlsObservation) -> bool:
+    """Whether the operator is root without a password. A certificate that does not exist yet is assumed to be."""
+    leaf = tls.leaves.get("client")
+    named_root = tls.config.mode == "Own" or leaf is None or leaf.common_name == ROOT
+    return verifies_client_certificate(tls.config) and named_root
+
+
+def password_text(value: bytes) -> str:
+    """Return the password in a Secret value. Whitespace is part of it."""
+    return value.decode(errors="replace")
+
+
+def decode_password_history(data: Mapping[str, bytes]) -> list[str]:
+    """Return the passwords in the history Secret, newest first."""
+    return [password_text(data[key]) for key in map(str, range(MAX_REMEMBERED_PASSWORDS)) if data.get(key)]
+
+
+def encode_password_history(passwords: Iterable[str]) -> dict[str, bytes]:
+    """Return the data of the history Secret for passwords that are ordered newest first."""
+    kept = list(dict.fromkeys(passwords))[:MAX_REMEMBERED_PASSWORDS]
+    return {str(age): password.encode() for age, password in enumerate(kept)}

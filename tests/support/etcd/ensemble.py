@@ -1,0 +1,74 @@
+"""A real etcd cluster of loopback processes, each with its own address and the same client port, like pods."""
+
+from __future__ import annotations
+
+import subprocess
+from pathlib import Path
+
+from deploy.install.waiting import State, eventually
+from tests.support.ports import free_port
+from tests.support.servers import READY_TIMEOUT_SECONDS, Process, program
+
+
+class Ensemble:
+    """Starts with one member. `password` is what `ctl` logs in with."""
+
+    def __init__(self, folder: Path, module: str) -> None:
+        self.port, self._peer_port = free_port(), free_port()
+        self.members: dict[str, Process] = {}
+        self.password = ""
+        self.folder = folder
+        self._module = module
+
+    def url(self, address: str) -> str:
+        """Return a member's client URL."""
+        return f"http://{address}:{self.port}"
+
+    def start(self) -> str:
+        """Start the first member, or add and start a learner. Return its address."""
+        address, state = f"127.0.0.{len(self.members) + 1}", "existing" if self.members else "new"
+        peers = {a: f"http://{a}:{self._peer_port}" for a in (*self.members, address)}
+        if self.members:
+            self.ctl("member", "add", address, "--learner", f"--peer-urls={peers[address]}")
+        flags = {
+            "name": address,
+            "data-dir": self.folder / address,
+            "listen-client-urls": self.url(address),
+            "advertise-client-urls": self.url(address),
+            "listen-peer-urls": peers[address],
+            "initial-advertise-peer-urls": peers[address],
+            "initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
+            "initial-cluster-state": state,
+            "election-timeout": 500,
+            "bcrypt-cost": 4,
+        }
+        words = [str(program(self._module, "server")), *(f"--{name}={value}" for name, value in flags.items())]
+        self.members[address] = Process(words, self.port, self.folder / f"{address}.log", address=address)
+        self.members[address].start()
+        return address
+
+    def stop(self) -> None:
+        """Kill all members."""
+        for member in self.members.values():
+            member.stop()
+
+    def enable_auth(self, password: str) -> None:
+        """Create root and enable authentication."""
+        self.ctl("user", "add", "root", f"--new-user-password={password}")
+        self.ctl("user", "grant-role", "root", "root")
+        self.ctl("auth", "enable")
+        self.password = password
+
+    def ctl(self, *words: str) -> str:
+        """Run etcdctl against the first member until it succeeds, and return its output."""
+        login = ["--user=root", f"--password={self.password}"] if self.password else []
+        command = [str(program(self._module, "etcdctl")), f"--endpoints={self.url('127.0.0.1')}", *login, *words]
+        output: list[str] = []
+
+        def run() -> State:
+            done = subprocess.run(command, capture_output=True, text=True, timeout=60, check=False)
+            output.append(done.stdout)
+            return State(done.returncode == 0, done.stderr)
+
+        eventually(run, READY_TIMEOUT_SECONDS, f"etcdctl {words[0]}")
+        return output[-1]

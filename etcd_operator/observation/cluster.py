@@ -27,6 +27,7 @@ from etcd_operator.observation.members import (
 from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.restore import RestoreObservation
 from etcd_operator.observation.state import ClusterRecord, MaintenanceState
+from etcd_operator.observation.stream import ObservedStreams
 from etcd_operator.observation.tls import NO_CERTIFICATES, Credentials, TlsObservation
 
 POD_CREATION_TIMEOUT_SECONDS = 60.0
@@ -91,6 +92,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     """The operator's client credentials, for use by calls and Job builders; None without TLS."""
     handshake_errors: Mapping[str, HandshakeError] = {}
     """The pods with which the TLS handshake failed. Their members may be healthy."""
+    streams: ObservedStreams = ObservedStreams()
 
     @property
     def created_at(self) -> float:

@@ -40,6 +40,7 @@ from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
+from etcd_operator.observe.stream import observe_streams
 from etcd_operator.observe.tls import observe_tls, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.state import volume_state
@@ -145,6 +146,7 @@ async def _build_observation(
         restores=observe_restores(
             key, resource, world, hub.spec.snapshots, objects.stateful_set, report, sum(p.overdue for p in pods)
         ),
+        streams=await observe_streams(key, hub.spec, resource.status, world),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         tls=await with_stale_members(tls.certificates, running),
         credentials=tls.credentials,

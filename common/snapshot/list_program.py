@@ -32,8 +32,12 @@ def run_list_program(
     parser: argparse.ArgumentParser,
     arguments: Sequence[str],
     read: Callable[[Bucket, ListRequest], Sequence[StoredSnapshot]],
+    extend: Callable[[Bucket, argparse.Namespace, Listing], Listing] | None = None,
 ) -> int:
-    """Write the listing to stdout and a failure to the termination message, and return the exit code."""
+    """Write the listing to stdout and a failure to the termination message, and return the exit code.
+
+    `extend` adds what an application stores besides snapshots.
+    """
     options = parser.parse_args(arguments)
 
     def work() -> BaseResult:
@@ -41,7 +45,10 @@ def run_list_program(
         bucket = Bucket(request.place)
         if options.probe:
             bucket.list_(f"{request.prefix}/.".lstrip("/"))
-        sys.stdout.buffer.write(to_log(Listing(snapshots=() if options.probe else tuple(read(bucket, request)))))
+        listing = Listing(snapshots=() if options.probe else tuple(read(bucket, request)))
+        if extend is not None and not options.probe:
+            listing = extend(bucket, options, listing)
+        sys.stdout.buffer.write(to_log(listing))
         sys.stdout.flush()
         return BaseResult()
 

@@ -56,6 +56,7 @@ class RecoveryPoint(Struct, frozen=True, rename="camel", kw_only=True):
     """The revision that a point-in-time restore would reach."""
 
     timeline: str
+    """Empty if the latest state is a full snapshot, which is newer than the continuous backup."""
     revision: int
     time: str
     warning: str = ""

@@ -1,4 +1,4 @@
-"""`python -m etcd_operator list-snapshots`: lists the snapshots under a prefix, in every key style."""
+"""`python -m etcd_operator list-snapshots`: lists the snapshots and recoverable windows under a prefix."""
 
 from __future__ import annotations
 
@@ -11,9 +11,21 @@ import msgspec
 from common.control.condition import timestamp
 from common.snapshot.catalog import HOLD_SUFFIX, index_objects
 from common.snapshot.list_program import ListRequest, described_snapshots, list_parser, run_list_program
-from common.snapshot.listing import COMPLETE, StoredSnapshot, newest_first, select
+from common.snapshot.listing import (
+    COMPLETE,
+    Listing,
+    RecoverableWindow,
+    RecoveryPoint,
+    StoredSnapshot,
+    newest_first,
+    select,
+)
 from common.snapshot.manifest import MANIFEST_SUFFIX
 from common.snapshot.s3 import Bucket, StoredObject
+from etcd_operator.jobs.replay.choose import ContinuousBackup, newer_snapshot, newer_snapshot_warning
+from etcd_operator.jobs.replay.target import add_target_options, target_from
+from etcd_operator.jobs.replay.timelines import read_timelines
+from etcd_operator.jobs.stream.store import StreamStore
 
 _SAFETY = r"/before-restore-[^/]+"
 _COREOS_NAME = re.compile(r"|_v(?P<decimal>\d+)_[\d:-]+|/(?P<version>[\d.]+)_(?P<hex>[0-9a-f]{16})_etcd\.backup")
@@ -54,11 +66,30 @@ def _coreos_backup(stored: StoredObject, prefix: str) -> StoredSnapshot | None:
     )
 
 
+def _with_continuous_backup(bucket: Bucket, options: argparse.Namespace, listing: Listing) -> Listing:
+    """Add the recoverable windows, or else resolve the requested target as a restore would."""
+    target = target_from(options)
+    if target is None:
+        timelines = () if options.select else read_timelines(StreamStore(bucket, options.prefix))
+        windows = [msgspec.structs.asdict(window) for timeline in timelines for window in timeline.windows]
+        newest = tuple(RecoverableWindow(prefix=options.prefix, **window) for window in reversed(windows))
+        return Listing(snapshots=listing.snapshots, windows=newest)
+    base, replay, warning = ContinuousBackup(bucket, options.prefix).preview(target)
+    point = RecoveryPoint(timeline=replay.timeline, revision=replay.revision, time=replay.time, warning=warning)
+    if (newer := newer_snapshot(bucket, target, replay)) is not None:
+        warning = newer_snapshot_warning(newer)
+        point = RecoveryPoint(timeline="", revision=newer.revision, time=newer.time, warning=warning)
+    key = (newer or base.manifest).key
+    return Listing(snapshots=tuple(s for s in listing.snapshots if s.key == key), target=point)
+
+
 def main(arguments: Sequence[str]) -> int:
     """Run the command and return its exit code."""
-    return run_list_program(parser(), arguments, read_snapshots)
+    return run_list_program(parser(), arguments, read_snapshots, _with_continuous_backup)
 
 
 def parser() -> argparse.ArgumentParser:
     """Return the parser of the command."""
-    return list_parser("etcd-operator")
+    command = list_parser("etcd-operator")
+    add_target_options(command)
+    return command

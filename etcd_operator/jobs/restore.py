@@ -8,6 +8,8 @@ from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+import msgspec
+
 from common.snapshot.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
@@ -16,22 +18,27 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
 from common.snapshot.s3 import Bucket
-from etcd_operator.jobs.replay.options import add_target_options
+from etcd_operator.jobs.replay.target import add_target_options, target_from
 from etcd_operator.jobs.restore_volume import MemberDataDir, back_up_data, mark_rebuilt, remove_old_data
 from etcd_operator.observation.restore_result import (
     DRILL_DIFFERS,
     SNAPSHOT_MISSING,
     SNAPSHOT_TOO_NEW,
     SNAPSHOT_TOO_OLD,
+    STREAM_MISSING,
+    TARGET_NOT_RECOVERABLE,
+    TIMELINE_AMBIGUOUS,
+    Replay,
     RestoreResult,
 )
+from etcd_operator.observation.stream_report import CHAIN_BROKEN
 
 if TYPE_CHECKING:
     from etcd_operator.jobs.restore_select import SnapshotQuery
 
 _PERMANENT_FAILURES = PERMANENT_REASONS | {
     SNAPSHOT_MISSING, SNAPSHOT_TOO_NEW, SNAPSHOT_TOO_OLD, CHECKSUM_MISMATCH, DRILL_DIFFERS,
-    "ObjectMissing", "NotAnEtcdSnapshot",
+    "ObjectMissing", "NotAnEtcdSnapshot", STREAM_MISSING, CHAIN_BROKEN, TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS,
 }  # fmt: skip
 
 
@@ -52,7 +59,7 @@ def parser() -> argparse.ArgumentParser:
         for add_options in (add_termination_log_option, *option_groups):
             add_options(command)
 
-    add("choose", _choose, "select and verify a snapshot", _query_options)
+    add("choose", _choose, "select and verify a snapshot", _query_options, _choice_options)
     add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
     add("swap", _swap, "replace the data directory with the restored one", _volume_options)
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
@@ -71,6 +78,9 @@ def _query_options(command: argparse.ArgumentParser) -> None:
     command.add_argument("--before-revision", type=int, help="only snapshots at or below this revision")
     command.add_argument("--etcd-version", default="", help="etcd version that will restore the snapshot")
     add_target_options(command)
+
+
+def _choice_options(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--best-effort", action="store_true", help="with --to-latest, accept a broken or absent continuous backup"
     )
@@ -107,7 +117,12 @@ def _choose(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_select import select_snapshot
 
     bucket = Bucket(bucket_config_from(options))
-    selected = select_snapshot(bucket, _query(options))
+    if (target := target_from(options)) is None:
+        selected = select_snapshot(bucket, _query(options))
+    else:
+        from etcd_operator.jobs.replay.choose import select_point
+
+        selected = select_point(bucket, _query(options), target, best_effort=options.best_effort)
     hold_snapshot(bucket, selected.key)
     return RestoreResult(chosen=selected)
 
@@ -129,7 +144,8 @@ def _fetch(options: argparse.Namespace) -> RestoreResult:
     from etcd_operator.jobs.restore_fetch import SnapshotObject, fetch_snapshot, needs_restore
 
     volume = MemberDataDir(options.folder, options.id)
-    snapshot = SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256)
+    replay = msgspec.json.decode(options.replay, type=Replay) if options.replay else None
+    snapshot = SnapshotObject(bucket_config_from(options), options.key, options.size, options.sha256, replay)
     fetch_snapshot(volume, snapshot, needed=needs_restore(volume, options.id, options.pod, options.pending))
     return RestoreResult()
 
@@ -154,17 +170,23 @@ def _tidy(options: argparse.Namespace) -> RestoreResult:
 
 
 def _drill(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.replay.drill import replay_for_drill
     from etcd_operator.jobs.restore_select import download_for_drill
 
     bucket = Bucket(bucket_config_from(options))
+    if (target := target_from(options)) is not None:
+        return RestoreResult(chosen=replay_for_drill(bucket, _query(options), target, options.folder))
     return RestoreResult(chosen=download_for_drill(bucket, _query(options), options.folder))
 
 
 def _compare(options: argparse.Namespace) -> RestoreResult:
+    from etcd_operator.jobs.replay.drill import verify_replayed_data
     from etcd_operator.jobs.restore_select import read_drill_selection
     from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data
 
     selected = read_drill_selection(options.folder)
+    if selected.replay is not None:
+        return verify_replayed_data(LocalEtcd(), selected, options.folder)
     return RestoreResult(chosen=selected, revision=verify_restored_data(LocalEtcd(), selected))
 
 

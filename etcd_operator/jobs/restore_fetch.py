@@ -21,7 +21,7 @@ from common.snapshot.failure import Failure
 from common.snapshot.s3 import Bucket, BucketConfig, HashingStream
 from common.snapshot.volume_errors import translate_volume_errors
 from etcd_operator.jobs.restore_volume import MemberDataDir, remove, write_file
-from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL
+from etcd_operator.observation.restore_result import RESTORE_NOT_PENDING, VOLUME_TOO_SMALL, Replay
 
 log = logging.getLogger(__name__)
 
@@ -46,6 +46,7 @@ class SnapshotObject(Struct, frozen=True):
     key: str
     size: int
     sha256: str
+    replay: Replay | None = None
 
 
 def needs_restore(volume: MemberDataDir, id_: str, pod: str, pending: str) -> bool:
@@ -73,6 +74,11 @@ def fetch_snapshot(volume: MemberDataDir, snapshot: SnapshotObject, *, needed: b
             return
         if not (volume.snapshot.exists() and _sha256(volume.snapshot) == snapshot.sha256):
             _download_verified(volume, snapshot)
+        if snapshot.replay is not None:
+            from etcd_operator.jobs.replay.database import replay_stream  # only a replay needs to load gRPC
+
+            log.info("Replaying", extra={"timeline": snapshot.replay.timeline, "revision": snapshot.replay.revision})
+            replay_stream(Bucket(snapshot.place), snapshot.key, snapshot.replay, volume.snapshot)
         volume.real.touch()
 
 
@@ -80,7 +86,7 @@ def _download_verified(volume: MemberDataDir, snapshot: SnapshotObject) -> None:
     remove(volume.snapshot)
     part = volume.snapshot.with_suffix(".part")
     remove(part)
-    ensure_free_space(volume, snapshot.size)
+    ensure_free_space(volume, snapshot.size + (snapshot.replay.size if snapshot.replay else 0))
     log.info("Fetching", extra={"key": snapshot.key, "bytes": snapshot.size})
     stream = HashingStream(Bucket(snapshot.place).stream(snapshot.key))
     write_file(part, stream)

@@ -52,7 +52,12 @@ def select_snapshot(bucket: Bucket, query: SnapshotQuery) -> SelectedSnapshot:
     key = manifest.key if manifest is not None else query.key or newest_legacy_backup(bucket, query)
     if not key:
         raise Failure(SNAPSHOT_MISSING, f"No usable snapshot in {bucket.name}/{query.prefix}{_describe_query(query)}")
-    if manifest is not None and (blocker := version_conflict(manifest.version, query.version)):
+    return verify_snapshot(bucket, key, manifest, query.version)
+
+
+def verify_snapshot(bucket: Bucket, key: str, manifest: Manifest | None, version: str) -> SelectedSnapshot:
+    """Read a snapshot completely. Raises Failure if it is corrupt, or if this version of etcd cannot restore it."""
+    if manifest is not None and (blocker := version_conflict(manifest.version, version)):
         raise Failure(*blocker)
     checked = VerifiedStream(bucket.stream(key))
     for _ in checked:
@@ -136,13 +141,18 @@ def read_manifest(bucket: Bucket, key: str) -> Manifest | None:
 
 def download_for_drill(bucket: Bucket, query: SnapshotQuery, folder: Path) -> SelectedSnapshot:
     """Select a snapshot as a restore would, and download it. Raises Failure."""
-    remove(folder / "data")  # left by an earlier attempt if the pod restarted
     selected = select_snapshot(bucket, query)
+    download_selected(bucket, query, selected, folder)
+    return selected
+
+
+def download_selected(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot, folder: Path) -> None:
+    """Write a drill's snapshot and its description to the folder. Raises Failure."""
+    remove(folder / "data")  # left by an earlier attempt if the pod restarted
     _reject_newer_corrupt(bucket, query, selected)
     with translate_volume_errors(folder):
         write_file(folder / DRILL_SNAPSHOT_FILE, bucket.stream(selected.key))
     (folder / DRILL_SELECTION_FILE).write_bytes(msgspec.json.encode(selected))
-    return selected
 
 
 def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: SelectedSnapshot) -> None:
@@ -154,5 +164,5 @@ def _reject_newer_corrupt(bucket: Bucket, query: SnapshotQuery, selected: Select
 
 
 def read_drill_selection(folder: Path) -> SelectedSnapshot:
-    """Return the snapshot that `download_for_drill` selected."""
+    """Return the snapshot that the drill downloaded."""
     return msgspec.json.decode((folder / DRILL_SELECTION_FILE).read_bytes(), type=SelectedSnapshot)

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Callable
+from functools import partial
 from http.client import HTTPConnection
 
 import grpc  # type: ignore[import-untyped]
@@ -20,6 +21,9 @@ STARTUP_TIMEOUT_SECONDS = 600.0
 """Allows for loading a large database or replaying a long log."""
 READ_TIMEOUT_SECONDS = 30.0
 HASH_TIMEOUT_SECONDS = 300.0
+KEYS_PER_LISTING = 2048
+VALUES_PER_READ = 32  # each can have megabytes
+_REVOKED_METRIC = re.compile(r"^etcd_debugging_lease_revoked_total (\S+)$", re.MULTILINE)
 _MEMBER_ID_METRIC = re.compile(r'^etcd_server_id\{server_id="([0-9a-f]+)"\} 1$', re.MULTILINE)
 _REVISION_METRIC = re.compile(r"^etcd_debugging_mvcc_current_revision (\S+)$", re.MULTILINE)
 
@@ -54,6 +58,35 @@ class LocalEtcd:
                 raise
             return None
         return int(response.hash), int(response.compact_revision)
+
+    def read_keys(self, revision: int, visit: Callable[[bytes], None]) -> bool:
+        """Pass each encoded mvccpb.KeyValue at a revision to `visit`. Return False if authentication prevents that.
+
+        etcd counts a whole range even with a limit, so the values are read in small ranges between listed keys.
+        """
+        with self._channel() as channel:
+            read = partial(rpc.KVStub(channel).Range, timeout=HASH_TIMEOUT_SECONDS)
+            request = partial(rpc.RangeRequest, revision=revision)
+            start = b"\0"
+            while True:
+                try:
+                    listed = read(request(key=start, range_end=b"\0", keys_only=True, limit=KEYS_PER_LISTING))
+                except grpc.RpcError as error:
+                    if EMPTY_USER_ERROR not in str(error.details()):
+                        raise
+                    return False
+                for first in range(0, len(listed.kvs), VALUES_PER_READ):
+                    end = listed.kvs[first : first + VALUES_PER_READ][-1].key + b"\0"
+                    for key_value in read(request(key=start, range_end=end)).kvs:
+                        visit(key_value.SerializeToString())
+                    start = end
+                if not listed.more:
+                    return True
+
+    def has_revoked_leases(self) -> bool:
+        """Whether a lease has ended since etcd started."""
+        revoked = _REVOKED_METRIC.search(self._read("/metrics"))
+        return revoked is not None and float(revoked[1]) > 0
 
     def _query(self) -> LocalStatus:
         try:
@@ -96,7 +129,9 @@ class LocalEtcd:
         return LocalStatus(member=status.header.member_id, revision=status.header.revision, members=len(listed.members))
 
     def _channel(self) -> grpc.Channel:
-        return grpc.insecure_channel(self._address, options=BASE_CHANNEL_OPTIONS)
+        return grpc.insecure_channel(
+            self._address, options=(*BASE_CHANNEL_OPTIONS, ("grpc.max_receive_message_length", -1))
+        )
 
     def _retry(self, ask: Callable[[], LocalStatus]) -> LocalStatus:
         until = time.monotonic() + self._timeout
@@ -119,19 +154,27 @@ def verify_single_member(local_etcd: LocalEtcd, member: int) -> int:
     return status.revision
 
 
+def verify_revision(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
+    """Return the restored revision. Raises Failure unless etcd started at it.
+
+    No client keeps the restored leases alive, so etcd may already have deleted their keys in later revisions.
+    """
+    found, expected = local_etcd.status().revision, selected.restored_revision
+    if found < expected or (found > expected and not local_etcd.has_revoked_leases()):
+        raise Failure(DRILL_DIFFERS, f"{selected.key}: restored revision {found}, expected {expected}")
+    return expected
+
+
 def verify_restored_data(local_etcd: LocalEtcd, selected: SelectedSnapshot) -> int:
     """Return the restored revision. Raises Failure if the revision or the KV hash differs from the manifest.
 
     If either hash is unavailable, only the revision and etcd's own checksum are verified.
     """
-    status = local_etcd.status()
-    if status.revision != selected.revision:
-        message = f"{selected.key}: restored revision {status.revision}, expected {selected.revision}"
-        raise Failure(DRILL_DIFFERS, message)
+    revision = verify_revision(local_etcd, selected)
     if selected.hash_kv:
         found, since = local_etcd.hash_at(selected.revision) or (selected.hash_kv, selected.compact_revision)
         if (found, since) != (selected.hash_kv, selected.compact_revision):
             actual = f"{found} (compact revision {since})"
             expected = f"{selected.hash_kv} (compact revision {selected.compact_revision})"
             raise Failure(DRILL_DIFFERS, f"{selected.key}: the restored data has KV hash {actual}, expected {expected}")
-    return status.revision
+    return revision

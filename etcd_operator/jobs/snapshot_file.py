@@ -1,4 +1,4 @@
-"""The etcd snapshot format: verifies the trailing SHA-256 and reads the revision from the bbolt file.
+"""The etcd snapshot format: verifies the trailing SHA-256 and reads the bbolt file.
 
 The revision is that of the last key in the bucket `key`, or the compact revision in the bucket `meta` if compaction
 removed the last keys. Reading it takes a few range requests at any size, and shows that the file is a database.
@@ -10,6 +10,7 @@ from __future__ import annotations
 import hashlib
 import struct
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import contextmanager
 
 from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 
@@ -17,14 +18,15 @@ DIGEST_BYTES = 32
 STREAM_CUT = "StreamCut"
 NOT_AN_ETCD_SNAPSHOT = "NotAnEtcdSnapshot"
 BBOLT_MAGIC = 0xED0CDAED
-_PAGE = struct.Struct("<QHHI")  # id, flags, count, overflow
-_META = struct.Struct("<IIIIQQQQQ")  # magic, version, page size, flags, root page, root sequence, freelist, pgid, txid
-_BRANCH_ELEMENT = struct.Struct("<IIQ")  # position, key size, page
-_LEAF_ELEMENT = struct.Struct("<IIII")  # flags, position, key size, value size
-_BRANCH, _LEAF = 0x01, 0x02
+PAGE = struct.Struct("<QHHI")  # id, flags, count, overflow
+META = struct.Struct("<IIIIQQQQQ")  # magic, version, page size, flags, root page, root sequence, freelist, pgid, txid
+BRANCH_ELEMENT = struct.Struct("<IIQ")  # position, key size, page
+LEAF_ELEMENT = struct.Struct("<IIII")  # flags, position, key size, value size
+BRANCH, LEAF = 0x01, 0x02
+COMPACT_REVISION_KEYS = (b"finishedCompactRev", b"scheduledCompactRev")
 _HEAD_BYTES = 8192
 _MAX_PAGE_BYTES = 64 << 10
-_MAX_OVERFLOW_PAGES = 1 << 14  # more than any page of keys or buckets needs; values are not read
+_MAX_OVERFLOW_PAGES = 1 << 18
 _MAX_DEPTH = 64
 ReadRange = Callable[[int, int], bytes]
 """Reads the file, given an offset and a length."""
@@ -69,35 +71,51 @@ class VerifiedStream:
 
 def read_revision(read: ReadRange) -> int:
     """Return the revision of the database. Raises Failure if the file is not an etcd database."""
+    with translate_format_errors():
+        return BoltReader(read).revision()
+
+
+@contextmanager
+def translate_format_errors() -> Iterator[None]:
+    """Convert the errors of a BoltReader to Failure."""
     try:
-        return _BoltReader(read).revision()
+        yield
     except (struct.error, IndexError, ValueError) as error:
         raise Failure(NOT_AN_ETCD_SNAPSHOT, f"The file is not an etcd database: {error}") from None
 
 
-class _BoltReader:
+class BoltReader:
+    """Reads the buckets of an etcd database, which are never nested."""
+
     def __init__(self, read: ReadRange) -> None:
         self._read = read
-        self._page_bytes, self._root = self._newest_meta()
+        self.page_bytes, self._root = self._newest_meta()
+
+    def bucket_names(self) -> list[bytes]:
+        """Return the names of all buckets, in order."""
+        return [name for name, _ in self._elements(self._root)]
+
+    def items(self, bucket: bytes) -> Iterator[Element]:
+        """Yield the keys and values of a bucket in order, with one leaf in memory at a time."""
+        return self._elements(self._bucket(bucket))
 
     def revision(self) -> int:
+        """Return the revision at which etcd would start."""
         last = self._last_key(self._bucket(b"key"))
         compacted = [
-            int.from_bytes(value[:8], "big")
-            for name, value in self._elements(self._bucket(b"meta"))
-            if name in (b"finishedCompactRev", b"scheduledCompactRev")
+            int.from_bytes(value[:8], "big") for name, value in self.items(b"meta") if name in COMPACT_REVISION_KEYS
         ]
         return max([int.from_bytes(last[:8], "big"), 1, *compacted])
 
     def _newest_meta(self) -> tuple[int, int]:
         head = self._read(0, _HEAD_BYTES)
-        first = _META.unpack_from(head, _PAGE.size)
+        first = META.unpack_from(head, PAGE.size)
         if first[0] != BBOLT_MAGIC:
             raise ValueError("it has no bbolt header")
         page_bytes = first[2]
         if not 512 <= page_bytes <= _MAX_PAGE_BYTES:
             raise ValueError(f"its page size of {page_bytes} bytes is invalid")
-        second = _META.unpack_from(self._read(page_bytes, _PAGE.size + _META.size), _PAGE.size)
+        second = META.unpack_from(self._read(page_bytes, PAGE.size + META.size), PAGE.size)
         newest = max((m for m in (first, second) if m[0] == BBOLT_MAGIC), key=lambda m: m[-1])
         return page_bytes, newest[4]
 
@@ -112,29 +130,30 @@ class _BoltReader:
     def _page(self, at: bytes | int) -> bytes:
         if isinstance(at, bytes):
             return at
-        page = self._read(at * self._page_bytes, self._page_bytes)
-        overflow = _PAGE.unpack_from(page)[3]
+        page = self._read(at * self.page_bytes, self.page_bytes)
+        overflow = PAGE.unpack_from(page)[3]
         if overflow > _MAX_OVERFLOW_PAGES:
             raise ValueError(f"page {at} is too large")
-        return page if not overflow else page + self._read((at + 1) * self._page_bytes, overflow * self._page_bytes)
+        return page if not overflow else page + self._read((at + 1) * self.page_bytes, overflow * self.page_bytes)
 
-    def _elements(self, at: bytes | int, depth: int = 0) -> list[Element]:
-        """Return all keys and values under a page. Use it only for small trees."""
+    def _elements(self, at: bytes | int, depth: int = 0) -> Iterator[Element]:
         page = self._page(at)
-        _, flags, count, _ = _PAGE.unpack_from(page)
-        if flags & _BRANCH and depth < _MAX_DEPTH:
-            return [e for i in range(count) for e in self._elements(_child(page, i), depth + 1)]
-        if not flags & _LEAF:
+        _, flags, count, _ = PAGE.unpack_from(page)
+        if flags & BRANCH and depth < _MAX_DEPTH:
+            for index in range(count):
+                yield from self._elements(_child(page, index), depth + 1)
+        elif flags & LEAF:
+            yield from (_leaf(page, index) for index in range(count))
+        else:
             raise ValueError(f"page {at!r} is neither branch nor leaf")
-        return [_leaf(page, i) for i in range(count)]
 
     def _last_key(self, at: bytes | int) -> bytes:
         for _ in range(_MAX_DEPTH):
             page = self._page_head(at)
-            _, flags, count, _ = _PAGE.unpack_from(page)
-            if flags & _LEAF:
+            _, flags, count, _ = PAGE.unpack_from(page)
+            if flags & LEAF:
                 return _leaf_key(page, count - 1) if count else bytes(8)
-            if not flags & _BRANCH or not count:
+            if not flags & BRANCH or not count:
                 raise ValueError("a page is neither branch nor leaf")
             at = _child(page, count - 1)
         raise ValueError("its tree is too deep")
@@ -143,31 +162,31 @@ class _BoltReader:
         """Read enough of a page to include all its keys, without fetching a large last value."""
         if isinstance(at, bytes):
             return at
-        page = self._read(at * self._page_bytes, self._page_bytes)
-        _, flags, count, overflow = _PAGE.unpack_from(page)
+        page = self._read(at * self.page_bytes, self.page_bytes)
+        _, flags, count, overflow = PAGE.unpack_from(page)
         if not overflow or not count:
             return page
         # A leaf interleaves keys and values; the last element gives the position of the last key.
-        element = _PAGE.size + (count - 1) * 16
+        element = PAGE.size + (count - 1) * 16
         if element + 16 > len(page):
             return self._page(at)
-        if flags & _BRANCH:
-            position, size, _ = _BRANCH_ELEMENT.unpack_from(page, element)
+        if flags & BRANCH:
+            position, size, _ = BRANCH_ELEMENT.unpack_from(page, element)
         else:
-            _, position, size, _ = _LEAF_ELEMENT.unpack_from(page, element)
+            _, position, size, _ = LEAF_ELEMENT.unpack_from(page, element)
         end = element + position + size
         if end <= len(page):
             return page
-        return page + self._read(at * self._page_bytes + len(page), end - len(page))
+        return page + self._read(at * self.page_bytes + len(page), end - len(page))
 
 
 def _child(page: bytes, index: int) -> int:
-    return int(_BRANCH_ELEMENT.unpack_from(page, _PAGE.size + index * _BRANCH_ELEMENT.size)[2])
+    return int(BRANCH_ELEMENT.unpack_from(page, PAGE.size + index * BRANCH_ELEMENT.size)[2])
 
 
 def _leaf(page: bytes, index: int) -> Element:
-    at = _PAGE.size + index * _LEAF_ELEMENT.size
-    _, position, key_bytes, value_bytes = _LEAF_ELEMENT.unpack_from(page, at)
+    at = PAGE.size + index * LEAF_ELEMENT.size
+    _, position, key_bytes, value_bytes = LEAF_ELEMENT.unpack_from(page, at)
     start = at + position
     return page[start : start + key_bytes], page[start + key_bytes : start + key_bytes + value_bytes]
 

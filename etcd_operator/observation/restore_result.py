@@ -14,7 +14,6 @@ RESTORE_NOT_PENDING = "RestoreNotPending"
 DRILL_DIFFERS = "DrillDiffers"
 ETCD_UNREACHABLE = "EtcdUnreachable"
 STREAM_MISSING = "StreamMissing"
-STREAM_BROKEN = "StreamBroken"
 TARGET_NOT_RECOVERABLE = "TargetNotRecoverable"
 TIMELINE_AMBIGUOUS = "TimelineAmbiguous"
 
@@ -30,8 +29,12 @@ class Replay(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=Tr
     """When the target revision was recorded, in RFC 3339."""
     size: int = 0
     """The most bytes that the revisions add to the database."""
-    sha256: str = ""
-    """The digest of the revisions, by which each member knows that it replays what was verified."""
+    digest: int = 0
+    """The timeline's digest at the target, by which each member knows that it replays what was verified."""
+    cluster_id: str = ""
+    """The etcd cluster that wrote the timeline, in hexadecimal."""
+    highest_revision: int = 0
+    """The highest revision in any timeline under the prefix. Clients may have seen it."""
 
 
 class SelectedSnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):

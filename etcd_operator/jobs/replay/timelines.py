@@ -1,0 +1,107 @@
+"""Finds the timeline that contains a target, from listings alone."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from common.control.condition import epoch
+from common.snapshot.failure import Failure
+from etcd_operator.jobs.replay.target import Target, format_time
+from etcd_operator.jobs.stream.store import (
+    Base,
+    StreamStore,
+    Timeline,
+    contiguous_runs,
+    recoverable_windows,
+    sequence_number,
+)
+from etcd_operator.observation.restore_result import TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS
+from etcd_operator.observation.stream_report import RecoverableWindow
+
+MAX_NAMED_WINDOWS = 8  # more would not fit a termination message
+
+
+class StoredTimeline(Struct, frozen=True, kw_only=True):
+    """What the bucket has of one timeline."""
+
+    record: Timeline
+    bases: Sequence[Base]
+    windows: Sequence[RecoverableWindow]
+    last_revision: int
+    """The highest revision in any of its objects, reachable or not."""
+
+    @property
+    def number(self) -> int:
+        """The sequence number. Two streamers that start at once can record one history twice under it."""
+        return sequence_number(self.record.id)
+
+    def bases_for(self, target: Target) -> list[Base]:
+        """Return the bases that have no write after the target, newest first."""
+        return [
+            base
+            for base in reversed(self.bases)
+            if (target.revision is None or base.revision <= target.revision <= self.last_revision)
+            and (target.time is None or base.observed <= target.time)
+        ]
+
+
+def read_timelines(store: StreamStore) -> list[StoredTimeline]:
+    """Return the timelines, oldest first."""
+    found = []
+    for record in store.timelines():
+        bases, runs = store.bases(record.id), contiguous_runs(store.segments(record.id))
+        last = max([record.start_revision, *(base.revision for base in bases), *(run.last for run in runs)])
+        windows = recoverable_windows(bases, runs)
+        found.append(StoredTimeline(record=record, bases=bases, windows=windows, last_revision=last))
+    return found
+
+
+def pick_timeline(timelines: Sequence[StoredTimeline], target: Target) -> StoredTimeline:
+    """Return the timeline to replay, which has a base for the target. Raises Failure."""
+    if target.timeline:
+        candidates = [t for t in timelines if t.record.id == target.timeline]
+    elif target.revision is not None:
+        candidates = list(timelines)
+    else:  # only the history that the cluster had at that time will do
+        begun = [t for t in timelines if target.time is None or epoch(t.record.time) * 1000 <= target.time]
+        candidates = [t for t in begun if t.number == begun[-1].number]
+    usable = [t for t in candidates if t.bases_for(target)]
+    if not usable:
+        raise not_recoverable(timelines, target)
+    if usable[0].number != usable[-1].number:
+        problem = f"Revision {target.revision} exists in several timelines, where it can have different data"
+        raise Failure(TIMELINE_AMBIGUOUS, f"{problem}; set timeline to one of them: {_describe_windows(usable)}")
+    return max(reversed(usable), key=lambda t: t.last_revision)
+
+
+def ends_in_gap(timelines: Sequence[StoredTimeline], timeline: StoredTimeline) -> bool:
+    """Whether the cluster is known to have had writes after the timeline's end that the bucket lacks."""
+    following = next((t for t in timelines if t.number > timeline.number), None)
+    if following is None:
+        return False
+    same_cluster = following.record.cluster_id == timeline.record.cluster_id
+    skips_revisions = same_cluster and following.record.start_revision > timeline.last_revision
+    return skips_revisions or following.number > timeline.number + 1
+
+
+def not_recoverable(timelines: Sequence[StoredTimeline], target: Target) -> Failure:
+    """Return the failure for a target outside the windows."""
+    if target.time is not None:
+        wanted = f"The time {format_time(target.time)}"
+    else:
+        wanted = "The latest revision" if target.revision is None else f"Revision {target.revision}"
+    wanted += f" of timeline {target.timeline}" if target.timeline else ""
+    return Failure(TARGET_NOT_RECOVERABLE, f"{wanted} is not in a recoverable window: {_describe_windows(timelines)}")
+
+
+def _describe_windows(timelines: Sequence[StoredTimeline]) -> str:
+    windows = [window for timeline in timelines for window in timeline.windows][::-1]
+    named = [
+        f"timeline {w.timeline} has revisions {w.first_revision} to {w.last_revision} ({w.first_time} to {w.last_time})"
+        for w in windows[:MAX_NAMED_WINDOWS]
+    ]
+    if len(windows) > len(named):
+        named.append("triad backups lists the older windows")
+    return "; ".join(named) or "no timeline has a full snapshot to start from"

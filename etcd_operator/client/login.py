@@ -29,6 +29,11 @@ class Token:
     token. A restore resets the index, so an older token makes calls hang instead of fail.
     """
 
+    @property
+    def kind(self) -> str:
+        """The issuer's --auth-token type, `jwt` or `simple`; empty without a token."""
+        return "" if not self.value else "jwt" if self.value.count(".") > 1 else "simple"
+
 
 _TOKENS: OrderedDict[tuple[str, str], Token] = OrderedDict()
 

@@ -21,7 +21,7 @@ def count_lost_voters(observed: Observation, apart: Collection[str] = ()) -> tup
     kept = voters.keys() - lost - empty
     # A member whose volume was never observed may be a voter that has its data.
     known = observed.record.volumes.keys() | empty
-    unrecorded = sum(pod_of_url(url) not in known for _, url in observed.record.initial_cluster)
+    unrecorded = sum(pod_of_url(url) not in known for url in dict(observed.record.initial_cluster).values())
     return len(lost), len(lost) + len(kept) + unrecorded
 
 

@@ -110,21 +110,22 @@ def test_no_client_ca_is_set_without_client_authentication() -> None:
 
 
 @pytest.mark.parametrize(
-    ("holding", "desired"),
+    ("holding", "desired", "expected"),
     [
-        (TLS_OFF, {"mode": "Own"}),
-        (desired_tls_config("db", spec(tls=OWN).tls), {"mode": "Off"}),
+        (TLS_OFF, {"mode": "Own"}, "without TLS; to turn it on, set spec.tls.plaintextClients to Allow"),
+        (desired_tls_config("db", spec(tls=OWN).tls), {"mode": "Off"}, "TLS cannot be turned off"),
         (
             desired_tls_config("db", spec(tls=OWN).tls),
             {"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"},
+            "the mode cannot change",
         ),
     ],
 )
-def test_tls_mode_change_is_ignored_and_reported(holding: TlsConfig, desired: dict[str, Any]) -> None:
+def test_tls_mode_change_is_ignored_and_reported(holding: TlsConfig, desired: dict[str, Any], expected: str) -> None:
     observed = made_with(holding, **desired)
     assert observed.tls.config == holding
     condition = next(c for c in analyze(observed).conditions if c.type == "FieldsNotActedOn")
-    assert "spec.tls (the cluster was created" in condition.message
+    assert expected in condition.message
     assert TLS_ANNOTATION in applied(observed, "StatefulSet")["metadata"]["annotations"] or holding == TLS_OFF
 
 

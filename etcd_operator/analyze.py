@@ -36,12 +36,14 @@ from etcd_operator.rules import (
     state,
     status,
     storage,
+    stream,
     tls,
     upgrade,
     validation,
 )
 from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.restore import clean_up_old_data, restore
+from etcd_operator.rules.stream_status import with_stream_status
 
 WARNING_RULES = (
     auth.warn_operator_denied,
@@ -93,7 +95,7 @@ def analyze(observed: Observation) -> Plan:
     if (blocked := health.paused(observed)) is not None:
         return _with_status(observed, blocked)
     try:
-        for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth):
+        for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
@@ -129,6 +131,7 @@ def analyze(observed: Observation) -> Plan:
         *next_steps,
         *backup.snapshot_steps(observed),
         *backup.drill_steps(observed),
+        *stream.stream_steps(observed),
         *late_steps,
     )
     plan = msgspec.structs.replace(merge_plans([*concurrent, outcome]), steps=steps)
@@ -188,7 +191,7 @@ NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 def _with_status(observed: Observation, plan: Plan) -> Plan:
     """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
     has_activity = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
-    return msgspec.structs.replace(
+    plan = msgspec.structs.replace(
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
@@ -197,3 +200,4 @@ def _with_status(observed: Observation, plan: Plan) -> Plan:
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},
         requeue_after=plan.requeue_after if has_activity or plan.requeue_after is None else NO_PODS_REQUEUE_SECONDS,
     )
+    return with_stream_status(observed, plan)

@@ -39,7 +39,7 @@ from common.snapshot.job_settings import JobSettings
 from etcd_operator.api.readiness import CLUSTER_READINESS
 from etcd_operator.api.v1_import import ImportFrom, ImportStatus
 from etcd_operator.api.v1_security import TLS, Auth
-from etcd_operator.api.v1_stream import EtcdSchedule
+from etcd_operator.api.v1_stream import ContinuousBackupStatus, EtcdSchedule
 
 DEFAULT_REPOSITORY = "quay.io/coreos/etcd"
 VERSION_PATTERN = r"v?[0-9]{1,3}\.[0-9]{1,3}\.[0-9]{1,3}(-[0-9A-Za-z.-]{1,40})?"
@@ -309,6 +309,9 @@ class EtcdClusterStatus(Struct, rename="camel", frozen=True, kw_only=True):
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
     import_: ImportStatus | None = field(default=None, name="import")
+    continuous_backup: Annotated[
+        list[ContinuousBackupStatus], doc("Recoverable window and lag of each schedule with continuous backup.")
+    ] = []
 
 
 KIND = Kind(

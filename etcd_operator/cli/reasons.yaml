@@ -129,6 +129,27 @@
     NameDiffers: A legacy EtcdRestore does not have the name of its cluster. | Make `metadata.name` and
       `spec.etcdCluster.name` equal.
     NotServed: The source of a legacy EtcdRestore is unsupported or invalid. | Use an S3 source.
+- title: etcd continuous backup
+  text: >-
+    These are reasons of `ContinuousBackupHealthy`, a condition of clusters with a
+    [continuous backup](../etcd/continuous-backup.md). It also takes the reasons of a failed snapshot.
+  entries:
+    ContinuousBackupHealthy: The condition is `True` while every revision reaches the bucket within 30 seconds.
+    Streaming: Revisions are being stored.
+    StreamerStarting: The streamer is starting, or is taking the full snapshot that its stream builds on.
+    StreamerDoesNotStart: The Deployment of the streamer or its pod cannot be created or started. | Describe the
+      Deployment and its pod, and check the ServiceAccount, image, quota and scheduling.
+    StreamerNotResponding: The operator gets no report from the streamer, which may still be working. | Check its log,
+      and that NetworkPolicies let the operator reach port 8080 of its pod.
+    StreamStalled: The streamer reports no error, but is more than 30 seconds behind. | Check its log, its CPU and the
+      latency of the bucket.
+    StreamOvertaken: etcd compacted revisions before they were stored, and a new full snapshot is being taken. | If it
+      recurs, raise `spec.etcd.autoCompactionRetention`.
+    BackupGap: Some revisions cannot be restored, because etcd compacted them before they were stored (event).
+    StreamCleanupFailed: Revisions are being stored, but retention, merging or an additional snapshot failed. | Check
+      that the credentials may list, read, write and delete objects.
+    PermissionMissing: The operator may not list Deployments, so it cannot run the streamer. | Apply the RBAC objects of
+      this release, from its manifest or the Helm chart.
 - title: etcd steps
   column: Step
   entries:

@@ -13,11 +13,12 @@ from etcd_operator.api.v1 import EtcdClusterSpec, RestoreFrom
 
 
 class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
-    """The snapshot to restore and the target cluster. The restore runs once; later edits have no effect."""
+    """The data to restore and the target cluster. The restore runs once; later edits have no effect."""
 
     cluster_name: Annotated[Label, doc("Name of the target cluster in the same namespace. Its data is replaced.")]
     source: Annotated[
-        RestoreFrom, doc("Snapshot to restore. Defaults to the newest one of the cluster's first schedule.")
+        RestoreFrom,
+        doc("Snapshot or point in time to restore. Defaults to the newest snapshot of the cluster's first schedule."),
     ] = RestoreFrom()
     template: Annotated[EtcdClusterSpec | None, doc("Spec of the cluster to create if it does not exist.")] = None
 
@@ -28,7 +29,7 @@ class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     phase: Annotated[str, doc("Current phase: Pending, Verifying, Stopping, Restoring, Succeeded or Failed.")] = ""
     message: Annotated[str, doc("What the restore is waiting for, why it failed, or what was lost.")] = ""
     key: Annotated[str, doc("Object key of the selected snapshot.")] = ""
-    revision: Annotated[int, doc("etcd revision of the selected snapshot.")] = 0
+    revision: Annotated[int, doc("etcd revision of the restored data.")] = 0
     revision_before: Annotated[int, doc("Revision of the cluster when it was stopped, or 0 if it was unreachable.")] = 0
     revision_after: Annotated[int, doc("Revision at which the cluster resumed.")] = 0
     safety_snapshot_key: Annotated[
@@ -38,6 +39,10 @@ class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     completion_time: CompletionTime = ""
     conditions: Conditions = []
     observed_generation: ObservedGeneration = 0
+    timeline: Annotated[str, doc("Timeline of the continuous backup that is replayed on top of the snapshot.")] = ""
+    revision_time: Annotated[str, doc("Time when the continuous backup recorded the restored revision (RFC 3339).")] = (
+        ""
+    )
 
 
 KIND = Kind(
@@ -57,6 +62,6 @@ KIND = Kind(
     family="restore",
     revision=5,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
-    doc="A one-time restore of an etcd cluster from a snapshot.",
+    doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
     readiness=Readiness(),
 )

@@ -37,7 +37,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import APPLICATION, DATA_VOLUME, VERSION_ANNOTATION
 from etcd_operator.objects.restore import JobContext, ensure_job, selection_job
 from etcd_operator.observation.members import MAX_MEMBERS
-from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
+from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreRequest, restore_from_id
 from etcd_operator.observation.restore_result import VOLUME_TOO_SMALL
 from etcd_operator.observation.state import ClusterRecord
@@ -54,8 +54,8 @@ from etcd_operator.observe.restore import (
     target_cluster_name,
 )
 from etcd_operator.rules.backup import undo_advice
-from etcd_operator.rules.restore import describe_recovery
-from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space
+from etcd_operator.rules.restore_progress import can_restore_without, insufficient_space, restored_size
+from etcd_operator.rules.restore_report import describe_recovery
 
 REQUEUE_SECONDS = 2.0
 PENDING_REQUEUE_SECONDS = 10.0  # polls for changes that no watch reports
@@ -163,7 +163,7 @@ def analyze(observed: EtcdRestoreObservation) -> Plan:
         return _succeeded(observed, done)
     active = observed.recovery_state.restoring
     if active is not None and active.id == observed.request.id:
-        starting = f"Starting all members from {active.chosen.key}"
+        starting = f"Starting all members from {describe_selection(active.chosen)}"
         message = starting if active.stage == "Restoring" else "Stopping all members"
         return _in_progress(observed, active.stage, message + undo_advice(active.safety))
     if observed.name_mismatch:
@@ -203,9 +203,9 @@ def _select_snapshot(observed: EtcdRestoreObservation, context: JobContext) -> P
     if run is not None and run.ended and not run.succeeded:
         return _failed(observed, run.outcome.reason or "Failed", run.why)
     if run is not None and run.outcome.chosen is not None:
-        if small := insufficient_space(run.outcome.chosen.size, observed.volumes):
+        if small := insufficient_space(restored_size(run.outcome.chosen), observed.volumes):
             return _failed(observed, VOLUME_TOO_SMALL, small)
-        message = f"Verified {run.outcome.chosen.key}; the cluster takes a safety snapshot, then stops"
+        message = f"Verified {describe_selection(run.outcome.chosen)}; the cluster takes a safety snapshot, then stops"
         return _in_progress(observed, "Verifying", message)
     message = (run.complaint if run is not None else "") or "Selecting and verifying the snapshot"
     manifest = selection_job(context, observed.request, observed.request.source, observed.version)
@@ -257,6 +257,8 @@ def _succeeded(observed: EtcdRestoreObservation, done: FinishedRecovery) -> Plan
     }
     if done.safety is not None and done.safety.key:
         status["safetySnapshotKey"] = done.safety.key
+    if done.timeline:
+        status |= {"timeline": done.timeline, "revisionTime": done.revision_time}
     return Plan(status=status, conditions=(_final_condition(status),))
 
 
@@ -266,7 +268,9 @@ def _status(observed: EtcdRestoreObservation, phase: str, message: str) -> dict[
     selected = active.chosen if active is not None and active.id == observed.request.id else None
     selected = selected or (observed.run.outcome.chosen if observed.run is not None else None)
     if selected is not None:
-        status |= {"key": selected.key, "revision": selected.revision}
+        status |= {"key": selected.key, "revision": selected.restored_revision}
+        if selected.replay is not None:
+            status |= {"timeline": selected.replay.timeline, "revisionTime": selected.replay.time}
     return status
 
 

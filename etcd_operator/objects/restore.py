@@ -10,16 +10,18 @@ from msgspec import Struct
 from common.control.plan import Apply, Delete, Step
 from common.kube.compare import APPLIED_HASH, with_applied_hash
 from common.resources.fields import go_duration
-from common.snapshot.api import S3Location, ScheduleWithDrill
+from common.snapshot.api import S3Location
 from common.snapshot.arguments import S3_CREDENTIALS_DIRECTORY, key_prefix, without_empty
 from common.snapshot.job_pods import fit_job_pod, with_container_user
 from common.snapshot.job_settings import JobSettings
 from common.snapshot.jobs import drill_name
 from common.snapshot.observation import SCHEDULE_LABEL
 from common.snapshot.schedule import DEFAULT_TIME_ZONE
+from common.snapshot.target import RecoveryTarget
 from common.workload import names
 from common.workload.manifests import container_security, owner_reference, pod_security
 from common.workload.registry import Registry
+from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.api.versions import parse_version
 from etcd_operator.objects.backup import DEFAULT_TIMEOUT_SECONDS
 from etcd_operator.objects.names import (
@@ -162,15 +164,16 @@ def rebuild_job(observed: Observation, active: ActiveRebuild) -> Manifest:
     )
 
 
-def drill_cron_job(observed: Observation, schedule: ScheduleWithDrill) -> Manifest:
-    """Return the CronJob that test-restores a schedule's newest snapshot. It runs even while the operator is down."""
+def drill_cron_job(observed: Observation, schedule: EtcdSchedule) -> Manifest:
+    """Return the CronJob that test-restores a schedule's newest data. It runs even while the operator is down."""
     context = job_context(observed)
     version = member_version(observed)
     parsed = parse_version(version)
     assert parsed is not None  # noqa: S101 - validated by an earlier rule
     image, secret = member_image(observed), schedule.destination.secret_name
     prefix = key_prefix(schedule.destination, context.namespace, context.cluster)
-    source = RestoreSource(destination=schedule.destination, prefix=prefix)
+    target = RecoveryTarget() if streaming_schedules([schedule]) else None
+    source = RestoreSource(destination=schedule.destination, prefix=prefix, target=target)
     labels = names.labels(OPERATOR, RESTORE_APPLICATION, context.kind, context.cluster)
     labels |= {RESTORE_PART_LABEL: "drill", SCHEDULE_LABEL: schedule.name}
     bring = {"name": "bring", "image": context.image, "command": [], "arguments": drill_args(source, version)}

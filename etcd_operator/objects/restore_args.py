@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
+import msgspec
+
 from common.snapshot.api import S3Location
 from common.snapshot.arguments import bucket_options, format_args, without_empty
 from etcd_operator.api.ports import CLIENT_PORT, PEER_PORT
@@ -34,22 +36,27 @@ def choose_args(source: RestoreSource, version: str) -> list[str]:
     """Return the arguments that select a snapshot."""
     query = {"prefix": source.prefix, "key": source.key, "before": source.before}
     options = format_args(without_empty({**query, "before-revision": source.before_revision, "etcd-version": version}))
-    return subcommand_args("choose", *bucket_args(source.destination), *options)
+    return subcommand_args("choose", *bucket_args(source.destination), *options, *_target_args(source))
 
 
 def drill_args(source: RestoreSource, version: str) -> list[str]:
-    """Return the arguments that download the newest snapshot for a drill."""
+    """Return the arguments that download the newest data for a drill."""
     options = [f"--prefix={source.prefix}", f"--etcd-version={version}", f"--folder={DATA_DIR}"]
-    return subcommand_args("drill", *bucket_args(source.destination), *options)
+    return subcommand_args("drill", *bucket_args(source.destination), *options, *_target_args(source))
+
+
+def _target_args(source: RestoreSource) -> list[str]:
+    return [] if source.target is None else format_args(source.target.options() | {"best-effort": source.best_effort})
 
 
 def fetch_args(active: ActiveRestore) -> list[str]:
     """Return the arguments that download the selected snapshot to the pod's volume."""
     selected = active.chosen
+    replay = [] if selected.replay is None else [f"--replay={msgspec.json.encode(selected.replay).decode()}"]
     return subcommand_args(
         "fetch", *bucket_args(active.destination), f"--key={selected.key}", f"--size={selected.size}",
         f"--sha256={selected.sha256}", f"--folder={DATA_DIR}", f"--id={active.id}", "--pod=$(POD_NAME)",
-        "--pending=$(RESTORE_PENDING)",
+        "--pending=$(RESTORE_PENDING)", *replay,
     )  # fmt: skip
 
 

@@ -11,9 +11,10 @@ from msgspec import Struct
 
 from common.snapshot.api import StoredLocation
 from common.workload.manifests import decode_or
-from etcd_operator.observation.restore_result import SelectedSnapshot
+from etcd_operator.observation.restore_result import Replay, SelectedSnapshot
 
 MAX_HISTORY = 10
+_REPLAY_SEPARATOR = " replay "
 
 
 class SafetySnapshot(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -62,6 +63,8 @@ class ActiveRebuild(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
     lost: tuple[str, ...]
     """Pods whose volumes are gone."""
     after: int = 0
+    warning: str = ""
+    """Why the continuous backup was not used, although it may have later revisions."""
 
 
 class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -76,8 +79,14 @@ class FinishedRecovery(Struct, frozen=True, omit_defaults=True, rename="camel", 
     before: int = 0
     after: int = 0
     snapshot: int = 0
-    """The snapshot's revision. `after` is higher if the revision was bumped."""
+    """The revision of the restored data. `after` is higher if the revision was bumped."""
     safety: SafetySnapshot | None = None
+    timeline: str = ""
+    """The timeline of the continuous backup that was replayed, if any."""
+    revision_time: str = ""
+    """When the continuous backup recorded the restored revision."""
+    warning: str = ""
+    """How the result differs from what was requested."""
 
 
 class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_only=True):
@@ -135,9 +144,53 @@ class RecoveryState(Struct, frozen=True, omit_defaults=True, rename="camel", kw_
 
 def decode_recovery_state(text: str) -> RecoveryState:
     """Decode the state. Invalid input yields an empty state."""
-    return decode_or(text, RecoveryState()) if text else RecoveryState()
+    state = decode_or(text, RecoveryState()) if text else RecoveryState()
+    if state.restoring is None and state.lasting is None:
+        return state
+    return msgspec.structs.replace(state, restoring=_unfolded(state.restoring), lasting=_unfolded(state.lasting))
 
 
 def encode_recovery_state(progress: RecoveryState) -> str:
     """Encode the state. An empty state yields an empty string."""
-    return "" if progress == RecoveryState() else msgspec.json.encode(progress).decode()
+    if progress == RecoveryState():
+        return ""
+    stored = msgspec.structs.replace(progress, restoring=_folded(progress.restoring), lasting=_folded(progress.lasting))
+    return msgspec.json.encode(stored).decode()
+
+
+def _folded(active: ActiveRestore | None) -> ActiveRestore | None:
+    """Store the replay as part of the snapshot's checksum.
+
+    Release 0.1.0 would drop a new key and restore the remaining members from the base snapshot alone. It keeps the
+    checksum, which matches no object, so those members wait until the operator is upgraded again.
+    """
+    if active is None or active.chosen.replay is None:
+        return active
+    sha256 = active.chosen.sha256 + _REPLAY_SEPARATOR + msgspec.json.encode(active.chosen.replay).decode()
+    return msgspec.structs.replace(active, chosen=msgspec.structs.replace(active.chosen, sha256=sha256, replay=None))
+
+
+def _unfolded(active: ActiveRestore | None) -> ActiveRestore | None:
+    if active is None or _REPLAY_SEPARATOR not in active.chosen.sha256:
+        return active
+    sha256, _, text = active.chosen.sha256.partition(_REPLAY_SEPARATOR)
+    try:
+        replay = msgspec.json.decode(text, type=Replay)
+    except msgspec.MsgspecError:
+        return active  # the checksum keeps the members from starting on the base snapshot
+    return msgspec.structs.replace(active, chosen=msgspec.structs.replace(active.chosen, sha256=sha256, replay=replay))
+
+
+def describe_selection(selected: SelectedSnapshot) -> str:
+    """Describe the data that a restore starts the members from."""
+    replay = selected.replay
+    if replay is None:
+        return describe_data(selected.key, selected.revision)
+    return describe_data(selected.key, replay.revision, replay.timeline, replay.time)
+
+
+def describe_data(key: str, revision: int, timeline: str = "", time: str = "") -> str:
+    """Describe a snapshot, or a revision of a continuous backup that starts from it."""
+    if not timeline:
+        return f"{key} at revision {revision}"
+    return f"{key} and timeline {timeline} up to revision {revision}" + f" ({time})" * bool(time)

@@ -9,12 +9,15 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
-from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
+from common.snapshot.manifest import Owner
 from common.snapshot.observation import ObservedDrills
+from common.snapshot.target import RecoveryTarget
 from common.workload.registry import Registry
 from etcd_operator.api.coreos_v1beta2_restore import RestoreSpec
 from etcd_operator.api.v1 import RestoreFrom
+from etcd_operator.api.v1_stream import EtcdSchedule, streaming_schedules
 from etcd_operator.observation.restore_result import RestoreResult
 
 RestoreJobType = Literal["choose", "rebuild", "tidy", "drill"]
@@ -37,6 +40,12 @@ class RestoreSource(Struct, frozen=True, kw_only=True):
     """An RFC 3339 time."""
     before_revision: int | None = None
     bump: int | None = None
+    target: RecoveryTarget | None = None
+    """Set for a point-in-time restore."""
+    best_effort: bool = False
+    """Whether a broken or missing continuous backup yields the latest reachable data instead of a failure."""
+    successor: Owner | None = None
+    """The new cluster, if it will store its own snapshots under the prefix that it is restored from."""
 
 
 class RestoreRequest(Struct, frozen=True, kw_only=True):
@@ -65,6 +74,7 @@ class ObservedRestoreJob(Struct, frozen=True, kw_only=True):
     """The member pod whose volume it uses."""
     schedule: str = ""
     """Set only for a drill."""
+    started_at: float = 0.0
     ended_at: float = 0.0
     ended: bool = False
     terminating: bool = False
@@ -120,17 +130,20 @@ def make_restore_id(*text: str) -> str:
 
 
 def resolve_source(
-    requested: RestoreFrom, prefix: str, schedules: Sequence[SnapshotSchedule], taken: Mapping[str, SnapshotLocation]
+    requested: RestoreFrom, prefix: str, schedules: Sequence[EtcdSchedule], taken: Mapping[str, SnapshotLocation]
 ) -> RestoreSource | str:
     """Return the source of a restore, or a message that says why it is unknown.
 
-    The destination defaults to that of the first schedule, and its prefix defaults to `prefix`.
+    The destination defaults to that of the first schedule, or for a point in time the first continuous one. Its prefix
+    defaults to `prefix`.
     """
     if requested.snapshot_name is not None:
         found = taken.get(requested.snapshot_name)
         if found is None:
             return f"EtcdSnapshot {requested.snapshot_name} does not exist or has not succeeded"
         return RestoreSource(destination=found[0], key=found[1], bump=requested.bump_revision)
+    if requested.point_in_time:
+        schedules = streaming_schedules(schedules) or [s for s in schedules if s.continuous] or schedules
     destination = requested.destination or default_destination(schedules)
     if destination is None:
         return "The snapshot location is unknown; set source.destination or add a snapshot schedule to the cluster"
@@ -141,6 +154,9 @@ def resolve_source(
         before=requested.before or "",
         before_revision=requested.before_revision,
         bump=requested.bump_revision,
+        target=RecoveryTarget(revision=requested.to_revision, time=requested.to_time, timeline=requested.timeline)
+        if requested.point_in_time
+        else None,
     )
 
 

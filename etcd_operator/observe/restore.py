@@ -15,7 +15,7 @@ from common.kube.compare import APPLIED_HASH
 from common.kube.objects import Job, Pod, RawObject, StatefulSet
 from common.kube.resource import CONFIG_MAP
 from common.resources.kind import CustomResource
-from common.snapshot.api import Destination, SnapshotSchedule
+from common.snapshot.api import Destination
 from common.snapshot.arguments import default_destination
 from common.snapshot.observation import SCHEDULE_LABEL, ObservedDrill, ObservedDrills
 from common.snapshot.observe import job_image, job_start_error, jobs_with_pods, observe_cron_jobs, read_result
@@ -23,6 +23,7 @@ from common.snapshot.on_demand import FINAL_PHASES
 from common.snapshot.restore import CREATED_BY_RESTORE
 from etcd_operator.api import coreos_v1beta2_restore, v1_restore, v1_snapshot
 from etcd_operator.api.hub import spec_of
+from etcd_operator.api.v1_stream import EtcdSchedule
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.objects.restore import (
     RESTORE_APPLICATION,
@@ -30,7 +31,7 @@ from etcd_operator.objects.restore import (
     RESTORE_MEMBER_LABEL,
     RESTORE_PART_LABEL,
 )
-from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState
+from etcd_operator.observation.recovery import FinishedRecovery, RecoveryState, describe_selection
 from etcd_operator.observation.restore import (
     ObservedRestoreJob,
     RestoreObservation,
@@ -54,7 +55,7 @@ def observe_restores(
     key: Key,
     resource: CustomResource,
     world: World,
-    schedules: Sequence[SnapshotSchedule],
+    schedules: Sequence[EtcdSchedule],
     stateful_set: StatefulSet | None,
     report: ClusterReport,
     stuck_pods: int = 0,
@@ -91,7 +92,7 @@ def pending_requests(
     cluster: Key,
     owner: CustomResource,
     world: World,
-    schedules: Sequence[SnapshotSchedule],
+    schedules: Sequence[EtcdSchedule],
     taken: Mapping[str, tuple[Destination, str]],
 ) -> list[RestoreRequest]:
     """Return the cluster's EtcdRestores that may still run, oldest first, except the one that created the cluster."""
@@ -154,7 +155,7 @@ def legacy_final_status(status: Mapping[str, Any]) -> dict[str, Any] | None:
 
 
 def request_for(
-    resource: CustomResource, schedules: Sequence[SnapshotSchedule], taken: Mapping[str, tuple[Destination, str]]
+    resource: CustomResource, schedules: Sequence[EtcdSchedule], taken: Mapping[str, tuple[Destination, str]]
 ) -> RestoreRequest:
     """Return the restore request of an EtcdRestore."""
     meta = resource.metadata
@@ -168,7 +169,7 @@ def request_for(
 
 
 def restorable_snapshots(
-    world: World, namespace: str, schedules: Sequence[SnapshotSchedule] = ()
+    world: World, namespace: str, schedules: Sequence[EtcdSchedule] = ()
 ) -> dict[str, tuple[Destination, str]]:
     """Return the destination and key of each successful EtcdSnapshot in a namespace.
 
@@ -186,7 +187,7 @@ def restorable_snapshots(
     return found
 
 
-def _cluster_schedules(world: World, namespace: str, cluster: str) -> Sequence[SnapshotSchedule]:
+def _cluster_schedules(world: World, namespace: str, cluster: str) -> Sequence[EtcdSchedule]:
     found = find_cluster(world, namespace, cluster)
     spec = None if found is None else spec_of(found[1])
     return () if spec is None else spec.snapshots
@@ -213,6 +214,7 @@ def _observe_job(job: Job, pods: Sequence[Pod], now: float) -> ObservedRestoreJo
         part=labels.get(RESTORE_PART_LABEL, ""),
         pod=labels.get(RESTORE_MEMBER_LABEL, ""),
         schedule=labels.get(SCHEDULE_LABEL, ""),
+        started_at=epoch(job.metadata.creation_timestamp),
         ended_at=epoch(job.status.completion_time or end.last_transition_time) if end is not None else 0.0,
         ended=end is not None,
         terminating=ending,
@@ -235,6 +237,7 @@ def observe_drill(run: ObservedRestoreJob) -> ObservedDrill:
         key=selected.key if selected is not None else "",
         reason=run.outcome.reason,
         message=run.why,
+        note=f"Restored {describe_selection(selected)}" if selected is not None and selected.replay is not None else "",
     )
 
 
@@ -261,6 +264,8 @@ def find_earlier_run(
 
 
 def _could_have_selected(source: RestoreSource, done: FinishedRecovery) -> bool:
+    if source.target is not None:
+        return False
     if source.key:
         return source.key == done.source
     within = source.before_revision is None or done.snapshot <= source.before_revision

@@ -1,6 +1,6 @@
-"""Recovers from a permanent loss of quorum, from the best survivor or from the newest snapshot.
+"""Recovers from a permanent loss of quorum, from the best survivor, a continuous backup or the newest snapshot.
 
-Both can lose acknowledged writes, so recovery requires `spec.recovery`, never runs for members that are merely down,
+Each can lose acknowledged writes, so recovery requires `spec.recovery`, never runs for members that are merely down,
 and reports the loss. `--force-new-cluster` keeps the cluster and member IDs, removes all other members and drops the
 entries that are not known to be committed (etcd, "Disaster recovery").
 """
@@ -9,20 +9,36 @@ from __future__ import annotations
 
 import msgspec
 
-from common.control.condition import timestamp
+from common.control.condition import epoch, timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, proceed, wait
 from common.control.plan import Action, Apply, Delete, Plan, Reason, Step
 from etcd_operator.api.v1 import RestoreFrom
+from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.restore import ensure_job, rebuild_job
 from etcd_operator.observation.calls import ConfirmLoss, ConfirmStopped, ConfirmVolume
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, lost_voters, unverified_pvcs
 from etcd_operator.observation.recovery import ActiveRebuild, FinishedRecovery, RecoveryState
-from etcd_operator.observation.restore import Survivor, build_request, make_restore_id, resolve_source
+from etcd_operator.observation.restore import (
+    ObservedRestoreJob,
+    RestoreRequest,
+    Survivor,
+    build_request,
+    make_restore_id,
+    resolve_source,
+)
+from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.rules import quorum
-from etcd_operator.rules.restore import describe_recovery, restore_after_loss, with_loss_event
-from etcd_operator.rules.restore_progress import members_stopped, quorum_is_back
+from etcd_operator.rules.restore import restore_after_loss
+from etcd_operator.rules.restore_progress import (
+    can_restore_without,
+    fits_on_volumes,
+    members_stopped,
+    quorum_is_back,
+    stuck_pods,
+)
+from etcd_operator.rules.restore_report import describe_recovery, with_loss_event
 from etcd_operator.rules.state import next_record
 
 CONFIRM_LOSS_SECONDS = 10.0
@@ -31,6 +47,9 @@ ELECTION_SECONDS = 30.0
 """The same delay if the responding members might still form a quorum."""
 SURVIVOR_TIMEOUT_SECONDS = 120.0
 """How long to wait for unresponsive survivors, which may have newer data."""
+STREAM_TIMEOUT_SECONDS = 600.0
+STREAM_START_TIMEOUT_SECONDS = 120.0
+"""How long a rebuild waits for the Job that reads the continuous backup to finish, and to start."""
 
 
 def recover_quorum(observed: Observation) -> Plan | None:
@@ -72,7 +91,8 @@ def _start_recovery(observed: Observation, all_lost: bool) -> Plan | None:
         advice = f"Delete ConfigMap {observed.key.name}-members if it is outdated, or create an EtcdRestore."
         return wait("QuorumLost", f"{message}. Not restoring a snapshot: {cause}. {advice}")
     if all_lost:
-        return _restore_from_snapshot(observed, gone)
+        request = _automatic_request(observed, gone)
+        return None if request.source is None else restore_after_loss(observed, request, ConfirmLoss(gone))
     if observed.ephemeral:
         cause = "the remaining data is in emptyDirs, which are deleted with their pods"
         advice = "Take a snapshot of a responding member and restore it."
@@ -92,6 +112,9 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         return wait("QuorumLost", f"{message}; waiting for {who}, which may have newer data{observed.pod_problems}")
     best = max(answering, key=_log_position)
     known = [s.revision for s in answering] + [s.revision for s in observed.snapshots.catalogue]
+    stream = _restore_from_stream(observed, gone, best)
+    if isinstance(stream, Plan):
+        return stream
     rebuild = ActiveRebuild(
         id=make_restore_id(observed.meta.uid, "rebuild", str(observed.recovery_state.doubted_since)),
         stage="Stopping",
@@ -100,21 +123,68 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
         volume=observed.volume_uid(best.pod),
         before=max(known),
         lost=gone,
+        warning=stream,
     )
     why = f"{message}; stopping all members to rebuild the cluster from {best.pod} at revision {best.revision}"
     state = msgspec.structs.replace(observed.recovery_state, rebuild=rebuild, doubted_since=0.0)
     return _save_state(observed, state, Reason("Rebuilding", why), ConfirmLoss(gone))
 
 
-def _restore_from_snapshot(observed: Observation, gone: tuple[str, ...]) -> Plan | None:
-    """Restore the newest snapshot. Returns None if there is no schedule, in which case manual action is required."""
+def _automatic_request(observed: Observation, gone: tuple[str, ...]) -> RestoreRequest:
+    """Request the latest data in S3. Without a schedule it has no source, and manual action is required."""
     prefix = f"{observed.key.namespace}/{observed.key.name}"
-    source = resolve_source(RestoreFrom(), prefix, observed.spec.snapshots, {})
-    if isinstance(source, str):
-        return None
+    continuous = bool(streaming_schedules(observed.spec.snapshots))
+    source = resolve_source(RestoreFrom(to_latest=continuous), prefix, observed.spec.snapshots, {})
+    if not isinstance(source, str):
+        source = msgspec.structs.replace(source, best_effort=continuous)
     id_ = make_restore_id(observed.meta.uid, "snapshot", str(observed.recovery_state.doubted_since))
-    request = build_request(id_, f"The data of {join_names(gone)} is gone", source)
+    return build_request(id_, f"The data of {join_names(gone)} is gone", source)
+
+
+def _restore_from_stream(observed: Observation, gone: tuple[str, ...], best: Survivor) -> Plan | str:
+    """Restore the continuous backup if it is ahead of the survivor, which may have lagged behind the lost members.
+
+    Otherwise return why it could not be used, or an empty string if it has nothing that the survivor lacks.
+    """
+    request = _automatic_request(observed, gone)
+    if request.source is None or request.source.target is None:
+        return ""
+    run = observed.restores.run(request.id, "choose")
+    if run is not None and (problem := _stream_problem(run, observed.now)):
+        return f"The continuous backup could not be read: {problem}"
+    selected = None if run is None else run.outcome.chosen
+    if selected is not None:
+        if not _is_ahead(observed, selected, best):
+            return ""
+        ahead = f"The continuous backup reaches revision {selected.restored_revision}, but"
+        if not fits_on_volumes(observed, selected):
+            return f"{ahead} the volumes are too small to restore it"
+        if not can_restore_without(stuck_pods(observed), observed.record, observed.spec.size):
+            return f"{ahead} too many pods are stuck on dead nodes to restore it"
     return restore_after_loss(observed, request, ConfirmLoss(gone))
+
+
+def _stream_problem(run: ObservedRestoreJob, now: float) -> str:
+    if run.ended and not run.succeeded:
+        return run.why
+    timeout = STREAM_START_TIMEOUT_SECONDS if run.complaint else STREAM_TIMEOUT_SECONDS
+    if run.outcome.chosen is not None or now - run.started_at < timeout:
+        return ""
+    return f"Job {run.name} reported no result in {timeout:g} s" + f": {run.complaint}" * bool(run.complaint)
+
+
+def _is_ahead(observed: Observation, selected: SelectedSnapshot, best: Survivor) -> bool:
+    """Whether the backup continues the survivor's history. The prefix may also hold that of another cluster.
+
+    A rebuild keeps the cluster ID, so revisions that were recorded before the last one may have been discarded by it.
+    """
+    replay, record = selected.replay, observed.record
+    if replay is None or record is None or replay.cluster_id != f"{record.cluster_id:x}":
+        return False
+    discarded = any(
+        epoch(replay.time) < epoch(done.time) for done in observed.recovery_state.finished if not done.snapshot
+    )
+    return replay.revision > best.revision and not discarded
 
 
 def _await_stop(observed: Observation, rebuild: ActiveRebuild) -> Plan:
@@ -170,6 +240,7 @@ def _await_start(observed: Observation, rebuild: ActiveRebuild) -> Plan:
         source=rebuild.survivor,
         before=rebuild.before,
         after=after,
+        warning=rebuild.warning,
     )
     state = msgspec.structs.replace(
         observed.recovery_state,

@@ -10,18 +10,27 @@ import msgspec
 
 from common.control.condition import timestamp
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, join_names, wait
-from common.control.plan import Action, Apply, Event, Plan, Reason, Step
+from common.control.plan import Action, Apply, Plan, Reason, Step
 from common.snapshot.api import StoredLocation
+from common.snapshot.arguments import key_prefix
+from common.snapshot.manifest import Owner
 from common.workload.manifests import owner_reference
 from etcd_operator.objects.cluster import auth_config_map, members_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.objects.restore import cleanup_job, cluster_selection_job, ensure_job
+from etcd_operator.objects.restore_args import DEFAULT_REVISION_BUMP
 from etcd_operator.objects.restore_containers import cleans_up_at_start
 from etcd_operator.observation.auth import auth_config_map_name, encode_managed_auth, managed_auth_after_restore
 from etcd_operator.observation.calls import ConfirmRestore, ConfirmStopped
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data
-from etcd_operator.observation.recovery import ActiveRestore, FinishedRecovery, RecoveryState, SafetySnapshot
+from etcd_operator.observation.recovery import (
+    ActiveRestore,
+    FinishedRecovery,
+    RecoveryState,
+    SafetySnapshot,
+    describe_selection,
+)
 from etcd_operator.observation.restore import (
     RESTORE_FROM_FIELD,
     RestoreRequest,
@@ -32,15 +41,16 @@ from etcd_operator.observation.restore import (
 )
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
-from etcd_operator.rules.backup import safety_snapshot, undo_advice
+from etcd_operator.rules.backup import safety_snapshot
 from etcd_operator.rules.restore_progress import (
     awaits_restore,
     can_restore_without,
-    insufficient_space,
+    fits_on_volumes,
     members_stopped,
     rebuild_is_running,
     stuck_pods,
 )
+from etcd_operator.rules.restore_report import describe_recovery, with_loss_event
 from etcd_operator.rules.state import next_record
 
 LATE_MEMBER_TIMEOUT_SECONDS = 300.0
@@ -66,8 +76,19 @@ def _restore_new_cluster(observed: Observation) -> Plan:
     assert requested is not None  # noqa: S101 - checked by awaits_restore
     prefix = f"{observed.key.namespace}/{observed.key.name}"
     source = resolve_source(requested, prefix, observed.spec.snapshots, observed.restores.taken)
+    if not isinstance(source, str) and _writes_to(observed, source):
+        owner = Owner(uid=observed.meta.uid, namespace=observed.key.namespace, name=observed.key.name)
+        source = msgspec.structs.replace(source, successor=owner)
     request = build_request(restore_from_id(observed.meta.uid, requested), RESTORE_FROM_FIELD, source)
     return _select_snapshot(observed, request)
+
+
+def _writes_to(observed: Observation, source: RestoreSource) -> bool:
+    """Whether a schedule of the cluster stores its snapshots where the restore reads."""
+    prefix = source.key.rpartition("/")[0] if source.key else source.prefix
+    read, key = (source.destination.endpoint, source.destination.bucket, prefix), observed.key
+    destinations = (schedule.destination for schedule in observed.spec.snapshots)
+    return any((to.endpoint, to.bucket, key_prefix(to, key.namespace, key.name)) == read for to in destinations)
 
 
 def _restore_in_place(observed: Observation) -> Plan | None:
@@ -85,7 +106,7 @@ def _restore_in_place(observed: Observation) -> Plan | None:
     run = observed.restores.run(request.id, "choose")
     if run is None or not run.succeeded or run.outcome.chosen is None:
         return None
-    if not observed.ephemeral and insufficient_space(run.outcome.chosen.size, [c.requested for c in observed.claims]):
+    if not fits_on_volumes(observed, run.outcome.chosen):
         return None
     if request.source is None:
         return wait("RestoreFailed", f"{request.asked_by}: {request.complaint}")
@@ -132,17 +153,32 @@ def _initial_state(
         chosen=selected,
         destination=StoredLocation.of(source.destination),
         members=tuple(observed.pod_name(i) for i in range(observed.spec.size)),
-        bump=source.bump,
+        bump=source.bump if source.bump is not None else _revision_bump(observed, selected),
         safety=safety,
         before=max((m.revision for m in observed.members), default=0),
         old_cluster=observed.cluster_id or (observed.record.cluster_id if observed.record else 0),
     )
-    message = f"{request.asked_by}: restoring {selected.key} at revision {selected.revision}"
+    message = f"{request.asked_by}: restoring {describe_selection(selected)}"
     message += "; stopping all members" if running else ""
     state = msgspec.structs.replace(
         state, awaits=False, restoring=active, rebuild=None, lasting=None, doubted_since=0.0
     )
     return state, message
+
+
+def _revision_bump(observed: Observation, selected: SelectedSnapshot) -> int | None:
+    """Return the bump that exceeds every revision that clients have seen, or None if the default does.
+
+    An earlier restore has already used the revisions that the default reaches from data that predates it.
+    """
+    known = [
+        *(member.revision for member in observed.members),
+        *(taken.revision for taken in observed.snapshots.catalogue),
+        *(max(done.before, done.after) for done in observed.recovery_state.finished),
+        selected.replay.highest_revision if selected.replay is not None else 0,
+    ]
+    earlier_bumps = round((max(known) - selected.restored_revision) / DEFAULT_REVISION_BUMP)
+    return (earlier_bumps + 1) * DEFAULT_REVISION_BUMP if earlier_bumps > 0 else None
 
 
 def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
@@ -152,18 +188,19 @@ def _await_stop(observed: Observation, active: ActiveRestore) -> Plan:
         return wait("Stopping", f"Stopping {who}{observed.pod_problems}", REQUEUE_SOON_SECONDS)
     going = msgspec.structs.replace(active, stage="Restoring", pending=active.members)
     state = msgspec.structs.replace(observed.recovery_state, restoring=going, last_id=active.id)
-    message = f"All members have stopped; starting them from {active.chosen.key}"
+    message = f"All members have stopped; starting them from {describe_selection(active.chosen)}"
     return _save_state(observed, (state, message), ConfirmStopped(active.id), restarted=active)
 
 
 def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     """Wait for the members to start on the restored data, then record the restore as finished."""
+    data, replay = describe_selection(active.chosen), active.chosen.replay
     if not observed.has_quorum:
         who = join_names(active.pending) or "all members"
-        return wait("Restoring", f"Starting {who} from {active.chosen.key}{observed.pod_problems}")
+        return wait("Restoring", f"Starting {who} from {data}{observed.pod_problems}")
     unresponsive = [m.pod for m in observed.members if not m.alive]
     if unresponsive and observed.now - (active.served_since or observed.now) < LATE_MEMBER_TIMEOUT_SECONDS:
-        message = f"Starting {join_names(unresponsive)} from {active.chosen.key}{observed.pod_problems}"
+        message = f"Starting {join_names(unresponsive)} from {data}{observed.pod_problems}"
         return wait("Restoring", message, REQUEUE_SOON_SECONDS)
     after = max((m.revision for m in observed.members), default=0)
     done = FinishedRecovery(
@@ -173,8 +210,11 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
         source=active.chosen.key,
         before=active.before,
         after=after,
-        snapshot=active.chosen.revision,
+        snapshot=active.chosen.restored_revision,
         safety=active.safety,
+        timeline=replay.timeline if replay is not None else "",
+        revision_time=replay.time if replay is not None else "",
+        warning=active.chosen.warning,
     )
     state = observed.recovery_state
     ended = msgspec.structs.replace(
@@ -186,25 +226,6 @@ def _await_start(observed: Observation, active: ActiveRestore) -> Plan:
     )
     plan = _save_state(observed, (ended, describe_recovery(done)))
     return with_loss_event(plan, done, overwritten=active.asked_by != RESTORE_FROM_FIELD)
-
-
-def with_loss_event(plan: Plan, done: FinishedRecovery, *, overwritten: bool = True) -> Plan:
-    """Add a Warning event about the lost writes to the plan that finishes a restore or rebuild."""
-    events = (Event("Warning", "DataRolledBack", describe_recovery(done)),) if overwritten else ()
-    return msgspec.structs.replace(plan, events=events)
-
-
-def describe_recovery(done: FinishedRecovery) -> str:
-    """Describe the result of a restore or rebuild, including the lost revisions."""
-    message = f"Rebuilt from {done.source}"
-    if done.snapshot:
-        message = f"Restored from {done.source} at revision {done.snapshot}"
-    if done.after != done.snapshot:
-        message += f"; the cluster continues from revision {done.after}"
-    if done.before:
-        lost = max(0, done.before - (done.snapshot or done.after))
-        message += f"; it was at revision {done.before} before, so {lost or 'no'} revisions are lost"
-    return message + undo_advice(done.safety)
 
 
 def _save_state(

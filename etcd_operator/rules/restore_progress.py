@@ -13,6 +13,7 @@ import msgspec
 from etcd_operator.api.versions import Version
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.recovery import ActiveRestore, RecoveryState
+from etcd_operator.observation.restore_result import SelectedSnapshot
 from etcd_operator.observation.state import ClusterRecord
 
 WAL_RESERVE_BYTES = 192 << 20
@@ -122,6 +123,16 @@ def members_stopped(observed: Observation) -> bool:
     if progress.restoring is not None:
         return can_restore_without(stuck, observed.record, len(progress.restoring.members))
     return not stuck or (progress.rebuild is not None and progress.rebuild.survivor not in stuck)
+
+
+def restored_size(selected: SelectedSnapshot) -> int:
+    """Return the most bytes that the database can have after the restore."""
+    return selected.size + (selected.replay.size if selected.replay is not None else 0)
+
+
+def fits_on_volumes(observed: Observation, selected: SelectedSnapshot) -> bool:
+    """Whether every member has the space to restore this data."""
+    return observed.ephemeral or not insufficient_space(restored_size(selected), [c.requested for c in observed.claims])
 
 
 def insufficient_space(snapshot_bytes: int, volumes: Sequence[int]) -> str:

@@ -82,7 +82,7 @@ def snapshot_fields(subject: Subject, place: Place) -> Object:
 
 
 def restore_fields(request: RestoreRequest) -> Object:
-    """Select the snapshot by its key, unless the cluster's version cannot read it."""
+    """Select the snapshot or revision that was shown, unless the cluster's version cannot read it."""
     (snapshot,) = request.snapshots
     live = request.subject.live
     if request.template is not None:
@@ -93,7 +93,10 @@ def restore_fields(request: RestoreRequest) -> Object:
     if conflict := version_conflict(snapshot.version, str(version).removeprefix("v")):
         raise CommandError(f"{conflict[1]}.")
     destination = destination_fields(request.place.destination, prefix=snapshot.prefix)
-    return {"source": {"destination": destination, "key": snapshot.key}}
+    if request.point is None:
+        return {"source": {"destination": destination, "key": snapshot.key}}
+    to = {"toLatest": True} if request.to_latest else {"toRevision": request.point.revision}
+    return {"source": {"destination": destination, **to, "timeline": request.point.timeline}}
 
 
 def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
@@ -109,9 +112,13 @@ def restore_effects(api: Api, request: RestoreRequest) -> list[Row]:
         saved = f"taken first, below s3://{safety.bucket}/{prefix(subject, safety)}; if it fails, the restore continues"
     revision = _revision(api, subject.live)
     current = f" (now at revision {revision})" if revision else ""
+    replaced, lost, work = "including users and roles", "since the snapshot", "downloaded the snapshot"
+    if request.point is not None:
+        lost = "that is not in the backup" if request.to_latest else f"after revision {request.point.revision}"
+        replaced, work = "and users and roles with those of the snapshot", "replayed the backup"
     return [
-        ("Replaces", f"all data{current}, including users and roles; every write since the snapshot is lost"),
-        ("Downtime", "all members stop until they have downloaded the snapshot, and later restart one at a time"),
+        ("Replaces", f"all data{current}, {replaced}; every write {lost} is lost"),
+        ("Downtime", f"all members stop until they have {work}, and later restart one at a time"),
         ("Safety snapshot", saved),
     ]
 

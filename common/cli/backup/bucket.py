@@ -23,6 +23,7 @@ from common.snapshot.jobs import JobTemplate, build_job, job_name
 from common.snapshot.listing import PROGRAM, Listing, from_log
 from common.snapshot.observe import JOB_NAME, pod_start_error, read_result
 from common.snapshot.result import BaseResult
+from common.snapshot.target import RecoveryTarget
 from common.workload.assigned_uids import uses_assigned_uids
 from common.workload.job_defaults import JobDefaults
 from common.workload.names import MANAGED_BY
@@ -50,11 +51,12 @@ def read_bucket(
     place: Place,
     *,
     select: str = "",
+    target: RecoveryTarget | None = None,
     probe: bool = False,
     image: str = "",
     timeout: float = DEFAULT_TIMEOUT_SECONDS,
 ) -> Listing:
-    """Return all snapshots, those that a restore of `select` reads, or with `probe` none. Raises CommandError."""
+    """Return all snapshots, those that a restore of `select` or `target` reads, or with `probe` none."""
     require_secret(api, subject.namespace, place)
     defaults = job_defaults(api, subject.application, subject.namespace)
     meta = subject.resource.metadata if subject.resource else ObjectMeta(name=subject.name)
@@ -62,7 +64,7 @@ def read_bucket(
     assigned = uses_assigned_uids(meta, pods=pods, platform=defaults.assigned_uids)
     defaults = msgspec.structs.replace(defaults, image=image or defaults.image, assigned_uids=assigned)
     name = job_name(subject.name, f"list-{secrets.token_hex(3)}")
-    query = {"select": select, "probe": probe, "owner-uid": subject.uid}
+    query = {"select": select, "probe": probe, "owner-uid": subject.uid, **(target.options() if target else {})}
     try:
         job = api.create(JOB, listing_job(name, subject, place, defaults, query, timeout))
     except Forbidden as error:
@@ -140,7 +142,7 @@ def _result(api: Api, pod: Object, url: str, image: str) -> Listing:
     log = api.request("GET", f"{path}/log", query={"container": PROGRAM})
     if (listing := from_log(log)) is not None:
         return listing
-    if f"invalid choice: '{PROGRAM}'".encode() in log:
+    if f"invalid choice: '{PROGRAM}'".encode() in log or b"unrecognized arguments: --to-" in log:
         remedy = "Upgrade the operator, or give a newer image with --image."
         raise BucketError(f"Image {image} is too old to list snapshots. {remedy}")
     ended = _exit(pod)

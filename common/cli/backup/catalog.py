@@ -14,7 +14,7 @@ from common.cli.backup.model import Subject
 from common.cli.backup.places import choose_place, destination_fields, find_places, url_of
 from common.cli.terminal import Line, Part, Styled
 from common.control.condition import epoch
-from common.snapshot.listing import COMPLETE, StoredSnapshot
+from common.snapshot.listing import COMPLETE, RecoverableWindow, StoredSnapshot
 
 _DETAILS: dict[str, Callable[[StoredSnapshot], object]] = {
     "SIZE": lambda s: None if s.size is None else units.size(s.size),
@@ -30,17 +30,20 @@ _DETAILS: dict[str, Callable[[StoredSnapshot], object]] = {
 def list_snapshots(
     api: Api, subject: Subject, flags: DestinationFlags, *, image: str, timeout: float, output: str | None
 ) -> None:
-    """Print the snapshots, and name the cluster's other destinations."""
+    """Print the snapshots and recoverable windows, and name the cluster's other destinations."""
     places = find_places(api, subject)
     place = choose_place(subject, places, flags)
     url = url_of(subject, place)
     terminal.note(f"Reading {url} (from {place.origin})")
-    snapshots = read_bucket(api, subject, place, image=image, timeout=timeout or DEFAULT_TIMEOUT_SECONDS).snapshots
+    listing = read_bucket(api, subject, place, image=image, timeout=timeout or DEFAULT_TIMEOUT_SECONDS)
+    snapshots, windows = listing.snapshots, listing.windows
     if output:
         data = {"destination": destination_fields(place.destination), "snapshots": msgspec.to_builtins(snapshots)}
-        terminal.write_data(data, output)
+        terminal.write_data(data | ({"windows": msgspec.to_builtins(windows)} if windows else {}), output)
     elif snapshots:
         terminal.show(snapshot_table(snapshots, api.now()))
+        if windows:
+            terminal.show([[""], ["Recoverable with `triad restore --to`:"], *window_table(windows)])
     else:
         terminal.note(f"No snapshots of {subject} found.")
     others = {url_of(subject, other): other.origin for other in reversed(places)}
@@ -61,3 +64,9 @@ def snapshot_table(snapshots: Sequence[StoredSnapshot], now: float) -> list[Line
         return [one.name, one.time, units.duration(now - epoch(one.time)), state, *details]
 
     return terminal.table(("NAME", "TAKEN", "AGE", "STATE", *columns), map(row, reversed(snapshots)))
+
+
+def window_table(windows: Sequence[RecoverableWindow]) -> list[Line]:
+    """Return a table of a continuous backup's unbroken ranges, with the newest last."""
+    rows = ([w.timeline, f"{w.first_revision}-{w.last_revision}", w.first_time, w.last_time] for w in reversed(windows))
+    return terminal.table(("TIMELINE", "REVISIONS", "FROM", "UNTIL"), rows)

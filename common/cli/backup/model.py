@@ -13,7 +13,7 @@ from common.manifests.document import Document
 from common.resources.kind import CustomResource, Kind
 from common.snapshot.api import Destination
 from common.snapshot.job_settings import JobSettings
-from common.snapshot.listing import StoredSnapshot
+from common.snapshot.listing import RecoveryPoint, StoredSnapshot
 
 Row = tuple[str, str]
 """A label and its text in the summary of a restore."""
@@ -64,6 +64,8 @@ class Place:
     """False if the prefix is the key of a legacy EtcdBackup."""
     created: str = ""
     """When its resource was created, unless that is only a manifest."""
+    continuous: bool = False
+    """Whether its schedule also streams every revision."""
 
 
 @dataclass(frozen=True)
@@ -89,6 +91,10 @@ class RestoreRequest:
     options: Object
     """The application's own fields of the restore resource."""
     now: float
+    point: RecoveryPoint | None = None
+    """For a point-in-time restore, the revision that is reached from the snapshot."""
+    to_latest: bool = False
+    """Whether the restore also replays what is recorded after `point`."""
 
 
 class Backup(Protocol):

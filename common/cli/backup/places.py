@@ -33,7 +33,10 @@ def find_places(api: Api, subject: Subject) -> list[Place]:
 
 def schedule_places(schedules: Iterable[SnapshotSchedule]) -> list[Place]:
     """Return the destinations of the schedules in a cluster's spec."""
-    return [Place(schedule.destination, f"schedule {schedule.name}", schedule.name) for schedule in schedules]
+    return [
+        Place(one.destination, f"schedule {one.name}", one.name, continuous=getattr(one, "continuous", False))
+        for one in schedules
+    ]
 
 
 def place_of(subject: Subject, resource: Object) -> Place | None:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from dataclasses import dataclass
 
 from common.cli import terminal, units
@@ -11,6 +10,7 @@ from common.cli.backup.bucket import read_bucket
 from common.cli.backup.flags import DestinationFlags
 from common.cli.backup.model import Place, RestoreRequest, Row, Subject
 from common.cli.backup.places import choose_place, find_places, place_of, snapshot_resources, url_of
+from common.cli.backup.point_in_time import parse_target
 from common.cli.backup.run import RunOptions, one_shot, run, validate
 from common.cli.backup.subject import require_elasticsearch
 from common.cli.backup.target import Target, check_target, choose_target, volumes
@@ -18,7 +18,8 @@ from common.cli.clusters import member_pods
 from common.cli.errors import USAGE, CommandError
 from common.control.condition import epoch
 from common.control.outcome import format_names
-from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, StoredSnapshot
+from common.snapshot.listing import COMPLETE, LATEST, PARTIAL, Listing
+from common.snapshot.target import RecoveryTarget
 
 
 @dataclass(frozen=True)
@@ -32,6 +33,8 @@ class RestoreFlags:
     """The fields of an ElasticsearchRestore that flags set."""
     image: str
     yes: bool
+    to: str | None = None
+    timeline: str | None = None
 
 
 def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: RunOptions) -> None:
@@ -39,20 +42,27 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     if not flags.snapshot:
         raise CommandError("--from: Expected the name of a snapshot, or latest", USAGE)
     own = require_elasticsearch(subject, flags.fields)
+    to = _recovery_target(api, subject, flags)
     target = choose_target(subject, flags.into)
     if target.template is None and not subject.feature.IN_PLACE:
         raise CommandError(f"{subject} cannot be restored in place. Add --into NAME to create another one.")
     check_target(api, subject, target)
-    place, snapshots = _resolve(api, subject, flags)
-    request = RestoreRequest(subject, place, snapshots, target.name, target.template, own, api.now())
+    place, found = _resolve(api, subject, flags) if to is None else _resolve_point(api, subject, flags, to)
+    latest = to is not None and to.is_latest
+    point = found.target if found.target and found.target.timeline else None  # a snapshot may be newer than the stream
+    request = RestoreRequest(
+        subject, place, found.snapshots, target.name, target.template, own, api.now(), point, latest
+    )
     spec = {subject.feature.CLUSTER_FIELD: target.name, **subject.feature.restore_fields(request), **own}
     if target.template is not None:
         spec["template"] = target.template
     kind = subject.application.restore
     manifest = one_shot(kind, subject.namespace, target.name, spec)
     validate(api, kind, manifest)
-    rows = [*describe_snapshots(request), *_describe_target(api, subject, target)]
+    rows = [*_describe_point(request), *describe_snapshots(request), *_describe_target(api, subject, target)]
     rows += subject.feature.restore_effects(api, request)
+    if found.target is not None and found.target.warning:
+        rows.append(("Warning", found.target.warning))
     terminal.show(terminal.table((), ([terminal.Styled(f"{a}:", "bold"), b] for a, b in rows)), stderr=True)
     if not (options.dry_run or flags.yes):
         action = f"This overwrites data of {subject}." if target.template is None else f"This creates {target.name}."
@@ -61,7 +71,28 @@ def restore_snapshot(api: Api, subject: Subject, flags: RestoreFlags, options: R
     run(api, kind, manifest, options, lambda status: terminal.show([line] for line in _result(target, status)))
 
 
-def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Sequence[StoredSnapshot]]:
+def _recovery_target(api: Api, subject: Subject, flags: RestoreFlags) -> RecoveryTarget | None:
+    if flags.to is None:
+        if flags.timeline is not None:
+            raise CommandError("--timeline needs --to, such as --to latest.", USAGE)
+        return None
+    if subject.application.title != "etcd":
+        raise CommandError(f"--to applies only to etcd, and not to {subject}. Select a snapshot with --from.", USAGE)
+    if flags.snapshot != LATEST:
+        raise CommandError("--to selects its own snapshot. Remove --from or --to.", USAGE)
+    return parse_target(flags.to, flags.timeline, api.now())
+
+
+def _resolve_point(api: Api, subject: Subject, flags: RestoreFlags, to: RecoveryTarget) -> tuple[Place, Listing]:
+    """Find the revision in the continuous backup, and the snapshot from which it is replayed."""
+    places = find_places(api, subject)
+    continuous = [place for place in places if place.continuous and not flags.destination.schedule]
+    place = choose_place(subject, continuous or places, flags.destination)
+    terminal.note(f"Reading {url_of(subject, place)} (from {place.origin})")
+    return place, read_bucket(api, subject, place, target=to, image=flags.image)
+
+
+def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Listing]:
     """Find the snapshot in the bucket. The name of a snapshot resource stands for its key and its destination."""
     wanted, places = flags.snapshot, find_places(api, subject)
     named = next((r for r in snapshot_resources(api, subject) if r["metadata"]["name"] == wanted != LATEST), None)
@@ -80,7 +111,18 @@ def _resolve(api: Api, subject: Subject, flags: RestoreFlags) -> tuple[Place, Se
         raise CommandError(f"There is {what} in {url}. `triad backups {subject}` lists the snapshots.")
     if broken := [snapshot for snapshot in snapshots if snapshot.state not in (COMPLETE, PARTIAL)]:
         raise CommandError(f"Snapshot {broken[0].name} is {broken[0].state}. Select another one with --from.")
-    return place, snapshots
+    return place, Listing(snapshots=snapshots)
+
+
+def _describe_point(request: RestoreRequest) -> list[Row]:
+    point = request.point
+    if point is None:
+        return []
+    later = ", and any that are recorded until the restore starts" * request.to_latest
+    return [
+        ("Restores", f"revision {point.revision} of timeline {point.timeline}{later}"),
+        ("Recorded", f"{point.time} ({units.duration(request.now - epoch(point.time))} ago)"),
+    ]
 
 
 def describe_snapshots(request: RestoreRequest) -> list[Row]:

@@ -19,7 +19,7 @@ from common.cli.suggestions import CLUSTER_NAME
 @output_flag
 @with_session
 def backups(session: Session, name: str, destination: DestinationFlags, files: tuple[str, ...], **options: Any) -> None:
-    """List the snapshots of a cluster, as they are in the bucket.
+    """List the snapshots of a cluster, and the windows of its continuous backup.
 
     A short-lived Job in the namespace reads the bucket, so you need no access to it. The cluster need not exist.
 

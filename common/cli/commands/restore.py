@@ -20,6 +20,12 @@ from common.cli.suggestions import CLUSTER_NAME
     metavar="SNAPSHOT",
     help="A name from `triad backups`, or of a snapshot resource. Default: latest.",
 )
+@click.option(
+    "--to",
+    metavar="REVISION|TIME|latest",
+    help="etcd: replay the continuous backup up to a revision, an RFC 3339 time, or an age such as -10m.",
+)
+@click.option("--timeline", metavar="ID", help="etcd: the timeline for --to, if several contain that point.")
 @click.option("--into", metavar="NAME", help="Create a new cluster, and leave the original unchanged.")
 @click.option("-y", "--yes", is_flag=True, help="Do not ask for confirmation.")
 @destination_flags()
@@ -39,7 +45,7 @@ from common.cli.suggestions import CLUSTER_NAME
 @output_flag
 @with_session
 def restore(session: Session, name: str, files: tuple[str, ...], rename: tuple[str, str] | None, **flags: Any) -> None:
-    """Restore a snapshot in place or into a new cluster.
+    """Restore a snapshot or a point in time, in place or into a new cluster.
 
     The command shows the snapshot and what it replaces, and asks before it changes anything. If you interrupt it
     afterwards, the restore continues.
@@ -47,6 +53,7 @@ def restore(session: Session, name: str, files: tuple[str, ...], rename: tuple[s
     \b
       triad restore db
       triad restore db --from 20261123T070000Z-48102-hourly.db --into db-copy
+      triad restore db --to 2026-11-23T07:41:30Z
       triad restore db -f db.yaml    # after db was deleted
     """
     from common.cli.backup.restore import RestoreFlags, restore_snapshot

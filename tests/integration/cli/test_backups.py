@@ -117,3 +117,15 @@ def test_the_destination_is_that_of_the_latest_successful_resource(cluster, name
     assert create(V1, "EtcdSnapshot", "worked", spec, {"phase": "Succeeded"}) > earlier
     create(V1, "EtcdSnapshot", "typo", spec | {"destination": {"bucket": "nwe"}}, {"phase": "Failed"})
     assert "(from EtcdSnapshot worked)" in triad("backups", "db", "--timeout", "1s", code=1).stderr
+
+
+def test_a_point_in_time_is_looked_up_at_the_continuous_schedule(cluster, namespace, triad, etcd):
+    etcd(snapshots=[DAILY, HOURLY | {"continuous": True}])
+    with triad.start("restore", "db", "--to", "42", "--timeline", "1-ab") as process:
+        job = first(cluster, namespace, "batch/v1", "Job")
+        process.send_signal(signal.SIGINT)
+    arguments = job["spec"]["template"]["spec"]["containers"][0]["args"]
+    assert {"--bucket=hot", "--to-revision=42", "--timeline=1-ab"} <= set(arguments)
+    assert "Remove --from or --to" in triad("restore", "db", "--to", "latest", "--from", "1.db", code=2).stderr
+    assert "--timeline needs --to" in triad("restore", "db", "--timeline", "1-ab", code=2).stderr
+    assert "--to applies only to etcd" in triad("restore", "es/logs", "--to", "-5m", code=2).stderr

@@ -2,13 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
+
+from common.cli.doctor.findings import Check, Finding
 from common.cli.doctor.permissions import permissions
 from common.cli.doctor.profile import Profile
+from common.cli.doctor.survey import Namespace
+from common.cli.reasons import explain
+from common.cli.status.state import conditions
 from common.control.key import Key
 from common.kube.resource import CRON_JOB, JOB, POD, PVC
 from common.resources.kind import CustomResource
 from etcd_operator.api.hub import hub_of
+from etcd_operator.observation.stream import STREAM_CONDITION
 from etcd_operator.watches import secret_references
+
+STREAMS = Check("Continuous backup")
 
 
 def secret_names(resource: CustomResource) -> frozenset[str]:
@@ -18,10 +27,25 @@ def secret_names(resource: CustomResource) -> frozenset[str]:
     return secret_references(key, resource).all_names
 
 
+def check_continuous_backups(namespace: Namespace) -> Iterator[Finding]:
+    """Report what the operator last learned from the streamers, including a permission that it lacks for them."""
+    for cluster in namespace.clusters:
+        if (found := conditions(cluster).get(STREAM_CONDITION)) is None:
+            continue
+        message, remedy = f"{cluster.name}: {found.message}", explain("etcd_operator", found.reason, of_run=True).remedy
+        if found.status == "False":
+            yield STREAMS.failed(message, remedy or "Read the log of the streamer's pod.")
+        elif found.reason == "Streaming":
+            yield STREAMS.ok(message)
+        else:
+            yield STREAMS.warning(message, remedy or "Wait, and run triad doctor again.")
+
+
 PROFILE = Profile(
     secret_names,
     permissions("delete", POD, PVC, JOB, CRON_JOB),
     state_keys=frozenset(
         {"ETCD_INITIAL_CLUSTER", "ETCD_INITIAL_CLUSTER_STATE", "cluster-id", "cluster-version", "members", "template"}
     ),
+    checks={STREAMS.name: check_continuous_backups},
 )

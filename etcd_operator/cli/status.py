@@ -49,7 +49,12 @@ def facts(cluster: Cluster, pods: Sequence[Object]) -> Facts:
     }
     members |= {str(name): {"role": "unreachable"} for name in value(status, list, "members", "unready")}
     alarms = list(map(str, value(status, list, "alarms")))
-    return Facts({**_leader(members), "alarms": alarms, "targetVersion": value(status, str, "targetVersion")}, members)
+    details = {
+        "alarms": alarms,
+        "targetVersion": value(status, str, "targetVersion"),
+        "continuousBackup": list(mappings(status, "continuousBackup")),
+    }
+    return Facts({**_leader(members), **details}, members)
 
 
 def live_facts(api: Api, cluster: Cluster, running: Sequence[Object]) -> Facts:

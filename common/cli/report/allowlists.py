@@ -54,7 +54,7 @@ HARMLESS_VALUE = re.compile(
 """Switches, small numbers, amounts, paths and the pod's own addresses, under any name but that of a credential."""
 
 COMMANDS = re.compile(
-    r"(etcd|es|prom)_operator|run|snapshot|restore|sidecar|rule|sleep|(ba)?sh|python3?|-[a-z]{1,2}"
+    r"(etcd|es|prom)_operator|run|snapshot|stream|restore|sidecar|rule|sleep|(ba)?sh|python3?|-[a-z]{1,2}"
     r"|--[a-z][a-z.-]*"
 )
 """Arguments without a value."""

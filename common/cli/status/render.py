@@ -150,11 +150,27 @@ def _summary_rows(data: Data, now: float) -> Iterator[tuple[str, Part]]:
         yield "Certificates:", Styled(text, "red" if left < CERTIFICATE_WARNING_SECONDS else "")
     if "lastBackup" in data:
         yield "Last backup:", _when(data["lastBackup"], now) if data["lastBackup"] else "none"
+    for backup in data.get("continuousBackup", ()):
+        yield "Recoverable:", _window(backup)
+        if gap := value(backup, dict, "lastGap"):
+            yield "Last gap:", f"{_when(value(gap, str, 'time'), now)}: {value(gap, str, 'message')}"
     if drill := data.get("lastDrill"):
         result = "passed" if drill.get("succeeded") else "failed"
         yield "Last drill:", f"{result} {_when(value(drill, str, 'time'), now)}"
     for restore in data.get("restores", ()):
         yield "Restore:", ", ".join(restore.values())
+
+
+def _window(backup: Data) -> str:
+    schedule = f"schedule {value(backup, str, 'schedule')}"
+    if not value(backup, int, "lastRevision"):
+        return f"nothing yet ({schedule})"
+    first, last = (
+        f"{value(backup, int, f'{end}Revision')} ({value(backup, str, f'{end}Time')})" for end in ("first", "last")
+    )
+    behind = value(backup, int, "lagSeconds")
+    lag = "not reporting" if "lagSeconds" not in backup else f"{duration(behind)} behind" if behind else "up to date"
+    return f"revisions {first} to {last}; {lag}; {schedule}, timeline {value(backup, str, 'timeline')}"
 
 
 def _section(label: str, finding: Data, fields: dict[str, str | None]) -> list[Line]:

@@ -1,4 +1,4 @@
-"""Informers of cluster-scoped kinds that the operator may not list."""
+"""Informers of kinds that the operator may not list."""
 
 import asyncio
 from contextlib import asynccontextmanager
@@ -8,7 +8,7 @@ import pytest
 from common.kube import informer
 from common.kube.informer import Informer, Watch
 from common.kube.objects import Object, ObjectMeta
-from common.kube.resource import NODE
+from common.kube.resource import DEPLOYMENT, NODE
 from tests.support.kube.api_server import ApiServer, failure, until
 
 
@@ -53,3 +53,19 @@ async def test_polling_reports_each_change_once():
         informer.on_change.append(lambda *change: changes.append(change))
         await until(lambda: len(changes) > 1)
     assert changes == [(None, found), (found, None)]
+
+
+@pytest.mark.parametrize("namespace", ["a", None])
+async def test_optional_kind_is_forbidden_until_access_is_granted(namespace):
+    api = ApiServer()
+    api.answers.extend(failure(403, "Forbidden") for _ in range(100))
+    async with api.client() as client:
+        informer = Informer(client, Watch(DEPLOYMENT, Object, optional=True), [namespace])
+        task = asyncio.create_task(informer.run())
+        await until(informer.synced.is_set)
+        assert (informer.store.forbids("a"), informer.store.forbids("b")) == (True, namespace is None)
+        api.answers.clear()
+        await until(api.watching.is_set)
+        assert not informer.store.forbids("a")
+        informer.stop()
+        await task

@@ -6,8 +6,10 @@ from collections.abc import Mapping
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from common.control.key import Key
+from common.resources.fields import PasswordSource
 from common.snapshot.api import Destination, Retention, SnapshotSchedule
 from common.snapshot.arguments import (
     connection_options,
@@ -36,6 +38,7 @@ from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.objects.names import CONTAINER, OPERATOR
 from etcd_operator.objects.tls import client_service_host
+from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.tls import Credentials, TlsObservation
@@ -45,6 +48,7 @@ SNAPSHOT_APPLICATION = "etcd-snapshot"
 DEFAULT_TIMEOUT_SECONDS = 7200.0
 """Enough for 8 GiB, etcd's suggested maximum database size, at 1.2 MB per second."""
 TLS_DIR = f"{SECRETS_DIRECTORY}/tls"
+LOGIN_DIR = f"{SECRETS_DIRECTORY}/login"
 
 
 class SnapshotSource(Struct, frozen=True, kw_only=True):
@@ -66,6 +70,9 @@ class SnapshotSource(Struct, frozen=True, kw_only=True):
     pod_template: Mapping[str, Any] = {}
     """The members' pod template, from which the Job inherits its user, identity and placement."""
     settings: JobSettings = JobSettings()
+    password: PasswordSource | None = None
+    """The password to log in with, unless the certificate is enough."""
+    user: str = ROOT
 
 
 class SnapshotOptions(Struct, frozen=True, kw_only=True):
@@ -87,6 +94,7 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
     key = source.key
     labels = names.labels(source.operator, SNAPSHOT_APPLICATION, key.kind, key.name)
     tls = {"tls": SecretMount(source.tls_secret, source.tls_keys)} if source.tls_secret else {}
+    login = {"login": SecretMount(source.password.name, (source.password.key,))} if source.password else {}
     return JobTemplate(
         program="snapshot",
         namespace=key.namespace,
@@ -94,7 +102,7 @@ def snapshot_task(source: SnapshotSource, options: SnapshotOptions) -> JobTempla
         owner=source.owner,
         image=source.image,
         arguments=["etcd_operator", "snapshot", *format_args(_command_options(source, options))],
-        secrets=s3_mounts(options.destination) | tls,
+        secrets=s3_mounts(options.destination) | tls | login,
         longest=options.longest,
         pod_template=with_container_user(source.pod_template, CONTAINER),
         settings=source.settings,
@@ -108,6 +116,8 @@ def _command_options(source: SnapshotSource, options: SnapshotOptions) -> dict[s
         "endpoint": list(source.endpoints),
         "tls": TLS_DIR if source.tls_secret else None,
         "tls-server-name": source.server_name or None,
+        "user": source.user if source.password else None,
+        "password-file": f"{LOGIN_DIR}/{source.password.key}" if source.password else None,
         "bucket": options.destination.bucket,
         "prefix": options.prefix,
         "style": options.style,
@@ -168,7 +178,8 @@ def observed_source(observed: Observation) -> SnapshotSource:
     """Return how a Job reaches the observed cluster."""
     owner, image = owner_reference(observed.resource, observed.meta), observed.snapshots.image
     key, uid = observed.key, observed.meta.uid
-    return cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
+    source = cluster_source(key, uid, observed.spec, observed.tls, observed.credentials, image, owner)
+    return replace(source, password=observed.auth.login)
 
 
 def cluster_source(

@@ -179,9 +179,13 @@ class Controller:
         return plan
 
     def _objects_to_recreate(self, resource: CustomResource, steps: Iterable[Step]) -> list[Manifest]:
-        """Return the objects that are missing from the cache although the resource has been reconciled before."""
-        desired = (s.action.object for s in steps if isinstance(s.action, Apply))
-        return [manifest for manifest in desired if self._applier.creates(manifest)] if resource.status else []
+        """Return the objects that are missing from the cache although the cluster is not new.
+
+        A resource that was imported or recreated has no status, but it has objects to adopt.
+        """
+        desired = [s.action.object for s in steps if isinstance(s.action, Apply)]
+        existed = resource.status or any(map(self._applier.adopts, desired))
+        return [manifest for manifest in desired if self._applier.creates(manifest)] if existed else []
 
     async def _confirm(self, resource: CustomResource) -> None:
         """Read the live resource into the cache before an irreversible step. Raises Conflict if it has changed.

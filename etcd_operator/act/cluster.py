@@ -41,7 +41,8 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         return
     if isinstance(call, calls.AuthCall):
         leader = "" if isinstance(call, calls.MakeRootPassword) else _leader_address(observed)
-        await AuthExecutor(key, resource, world, client).execute(call, leader, observed.credentials)
+        executor = AuthExecutor(key, resource, world, client)
+        await executor.execute(call, leader, observed.credentials, logs_in=observed.auth.login is not None)
         return
     if is_done(call, observed):
         return

@@ -35,7 +35,7 @@ from etcd_operator.observation.evidence import volume_is_empty
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import ActiveRestore
 from etcd_operator.observation.tls import TlsConfig, desired_tls_config, effective_tls_config
-from etcd_operator.observe.auth import observe_auth
+from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores
@@ -110,10 +110,13 @@ async def _build_observation(
     version, report = parse_version(hub.spec.version), ClusterReport()
     effective = _effective_tls(key, hub.spec, stateful_set, record, pvcs)
     tls = await observe_tls(key, resource, hub.spec, effective, stateful_set.trust if stateful_set else "", world)
+    login, credentials = root_login(key, hub.spec, tls.certificates, world), tls.credentials
+    if tls.can_connect:
+        credentials = await observe_credentials(key, resource.metadata.uid, login, credentials, world)
     if running and tls.can_connect and not world.offline:
         leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
         report = await query_cluster(
-            running, record.cluster_id if record else 0, may_authenticate=leaves_3_4, credentials=tls.credentials
+            running, record.cluster_id if record else 0, may_authenticate=leaves_3_4, credentials=credentials
         )
         if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
             report = ClusterReport()
@@ -149,7 +152,7 @@ async def _build_observation(
         streams=await observe_streams(key, hub.spec, resource.status, world),
         monitored=world.store(CRD).get("", POD_MONITOR_CRD) is not None,
         tls=await with_stale_members(tls.certificates, running),
-        credentials=tls.credentials,
+        credentials=credentials,
         handshake_errors=report.handshake_errors,
     )
     growth = await allows_expansion(pvcs, hub.spec.storage, lookup)
@@ -159,7 +162,7 @@ async def _build_observation(
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
     observed = msgspec.structs.replace(observed, members=_observe_members(observed, report, ages, gone))
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
-    return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, tls.credentials, world))
+    return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
 
 
 async def _is_run_by_legacy_operator(key: Key, resource: CustomResource, world: World, lookup: Lookup | None) -> bool:

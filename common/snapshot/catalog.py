@@ -20,6 +20,12 @@ from common.snapshot.s3 import Bucket, StoredObject
 
 OWNER_MARKER = ".owner.json"
 """The object that records which cluster owns a prefix."""
+MAX_PREDECESSORS = 20
+
+
+class _OwnerRecord(Owner, frozen=True, rename="camel", kw_only=True):
+    predecessors: tuple[str, ...] | msgspec.UnsetType = msgspec.UNSET
+    """The UIDs of the owners that `hand_over_prefix` presumed deleted. One that still runs takes the prefix back."""
 
 
 def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
@@ -38,18 +44,37 @@ def claim_prefix(bucket: Bucket, prefix: str, owner: Owner) -> None:
         if bucket.write(key, written, only_new=True):
             return
         found = _read_owner(bucket, key)
-    if not owner.is_same(found):
+    if owner.is_same(found):
+        written = msgspec.json.encode(msgspec.structs.replace(found, **msgspec.structs.asdict(owner)))
+    elif owner.uid not in (found.predecessors or ()):
         problem = f"{bucket.name}/{prefix} contains snapshots of cluster {found} ({found.uid})"
         raise Failure(failure.PREFIX_TAKEN, f"{problem}; use another prefix, or delete {key} to take this one over")
     if bucket.lacks_encryption(key):
         bucket.write(key, written)
-    elif found != owner:
+    elif msgspec.json.encode(found) != written:
         _update_owner(bucket, key, written)
 
 
-def _read_owner(bucket: Bucket, key: str) -> Owner:
+def hand_over_prefix(bucket: Bucket, prefix: str, successor: Owner) -> None:
+    """Make a new cluster the owner of the prefix that it is restored from, if the owner had its namespace and name.
+
+    A failure does not stop the restore. The cluster's first snapshot then reports that the prefix is taken.
+    """
+    key = f"{prefix}/{OWNER_MARKER}".lstrip("/")
     try:
-        return msgspec.json.decode(bucket.read(key), type=Owner)
+        found = _read_owner(bucket, key)
+        if (found.namespace, found.name) == (successor.namespace, successor.name) and found.uid != successor.uid:
+            earlier = (*(found.predecessors or ()), found.uid)[-MAX_PREDECESSORS:]
+            bucket.write(
+                key, msgspec.json.encode(_OwnerRecord(**msgspec.structs.asdict(successor), predecessors=earlier))
+            )
+    except Failure as refused:
+        log.warning("Cannot take over the prefix", extra={"key": key, "error": refused.message})
+
+
+def _read_owner(bucket: Bucket, key: str) -> _OwnerRecord:
+    try:
+        return msgspec.json.decode(bucket.read(key), type=_OwnerRecord)
     except msgspec.MsgspecError:
         raise Failure(failure.PREFIX_TAKEN, f"{bucket.name}/{key} is not a valid owner record; inspect it") from None
 

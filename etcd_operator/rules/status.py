@@ -22,6 +22,7 @@ from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.observation.tls import desired_tls_config, tls_change_blocker
 from etcd_operator.rules.auth import auth_blocker
+from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
 
 NEWEST_KNOWN_MINOR = (3, 7)
@@ -234,7 +235,7 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
         "currentVersion": "" if oldest is None else str(oldest),
         "targetVersion": "" if desired is None or oldest in (None, desired) else str(desired),
         "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
-        **_recovery_status(observed),
+        **recovery_status(observed.recovery_state),
         **drill_status(observed.restores.drills),
         "clusterId": f"{observed.cluster_id:x}" if observed.cluster_id else "",
         **snapshot_status(observed.snapshots),
@@ -243,15 +244,6 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
         "clientPort": CLIENT_PORT,
         "selector": ",".join(f"{k}={v}" for k, v in pod_selector(observed).items()),
     }
-
-
-def _recovery_status(observed: Observation) -> dict[str, Any]:
-    """Describe the last restore or rebuild."""
-    done = next(reversed(observed.recovery_state.finished), None)
-    if done is None:
-        return {}
-    revisions = {"revisionBefore": done.before, "revisionAfter": done.after}
-    return {"recovery": {"time": done.time, "source": done.source, **revisions}}
 
 
 def _phase(observed: Observation, plan: Plan) -> str:

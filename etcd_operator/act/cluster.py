@@ -14,9 +14,11 @@ from etcd_operator.act.auth import AuthExecutor
 from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls
+from etcd_operator.act.tls_switch import act_tls_switch
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
 
 MAX_LOG_ENTRIES_PER_CALL = 5000
@@ -44,12 +46,19 @@ async def act(call: Call, key: Key, world: World, client: Client) -> None:
         executor = AuthExecutor(key, resource, world, client)
         await executor.execute(call, leader, observed.credentials, logs_in=observed.auth.login is not None)
         return
+    if isinstance(call, TlsSwitchCall):
+        await act_tls_switch(call, observed, world, client)
+        return
+    await _check_and_act(call, observed, world, client)
+
+
+async def _check_and_act(call: Call, observed: Observation, world: World, client: Client) -> None:
     if is_done(call, observed):
         return
     if blocker := unmet_precondition(call, observed):
         raise PreconditionError(blocker)
     if isinstance(call, calls.RestartMember):
-        await client.delete(POD, key.namespace, call.pod, uid=call.uid)
+        await client.delete(POD, observed.key.namespace, call.pod, uid=call.uid)
         return
     if isinstance(call, calls.CareCall | GrowClaim):
         await act_maintenance(call, observed, client, world.store(PVC))

@@ -81,6 +81,13 @@ class Member(Struct, frozen=True, kw_only=True):
     """The age of the member's pod."""
     storage: Version | None = None
     """The storage version, reported since 3.6."""
+    other_urls: tuple[str, ...] = ()
+    """Further peer URLs. A member has two while peer TLS is being turned on."""
+
+    @property
+    def urls(self) -> tuple[str, ...]:
+        """All peer URLs."""
+        return (self.url, *self.other_urls)
 
     @property
     def unresponsive(self) -> bool:

@@ -27,6 +27,7 @@ from msgspec import Struct
 from common.workload.manifests import decode_or
 from etcd_operator.api.versions import MinorVersion, parse_version
 from etcd_operator.observation.recovery import RecoveryState, decode_recovery_state, encode_recovery_state
+from etcd_operator.observation.tls import TlsConfig, decode_tls_config, encode_tls_config
 
 INITIAL_CLUSTER = "ETCD_INITIAL_CLUSTER"
 INITIAL_STATE = "ETCD_INITIAL_CLUSTER_STATE"
@@ -39,6 +40,7 @@ V2_LOG_STILL_WRITTEN = 0
 RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
 TEMPLATE_KEY = "template"
+TLS_KEY = "tls"
 _JOINED_MEMBER_NAME = re.compile(r"member-([0-9a-f]+)")
 INITIAL_BACKOFF_SECONDS = 60.0
 MAX_BACKOFF_SECONDS = 3600.0
@@ -82,6 +84,8 @@ class ClusterRecord(Struct, frozen=True):
     """The deployed version and image, kept here in case the StatefulSet is deleted."""
     v2_log: int | None = None
     """The Raft index below which the log may hold v2 requests, V2_LOG_STILL_WRITTEN, or None; see `v2_log`."""
+    tls: TlsConfig | None = None
+    """Present only while TLS is being turned on. `members_config_map` sets it."""
 
     def may_start_empty(self, pod: str) -> bool:
         """Whether this pod may start without data."""
@@ -120,7 +124,8 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     version, _, image = data.get(TEMPLATE_KEY, "").partition(" ")
     recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
     v2_log = _parse_v2_log(data.get(V2_LOG_KEY, ""))
-    return ClusterRecord(initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log)
+    tls = decode_tls_config(data[TLS_KEY]) if TLS_KEY in data else None
+    return ClusterRecord(initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls)
 
 
 def _role(recorded: MemberVolume) -> str:
@@ -147,6 +152,8 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
         data[TEMPLATE_KEY] = f"{record.version} {record.image}"
     if record.v2_log is not None:
         data[V2_LOG_KEY] = str(record.v2_log)
+    if record.tls is not None:
+        data[TLS_KEY] = encode_tls_config(record.tls)
     if record.volumes:
         data[MEMBERS_KEY] = "".join(
             f"{pod} {recorded.id:x} {recorded.volume} {_role(recorded)}\n"

@@ -34,7 +34,8 @@ from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import volume_is_empty
 from etcd_operator.observation.members import MAX_MEMBERS, Member, ObservedPvc, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import ActiveRestore
-from etcd_operator.observation.tls import TlsConfig, desired_tls_config, effective_tls_config
+from etcd_operator.observation.tls import TlsConfig
+from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
@@ -224,7 +225,9 @@ def _effective_tls(
     elif pvcs:
         by_tls = any(c.peers_by_tls for c in pvcs)
     deployed = stateful_set.terms if stateful_set is not None else None
-    return effective_tls_config(desired_tls_config(key.name, spec.tls), deployed, by_tls)
+    if record is not None and record.tls is not None:
+        deployed = record.tls
+    return current_tls_config(key.name, spec.tls, deployed, by_tls, only_volumes=record is None and bool(pvcs))
 
 
 def _observe_members(
@@ -247,6 +250,7 @@ def _observe_members(
                 id=listed.id,
                 pod=pod,
                 url=url,
+                other_urls=listed.peer_urls[1:],
                 ordinal=pod_ordinal(observed.key.name, pod),
                 learner=listed.learner,
                 started=listed.started,

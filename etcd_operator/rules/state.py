@@ -152,7 +152,7 @@ def _recorded_replicas(observed: Observation) -> list[int]:
 def _initial_cluster(observed: Observation) -> tuple[tuple[str, str], ...]:
     """Only a member that has not joined is listed under its pod's name; see `observation.state`."""
     members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
-    return tuple((m.pod if not m.started and m.pod else f"member-{m.id:x}", m.url) for m in members)
+    return tuple((m.pod if not m.started and m.pod else f"member-{m.id:x}", url) for m in members for url in m.urls)
 
 
 def _cluster_minor(observed: Observation) -> MinorVersion | None:

@@ -20,10 +20,10 @@ from etcd_operator.observation.evidence import deletion_releases_data
 from etcd_operator.observation.members import Member, ObservedStatefulSet, VolumeState
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
-from etcd_operator.observation.tls import desired_tls_config, tls_change_blocker
 from etcd_operator.rules.auth import auth_blocker
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
+from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
@@ -143,6 +143,7 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     risks = []
     if (terminating := terminating_pvcs_condition(_endangered_pvcs(observed))) is not None:
         risks.append((terminating.reason, terminating.message))
+    risks += plaintext_risks(observed)
     if observed.ephemeral:
         message = "Data in emptyDirs is lost when a majority of the pods is deleted at once; use persistent volumes"
         risks.append(("EphemeralStorage", message))
@@ -180,9 +181,7 @@ def _endangered_pvcs(observed: Observation) -> list[str]:
 def _immutable_field_changes(observed: Observation) -> list[str]:
     """Return the edited fields that cannot take effect in an existing cluster."""
     deployed = observed.stateful_set
-    refused = tls_change_blocker(
-        observed.spec.tls, desired_tls_config(observed.key.name, observed.spec.tls), observed.tls.config
-    )
+    refused = ignored_tls_change(observed)
     unauthenticated = auth_blocker(observed)
     message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
     return [*filter(None, message), *_immutable_storage_changes(observed, deployed)]

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import time
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -18,6 +19,7 @@ from etcd_operator.observation.login import password_text
 
 ETCD_REFUSED = "EtcdRefused"
 LOGIN_TIMEOUT_SECONDS = 10.0
+TOKEN_TRUSTED_SECONDS = 5.0
 
 
 def add_login_options(command: argparse.ArgumentParser) -> None:
@@ -33,9 +35,16 @@ class Login:
         self._user = user
         self._password_file = password_file
         self.token = ""
+        self.worked_at = float("-inf")
+        """When etcd last issued the token or accepted a call, on the monotonic clock."""
+
+    def forget(self) -> None:
+        """Discard the token."""
+        self.token, self.worked_at = "", float("-inf")
 
     def renew(self, channel: Any) -> None:
         """Log in. Raises Failure for a wrong password, and RpcError on a learner or without a quorum."""
+        self.forget()
         try:
             password = password_text(self._password_file.read_bytes())
         except OSError as error:
@@ -52,12 +61,14 @@ class Login:
             if AUTH_DISABLED_ERROR not in (error.details() or ""):
                 raise
             self.token = ""
+        self.worked_at = time.monotonic()
 
 
 class LoginChannel:
     """A gRPC channel whose calls carry a token.
 
-    A unary call that is denied is repeated once after logging in. A stream cannot be repeated, so it logs in first.
+    A unary call that is denied is repeated once after logging in. A stream cannot be repeated, so it logs in first,
+    unless the token has just worked.
     """
 
     def __init__(self, channel: Any, login: Login) -> None:
@@ -81,14 +92,19 @@ class LoginChannel:
 
     def _call(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
         try:
-            return call(request, metadata=token_metadata(self._login.token), **options)
+            response = call(request, metadata=token_metadata(self._login.token), **options)
         except grpc.RpcError as error:
             if error.code() == grpc.StatusCode.DEADLINE_EXCEEDED:
-                self._login.token = ""  # a token from before a restore makes every call hang
+                self._login.forget()  # a token from before a restore makes every call hang
             if not is_denial(error.details() or ""):
                 raise
-        return self._open(call, request, **options)
+            self._login.renew(self._channel)
+            return call(request, metadata=token_metadata(self._login.token), **options)
+        if self._login.token:  # some calls succeed without one
+            self._login.worked_at = time.monotonic()
+        return response
 
     def _open(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
-        self._login.renew(self._channel)
+        if time.monotonic() - self._login.worked_at > TOKEN_TRUSTED_SECONDS:
+            self._login.renew(self._channel)
         return call(request, metadata=token_metadata(self._login.token), **options)

@@ -19,7 +19,7 @@ from common.resources.kind import CustomResource
 from common.workload.manifests import owner_reference
 from etcd_operator.api.hub import hub_of
 from etcd_operator.client.auth import apply_auth_change, read_auth_state, read_auth_status
-from etcd_operator.client.cluster import session
+from etcd_operator.client.cluster import Session, session
 from etcd_operator.objects.cluster import auth_config_map
 from etcd_operator.objects.names import OPERATOR, object_labels
 from etcd_operator.objects.secrets import password_secret, secret_owner
@@ -84,11 +84,12 @@ class AuthExecutor:
                 desired, enabled = auth_state.desired_auth(self._key.name, auth), auth.enabled
                 passwords = await self._passwords(desired)
                 states = {user: secret_version(secret.metadata) for user, (secret, _) in passwords.items()}
-                changes = diff_auth(desired, live, managed, states, enabled=enabled)
                 if logs_in:
-                    await self._remember_root_password(password_text(passwords[auth_state.ROOT][1]))
-                    # An imported cluster arrives with authentication enabled. From now on the spec decides.
-                    managed = msgspec.structs.replace(managed, enabled=managed.enabled or (enabled and live.enabled))
+                    root_password = password_text(passwords[auth_state.ROOT][1])
+                    await self._remember_root_password(root_password)
+                    if enabled and live.enabled and auth_state.ROOT not in managed.passwords:
+                        managed = await _adopted(member, managed, root_password, states[auth_state.ROOT])
+                changes = diff_auth(desired, live, managed, states, enabled=enabled)
             managed = _managed_before_changes(managed, changes)
             await self._write(managed, "")
             for change in changes:
@@ -131,6 +132,17 @@ class AuthExecutor:
         )
         answer = await self._client.apply(manifest, OPERATOR)
         self._world.remember(CONFIG_MAP, answer)
+
+
+async def _adopted(
+    member: Session, managed: auth_state.ManagedAuth, root_password: str, version: str
+) -> auth_state.ManagedAuth:
+    """Take over the authentication that an imported cluster arrives with.
+
+    A root password that already works is not set again, because any change invalidates the JWTs of all clients.
+    """
+    known = {auth_state.ROOT: version} if await member.accepts(auth_state.ROOT, root_password) else {}
+    return msgspec.structs.replace(managed, enabled=True, passwords={**managed.passwords, **known})
 
 
 def _password_text(password: tuple[Secret, bytes] | None) -> str | None:

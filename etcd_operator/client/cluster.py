@@ -241,6 +241,16 @@ class Session:
             raise
         return True
 
+    async def accepts(self, user: str, password: str) -> bool:
+        """Whether this is the user's password. Authentication must be enabled."""
+        try:
+            await self.auth("Authenticate", name=user, password=password)
+        except EtcdError as refused:
+            if WRONG_PASSWORD_ERROR not in str(refused):
+                raise
+            return False
+        return True
+
     async def log_in(self) -> bool:
         """Get a new token with the session's PasswordCredentials, and return False if every password is wrong."""
         return bool(await self._call(self._channel.log_in()))

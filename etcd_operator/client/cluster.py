@@ -193,6 +193,11 @@ class Session:
         request = self._rpc.MemberRemoveRequest(ID=member_id)
         await self._call(self._cluster.MemberRemove(request, timeout=self._write_timeout))
 
+    async def update_peer_urls(self, member_id: int, urls: Iterable[str]) -> None:
+        """Replace the peer URLs of a voter."""
+        request = self._rpc.MemberUpdateRequest(ID=member_id, peerURLs=list(urls))
+        await self._call(self._cluster.MemberUpdate(request, timeout=self._write_timeout))
+
     async def move_leader(self, member_id: int) -> None:
         """Transfer leadership. The session must be connected to the leader."""
         request = self._rpc.MoveLeaderRequest(targetID=member_id)

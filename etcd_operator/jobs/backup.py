@@ -30,7 +30,9 @@ from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.s3 import Bucket, StoredObject, upload
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
+from etcd_operator.jobs.login import add_login_options
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
+from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
 log = logging.getLogger(__name__)
@@ -56,6 +58,7 @@ def parser() -> argparse.ArgumentParser:
     add("--endpoint", dest="endpoints", action="append", required=True, metavar="URL", help="client URL (repeatable)")
     add("--tls", dest="tls_folder", default="", metavar="FOLDER", help="directory with the client TLS Secret's files")
     add("--tls-server-name", dest="server_name", default="", metavar="NAME", help="name to verify in certificates")
+    add_login_options(command)
     add("--prefix", required=True, help="key prefix, or the whole key with --style once")
     add("--style", default="plain", choices=("plain", "backup", "once", "2017"), help="key format (default: plain)")
     add("--longest", type=float, default=3600.0, metavar="SECONDS", help="timeout of a run (default: 3600)")
@@ -72,13 +75,17 @@ class SnapshotRequest(BaseSnapshotRequest, frozen=True, kw_only=True):
     style: KeyStyle = "plain"
     longest: float = 3600.0
     """The timeout of a run in seconds. An upload older than this is abandoned."""
+    user: str = ROOT
+    password_file: str = ""
 
 
 def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
-    etcd = SnapshotClient(request.endpoints, request.tls_folder, request.server_name)
+    etcd = SnapshotClient(
+        request.endpoints, request.tls_folder, request.server_name, request.user, request.password_file
+    )
     bucket = Bucket(request.place)
     # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))

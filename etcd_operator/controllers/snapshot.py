@@ -23,6 +23,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec, SnapshotTaken
 from etcd_operator.api.v1_snapshot import KIND
 from etcd_operator.objects.backup import SnapshotSource, cluster_source, snapshot_options, snapshot_task
 from etcd_operator.observation.tls import TLS_ANNOTATION, TlsObservation, decode_tls_config, desired_tls_config
+from etcd_operator.observe.auth import root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.tls import TlsAccess, observe_tls
@@ -45,6 +46,7 @@ async def observe(key: Key, resource: CustomResource, world: World) -> EtcdSnaps
     tls = await _observe_cluster_tls(cluster_key, cluster, spec, world)
     owner, uid = owner_reference(KIND.resource, resource.metadata), cluster.metadata.uid
     source = cluster_source(cluster_key, uid, spec, tls.certificates, tls.credentials, job_image(), owner)
+    source = msgspec.structs.replace(source, password=root_login(cluster_key, spec, tls.certificates, world))
     destination = observed.spec.destination or default_destination(spec.snapshots)
     observed = msgspec.structs.replace(observed, source=source, destination=destination)
     return observe_snapshot_run(observed, cluster_key, world, SNAPSHOT_FORMAT)

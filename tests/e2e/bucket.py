@@ -83,12 +83,15 @@ class Bucket:
         found: bytes = self._client.get_object(Bucket=self.name, Key=key)["Body"].read()
         return found
 
+    def write(self, key: str, body: bytes) -> None:
+        self._client.put_object(Bucket=self.name, Key=key, Body=body)
+
     def damage(self, key: str, *, cut: bool = False) -> None:
         """Corrupt an object by changing one byte in the middle or, with `cut`, by truncating it to half."""
         body = bytearray(self.read(key))
         middle = len(body) // 2
         body[middle] ^= 0xFF
-        self._client.put_object(Bucket=self.name, Key=key, Body=bytes(body[:middle] if cut else body))
+        self.write(key, bytes(body[:middle] if cut else body))
 
     def manifests(self, prefix: str = "") -> list[dict[str, Any]]:
         """Return the snapshot manifests, oldest first."""

@@ -21,6 +21,7 @@ from aetcd import rpc
 from tests.support.clients.metrics import ClientMetrics
 
 CLOSE_SECONDS = 0.2
+LOGIN_SECONDS = 10.0
 Answer = TypeVar("Answer")
 Request = Callable[["Session", "Attempt"], Awaitable[Answer]]
 """One attempt of a request on a session."""
@@ -69,6 +70,8 @@ class Dial:
     credentials: Callable[[], Any] | None = None
     """Returns gRPC channel credentials. It is called on every dial, so that renewed certificates are used."""
     options: tuple[tuple[str, Any], ...] = ()
+    login: tuple[str, str] | None = None
+    """The user and password with which each connection logs in."""
 
 
 class Session:
@@ -82,30 +85,39 @@ class Session:
             self._channel = rpc.secure_channel(target, dial.credentials(), options=options)
         self._kv = rpc.KVStub(self._channel)
         self._watch = rpc.WatchStub(self._channel)
+        self._login = dial.login
+        self._token: tuple[tuple[str, str], ...] = ()
+
+    async def log_in(self) -> None:
+        """Log in, if the connection has a user and has not done so yet."""
+        if self._login is not None and not self._token:
+            request = rpc.AuthenticateRequest(name=self._login[0], password=self._login[1])
+            response = await rpc.AuthStub(self._channel).Authenticate(request, timeout=LOGIN_SECONDS)
+            self._token = (("token", response.token),)
 
     async def put(self, request: Any, limits: Attempt) -> Any:
         """Send an unconditional put."""
-        return await self._kv.Put(request, **limits.limits)
+        return await self._kv.Put(request, metadata=self._token, **limits.limits)
 
     async def range(self, request: Any, limits: Attempt) -> Any:
         """Send a read, which is linearizable unless the request says otherwise."""
-        return await self._kv.Range(request, **limits.limits)
+        return await self._kv.Range(request, metadata=self._token, **limits.limits)
 
     async def transact(self, request: Any, limits: Attempt) -> Any:
         """Send a transaction."""
-        return await self._kv.Txn(request, **limits.limits)
+        return await self._kv.Txn(request, metadata=self._token, **limits.limits)
 
     async def compact(self, request: Any, limits: Attempt) -> None:
         """Compact the history. An already compacted revision is not an error."""
         try:
-            await self._kv.Compact(request, **limits.limits)
+            await self._kv.Compact(request, metadata=self._token, **limits.limits)
         except rpc.AioRpcError as error:
             if error.code() != rpc.StatusCode.OUT_OF_RANGE:
                 raise
 
     def watch(self) -> Any:
         """Open a watch stream, which the member closes if it loses its leader."""
-        return self._watch.Watch(metadata=(("hasleader", "true"),), wait_for_ready=True)
+        return self._watch.Watch(metadata=(("hasleader", "true"), *self._token), wait_for_ready=True)
 
     async def close(self) -> None:
         """Close the connection."""
@@ -142,6 +154,7 @@ class Client:
         began = time.monotonic()
         for tries, limits in enumerate(ATTEMPTS, 1):
             try:
+                await self.session.log_in()
                 answer = await request(self.session, limits)
             except rpc.AioRpcError as error:
                 failure = f"{error.code().name}: {(error.details() or '').partition('; last error')[0]}"

@@ -46,6 +46,7 @@ class Watcher:
         create = rpc.WatchCreateRequest(
             key=self.prefix, range_end=prefix_end(self.prefix), start_revision=self.resume_at
         )  # fmt: skip
+        await self.client.session.log_in()
         call = self.client.session.watch()
         try:
             async with asyncio.timeout(BEGIN_SECONDS):

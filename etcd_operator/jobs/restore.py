@@ -14,6 +14,7 @@ from common.snapshot.entrypoint import (
     add_bucket_options,
     add_termination_log_option,
     bucket_config_from,
+    owner_from,
     run_restore_job,
 )
 from common.snapshot.failure import CHECKSUM_MISMATCH, PERMANENT_REASONS
@@ -59,7 +60,7 @@ def parser() -> argparse.ArgumentParser:
         for add_options in (add_termination_log_option, *option_groups):
             add_options(command)
 
-    add("choose", _choose, "select and verify a snapshot", _query_options, _choice_options)
+    add("choose", _choose, "select and verify a snapshot", _query_options, _successor_options, _choice_options)
     add("fetch", _fetch, "download the selected snapshot to a volume", _object_options, _volume_options, _pod_options)
     add("swap", _swap, "replace the data directory with the restored one", _volume_options)
     add("keep", _keep, "back up the data directory before a rebuild", _volume_options)
@@ -84,6 +85,12 @@ def _choice_options(command: argparse.ArgumentParser) -> None:
     command.add_argument(
         "--best-effort", action="store_true", help="with --to-latest, accept a broken or absent continuous backup"
     )
+
+
+def _successor_options(command: argparse.ArgumentParser) -> None:
+    text = "the new cluster, which takes over the snapshot's prefix if its owner had the same namespace and name"
+    command.add_argument("--owner", default="", metavar="NAMESPACE/NAME", help=text)
+    command.add_argument("--owner-uid", default="", help="UID of that cluster's custom resource")
 
 
 def _object_options(command: argparse.ArgumentParser) -> None:
@@ -113,7 +120,7 @@ def _member_options(command: argparse.ArgumentParser) -> None:
 
 
 def _choose(options: argparse.Namespace) -> RestoreResult:
-    from common.snapshot.catalog import hold_snapshot
+    from common.snapshot.catalog import hand_over_prefix, hold_snapshot
     from etcd_operator.jobs.restore_select import select_snapshot
 
     bucket = Bucket(bucket_config_from(options))
@@ -124,6 +131,8 @@ def _choose(options: argparse.Namespace) -> RestoreResult:
 
         selected = select_point(bucket, _query(options), target, best_effort=options.best_effort)
     hold_snapshot(bucket, selected.key)
+    if options.owner_uid:
+        hand_over_prefix(bucket, selected.key.rpartition("/")[0], owner_from(options))
     return RestoreResult(chosen=selected)
 
 

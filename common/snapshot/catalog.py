@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from itertools import islice
 
@@ -138,18 +138,34 @@ class Catalog:
         """Return the newest complete snapshots of one schedule."""
         return list(islice((m for m in self.good() if _belongs_to(m, owner, schedule)), limit))
 
-    def prune(self, owner: Owner, schedule: str, count: int | None, max_age: float | None, now: float) -> int:
-        """Delete a schedule's expired snapshots, except locked ones and those held for a restore. Return their number.
-
-        The object is deleted first, so an interruption leaves only a manifest, which the next run removes.
-        """
+    def prune(
+        self,
+        owner: Owner,
+        schedule: str,
+        count: int | None,
+        max_age: float | None,
+        now: float,
+        keep: Collection[str] = (),
+    ) -> int:
+        """Delete a schedule's expired snapshots, except those with a key in `keep`. Return their number."""
         if count is None and max_age is None:
             return 0
         manifests = read_manifests(self._bucket, self._index.manifests)
         own = [(key, m) for key, m in manifests if _belongs_to(m, owner, schedule)]
         good = [m for key, m in own if self._index.is_complete(m, key)]
+        deleted = self.delete([m for m in expired(good, count, max_age, now) if m.key not in keep], now)
+        for key, manifest in own:
+            if key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects:
+                self._bucket.delete_unless_locked(key, now)
+        return deleted
+
+    def delete(self, manifests: Sequence[Manifest], now: float) -> int:
+        """Delete snapshots, except locked ones and those held for a restore. Return their number.
+
+        The object is deleted first, so an interruption leaves only a manifest, which the next `prune` removes.
+        """
         deleted = 0
-        for manifest in expired(good, count, max_age, now):
+        for manifest in manifests:
             held_since = hold_time(self._bucket, manifest.key)
             if held_since is not None and now - held_since < HOLD_SECONDS:
                 continue
@@ -159,14 +175,17 @@ class Catalog:
             for suffix in (MANIFEST_SUFFIX,) if held_since is None else (MANIFEST_SUFFIX, HOLD_SUFFIX):
                 self._bucket.delete_unless_locked(manifest.key + suffix, now)
             deleted += 1
-        for key, manifest in own:
-            if key == manifest.key + MANIFEST_SUFFIX and manifest.key not in self._index.objects:
-                self._bucket.delete_unless_locked(key, now)
         return deleted
 
 
 def prune_and_list(
-    catalog: Callable[[], Catalog], owner: Owner, schedule: str, count: int | None, max_age: float | None, now: float
+    catalog: Callable[[], Catalog],
+    owner: Owner,
+    schedule: str,
+    count: int | None,
+    max_age: float | None,
+    now: float,
+    keep: Collection[str] = (),
 ) -> tuple[int, list[Manifest], str]:
     """Apply retention, and return the number of deleted snapshots, the newest remaining ones, and a warning.
 
@@ -175,7 +194,7 @@ def prune_and_list(
     deleted, warning = 0, ""
     try:
         before = catalog()
-        deleted = before.prune(owner, schedule, count, max_age, now)
+        deleted = before.prune(owner, schedule, count, max_age, now, keep)
         if before.locked:
             warning = f"{failure.OBJECT_LOCKED}: {describe_locks(before.locked)}"
     except Failure as failed:

@@ -71,9 +71,18 @@ class Bucket:
         self._encryption = {name: value for name, value in encryption.items() if value}
         if config.virtual_host and (problem := virtual_host_error(config.bucket, config.endpoint)):
             raise Failure(failure.VIRTUAL_HOST_UNUSABLE, problem)
+        self._connect(self._secret.digest())
+
+    def reload_credentials(self) -> None:
+        """Use the Secret's current files if they have changed, for a process that outlives its keys."""
+        if (digest := self._secret.digest()) != self._secret_digest:
+            self._connect(digest)
+
+    def _connect(self, secret_digest: bytes) -> None:
         with self.translate_errors():
-            self._client = _client(config, self._secret)
+            self._client = _client(self._config, self._secret)
         self._locks = LockReader(self._client, self.name)
+        self._secret_digest = secret_digest
 
     @contextmanager
     def translate_errors(self, what: str = "") -> Iterator[None]:

@@ -6,6 +6,8 @@ them before each request as needed and reads the token file again, so they never
 
 from __future__ import annotations
 
+import contextlib
+import hashlib
 import os
 from pathlib import Path
 from typing import Any
@@ -43,6 +45,14 @@ class MountedSecret:
     def static_keys(self) -> list[str]:
         """The names of the files with static keys."""
         return [name for name in (*_KEY_FILES, "credentials") if self.path(name) is not None]
+
+    def digest(self) -> bytes:
+        """Return a value that changes when the kubelet updates the files."""
+        digest = hashlib.sha256()
+        for path in filter(None, map(self.path, (*_KEY_FILES, *_AWS_FILES, "ca.crt"))):
+            with contextlib.suppress(OSError):  # creating the session reports it
+                digest.update(path.name.encode() + path.read_bytes())
+        return digest.digest()
 
     def use_aws_files(self) -> None:
         """Make boto3 use the AWS files from the Secret instead of those in a home directory."""

@@ -27,11 +27,13 @@ from common.snapshot.entrypoint import (
 )
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
-from common.snapshot.s3 import Bucket, StoredObject, upload
+from common.snapshot.s3 import PART_BYTES, Bucket, StoredObject, upload
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
 from etcd_operator.jobs.login import add_login_options
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
+from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
+from etcd_operator.jobs.stream.store import StreamStore
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.backup_result import KeyStyle, SnapshotResult, encode_snapshot_result, summarize_manifest
 
@@ -83,10 +85,38 @@ def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
-    etcd = SnapshotClient(
+    bucket = Bucket(request.place)
+    manifest = store_snapshot(request, bucket, clock, timeout)
+    deleted, newest, warning = apply_retention(bucket, request, manifest.owner, clock())
+    result = SnapshotResult(
+        bucket=bucket.name,
+        taken=summarize_manifest(manifest),
+        hash_kv=manifest.hash_kv,
+        compact_revision=manifest.compact_revision,
+        deleted=deleted,
+        warning=warning,
+    )
+    return result, newest
+
+
+def snapshot_client(request: SnapshotRequest) -> SnapshotClient:
+    """Return a client with the current contents of the request's TLS files."""
+    return SnapshotClient(
         request.endpoints, request.tls_folder, request.server_name, request.user, request.password_file
     )
-    bucket = Bucket(request.place)
+
+
+def store_snapshot(
+    request: SnapshotRequest,
+    bucket: Bucket,
+    clock: Callable[[], float] = time.time,
+    timeout: float = CONNECT_TIMEOUT_SECONDS,
+    *,
+    part_bytes: int = PART_BYTES,
+    tag: str = "",
+) -> Manifest:
+    """Upload a snapshot and its manifest. A hexadecimal `tag` makes the key unique. Raises Failure."""
+    etcd = snapshot_client(request)
     # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))
@@ -96,9 +126,10 @@ def take_snapshot(
         claim_prefix(bucket, request.prefix, owner)
         delete_incomplete_snapshots(bucket, request, existing, clock() - request.longest)
     moment = clock()
-    key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, request.schedule)
+    name = f"{request.schedule}.{tag}" if tag else request.schedule
+    key = snapshot_key(request.style, request.prefix, moment, member.revision, member.version, name)
     before = _existing_manifest(bucket, key, owner)
-    checked = _stream_to_bucket(etcd, member, bucket, key, request.longest)
+    checked = _stream_to_bucket(etcd, member, bucket, key, request.longest, part_bytes)
     if before is not None:  # the existing manifest must match the new object even if the rest of this run fails
         changed = {"size": checked.size, "sha256": checked.sha256, "version": member.version, "hash_kv": 0}
         write_manifest(bucket, msgspec.structs.replace(before, **changed))
@@ -119,16 +150,7 @@ def take_snapshot(
     )
     write_manifest(bucket, manifest)
     log.info("Snapshot uploaded", extra={"key": key, "bytes": checked.size, "revision": revision})
-    deleted, newest, warning = apply_retention(bucket, request, owner, clock())
-    result = SnapshotResult(
-        bucket=bucket.name,
-        taken=summarize_manifest(manifest),
-        hash_kv=hash_kv,
-        compact_revision=compacted,
-        deleted=deleted,
-        warning=warning,
-    )
-    return result, newest
+    return manifest
 
 
 def abort_stale_uploads(bucket: Bucket, request: SnapshotRequest, before: float) -> None:
@@ -171,12 +193,12 @@ def _existing_manifest(bucket: Bucket, key: str, owner: Owner) -> Manifest | Non
 
 
 def _stream_to_bucket(
-    etcd: SnapshotClient, member: Candidate, bucket: Bucket, key: str, timeout: float
+    etcd: SnapshotClient, member: Candidate, bucket: Bucket, key: str, timeout: float, part_bytes: int
 ) -> VerifiedStream:
     log.info("Starting the snapshot", extra={"member": member.url, "key": key, "revision_at_least": member.revision})
     with etcd.maintenance(member.url) as stub:
         checked = VerifiedStream(_blobs(stub, member, timeout))
-        upload(bucket, key, checked)
+        upload(bucket, key, checked, part_bytes)
     return checked
 
 
@@ -210,4 +232,21 @@ def apply_retention(
     series = listing_prefix(request.style, request.prefix)
     ours = partial(belongs_to_series, request.style, request.prefix)
     catalog = partial(Catalog, bucket, series, ours)
-    return prune_and_list(catalog, owner, request.schedule, request.count, request.max_age, now)
+    prune = partial(prune_and_list, catalog, owner, request.schedule, request.count, request.max_age, now)
+    store = StreamStore(bucket, request.prefix)
+    if request.style != "plain" or (request.count is None and request.max_age is None):
+        return prune()
+    # The Job prunes a continuous backup too, so that one that was turned off expires.
+    try:
+        if not store.timeline_ids():
+            return prune()
+        keep = prune_stream_snapshots(store, catalog(), request, owner, now)
+    except Failure as failed:
+        _, newest, _ = prune_and_list(catalog, owner, request.schedule, None, None, now)
+        return 0, newest, str(failed)
+    deleted, newest, warning = prune(keep)
+    try:
+        prune_segments(store, now)
+    except Failure as failed:
+        warning = warning or str(failed)
+    return deleted, newest, warning

@@ -51,6 +51,8 @@ class Base(Struct, frozen=True, rename="camel", kw_only=True):
     """The timeline's digest at the snapshot's revision."""
     observed: int
     """Milliseconds since the epoch. The snapshot has no later write, which is not true of the manifest's time."""
+    auth: str = ""
+    """The cluster's auth state and revision before the snapshot was taken; empty if unknown."""
 
     @property
     def revision(self) -> int:
@@ -128,7 +130,8 @@ class StreamStore:
         sizes = self.snapshot_sizes()
         with ThreadPoolExecutor(MAX_CONCURRENT_READS) as readers:
             found = filter(None, readers.map(partial(self._read, _BASE_DECODER), keys))
-            return [base for base in found if sizes.get(base.manifest.key) == base.manifest.size]
+            usable = [base for base in found if sizes.get(base.manifest.key) == base.manifest.size]
+        return sorted(usable, key=lambda base: (base.revision, base.observed))
 
     def write_base(self, base: Base) -> None:
         """Record that a snapshot directly under the prefix belongs to a timeline."""
@@ -147,6 +150,10 @@ class StreamStore:
         folder = self._segment_folder(timeline, merged)
         listed = self.bucket.scan(folder, after=folder + _position(after + 1))
         return (segment for segment in map(_parse_segment, listed) if segment is not None and segment.last > after)
+
+    def contains(self, timeline: str, segment: Segment) -> bool:
+        """Whether a segment that was uploaded from the watch has the key of this timeline."""
+        return segment.key.startswith(self._segment_folder(timeline, merged=False))
 
     def write_segment(
         self, timeline: str, body: bytes, *, first: int, last: int, observed: int, merged: bool = False

@@ -256,7 +256,7 @@ def test_overwritten_backup_matches_its_manifest_even_if_the_run_is_killed(
     shelf = Shelf(before)
     monkeypatch.setattr(program, "Bucket", lambda _: shelf)
     monkeypatch.setattr(program, "SnapshotClient", lambda *_: Idle())
-    monkeypatch.setattr(program, "upload", lambda _, key, chunks: shelf.write(key, b"".join(chunks)))
+    monkeypatch.setattr(program, "upload", lambda _, key, chunks, _size: shelf.write(key, b"".join(chunks)))
     request = SnapshotRequest(
         endpoints=(), place=BucketConfig(bucket="b"), prefix="p", style="2017", owner=Owner(uid="u")
     )

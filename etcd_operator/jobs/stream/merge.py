@@ -1,0 +1,66 @@
+"""Merges the small segments of a timeline, so that a day of writes takes hundreds of objects."""
+
+from __future__ import annotations
+
+import logging
+from collections.abc import Iterator
+
+from etcd_operator.jobs.stream.retention import delete_segments
+from etcd_operator.jobs.stream.segment import CorruptSegment, verified_blocks
+from etcd_operator.jobs.stream.store import Segment, StreamStore
+
+log = logging.getLogger(__name__)
+MERGED_BYTES = 4 << 20
+MERGED_SEGMENTS = 1000
+
+
+def merge_segments(store: StreamStore, timeline: str, merged_until: int, now: float) -> int:
+    """Copy the segments after the last merged one into larger objects, and return the last merged revision.
+
+    `merged_until` is the previous result, or 0. The originals are deleted one round later, when no reader needs them.
+    """
+    for segment in store.list_segments(timeline, merged_until, merged=True):
+        merged_until = segment.last
+    # A segment in a hole between merged ones is corrupt, or was uploaded late and repeats revisions.
+    delete_segments(store, store.list_segments(timeline, merged=False), merged_until + 1, now)
+    for group in _groups(store.list_segments(timeline, merged_until, merged=False)):
+        for run, bodies in _intact_runs(store, group):
+            first, last = min(segment.first for segment in run), run[-1]
+            body = b"".join(bodies)
+            bodies.clear()
+            store.write_segment(timeline, body, first=first, last=last.last, observed=last.observed, merged=True)
+            merged_until = last.last
+    return merged_until
+
+
+def _groups(segments: Iterator[Segment]) -> Iterator[list[Segment]]:
+    group: list[Segment] = []
+    size = 0
+    for segment in segments:
+        if group and (size + segment.size > MERGED_BYTES or len(group) >= MERGED_SEGMENTS):
+            yield group
+            group, size = [], 0
+        group.append(segment)
+        size += segment.size
+    if group:
+        yield group
+
+
+def _intact_runs(store: StreamStore, group: list[Segment]) -> Iterator[tuple[list[Segment], list[bytes]]]:
+    """Yield the segments and contents of each stretch that lacks no revision. A corrupt segment becomes a hole."""
+    run: list[Segment] = []
+    bodies: list[bytes] = []
+    for segment in group:
+        body = store.bucket.read(segment.key)
+        try:
+            verified_blocks(body)
+        except CorruptSegment as corrupt:
+            log.error("Skipping a corrupt segment", extra={"key": segment.key, "error": str(corrupt)})
+            continue
+        if run and segment.first > run[-1].last + 1:
+            yield run, bodies
+            run, bodies = [], []
+        run.append(segment)
+        bodies.append(body)
+    if run:
+        yield run, bodies

@@ -1,0 +1,73 @@
+"""Entry point of `python -m etcd_operator stream`: streams every revision to S3 until it is terminated."""
+
+from __future__ import annotations
+
+import argparse
+import ctypes
+import faulthandler
+import logging
+import os
+import threading
+import time
+from collections.abc import Sequence
+from contextlib import suppress
+
+from common.control.logs import configure_logging
+from common.snapshot.entrypoint import owner_from, request_from
+from common.snapshot.s3 import Bucket
+from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
+from etcd_operator.jobs.backup import SnapshotRequest
+from etcd_operator.jobs.stream.maintenance import Maintenance
+from etcd_operator.jobs.stream.options import parser
+from etcd_operator.jobs.stream.progress import Progress
+from etcd_operator.jobs.stream.server import create_server
+from etcd_operator.jobs.stream.store import StreamStore
+from etcd_operator.jobs.stream.streamer import MAX_RETRY_SECONDS, Streamer
+
+log = logging.getLogger(__name__)
+FLUSH_TIMEOUT_SECONDS = 15.0
+_M_MMAP_THRESHOLD, _M_ARENA_MAX = -3, -8  # glibc's malloc.h
+
+
+def main(arguments: Sequence[str]) -> int:
+    """Stream until SIGTERM. Failures are reported and retried, and never end the process."""
+    options = parser().parse_args(arguments)
+    configure_logging("json", "info")
+    faulthandler.enable()
+    _return_freed_memory()
+    progress = Progress()
+    server = create_server(options.address, options.port, progress)
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    with ignore_sigterm():
+        stored = _stream(options, progress)
+    log.info("Stopped", extra={"revision": progress.stored_revision, "flushed": stored})
+    os._exit(0 if stored else 1)  # the interpreter would wait for, or crash under, threads that are blocked in gRPC
+
+
+def _stream(options: argparse.Namespace, progress: Progress) -> bool:
+    """Return whether everything that was received is stored."""
+    request = request_from(SnapshotRequest, options, owner=owner_from(options))
+    streamer = None
+    with suppress(Terminated), raise_on_sigterm():
+        store = StreamStore(_open_bucket(request, progress), request.prefix)
+        streamer = Streamer(request, store, progress, options.flush_interval)
+        for loop in (streamer.receive_forever, streamer.upload_forever):
+            threading.Thread(target=loop, daemon=True).start()
+        Maintenance(request, store, streamer, progress, options).run_forever()  # here SIGTERM aborts a snapshot
+    return streamer is None or streamer.flush(FLUSH_TIMEOUT_SECONDS)
+
+
+def _open_bucket(request: SnapshotRequest, progress: Progress) -> Bucket:
+    while True:
+        try:
+            return Bucket(request.place)
+        except Exception as error:
+            progress.fail("watch", error)
+            time.sleep(MAX_RETRY_SECONDS)
+
+
+def _return_freed_memory() -> None:
+    """By default glibc keeps the peak of each thread's heap, and moves large buffers there after the first is freed."""
+    if (mallopt := getattr(ctypes.CDLL(None), "mallopt", None)) is not None:
+        mallopt(_M_MMAP_THRESHOLD, 128 << 10)
+        mallopt(_M_ARENA_MAX, 1)

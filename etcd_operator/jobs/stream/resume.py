@@ -1,0 +1,185 @@
+"""Decides after each connect whether etcd still has the history of the newest timeline, or starts a new one."""
+
+from __future__ import annotations
+
+import contextlib
+import logging
+import secrets
+import time
+from collections import deque
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from common.control.condition import timestamp
+from common.snapshot.failure import OBJECT_MISSING, Failure
+from etcd_operator.jobs.stream.segment import CorruptSegment, Event, decode_parts, next_digest
+from etcd_operator.jobs.stream.source import Compacted, Connection, to_event
+from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline, sequence_number
+
+log = logging.getLogger(__name__)
+COMPACTED = "Compacted"
+CLUSTER_REPLACED = "ClusterReplaced"
+DIVERGED = "Diverged"
+STREAM_DAMAGED = "StreamDamaged"
+TIMELINE_CONFLICT = "TimelineConflict"
+COMPARED_SEGMENTS = 8
+COMPARED_BYTES = 2 << 20
+COMPARED_REVISIONS = 100
+COMPARED_KEYS = 16
+"""How many keys of the last revision are read if compaction has left only its result."""
+
+
+class Position(NamedTuple):
+    """The end of what a timeline stores."""
+
+    timeline: Timeline
+    revision: int
+    digest: int = 0
+    observed: int = 0
+
+
+class TimelineEnded(Exception):
+    """The cluster cannot continue a timeline."""
+
+    def __init__(self, reason: str, message: str) -> None:
+        super().__init__(message)
+        self.reason = reason
+
+
+def resume(store: StreamStore, etcd: Connection, own: Segment | None, skipped_after: int | None) -> Position:
+    """Return the position from which to stream. Raises Failure.
+
+    `own` is this streamer's last upload, and `skipped_after` a revision whose successor a watch left out.
+    """
+    newest = next(reversed(store.timeline_ids()), "")
+    if not newest:
+        return _start_timeline(store, etcd, 1, "", "")
+    try:
+        position = _verified_end(store, etcd, newest, own)
+        if position.revision == skipped_after:
+            raise TimelineEnded(COMPACTED, f"etcd's history lacks revision {position.revision + 1}")
+    except TimelineEnded as ended:
+        return _start_timeline(
+            store, etcd, sequence_number(newest) + 1, ended.reason, f"Timeline {newest} ended: {ended}"
+        )
+    return position
+
+
+def _verified_end(store: StreamStore, etcd: Connection, timeline_id: str, own: Segment | None) -> Position:
+    timeline = store.timeline(timeline_id)
+    if timeline is None:
+        raise TimelineEnded(STREAM_DAMAGED, "its record is unreadable")
+    if timeline.cluster_id != f"{etcd.member.cluster_id:x}":
+        raise TimelineEnded(CLUSTER_REPLACED, f"the cluster ID changed to {etcd.member.cluster_id:x}")
+    start = timeline.start_revision
+    newest_base = max((record.revision for record in store.base_records(timeline_id)), default=0)
+    tail = deque(store.segments(timeline_id, newest_base - 1), COMPARED_SEGMENTS)
+    while len(tail) > 1 and sum(segment.size for segment in tail) > COMPARED_BYTES:
+        tail.popleft()
+    end = tail[-1].last if tail else start
+    if end < newest_base:
+        raise TimelineEnded(STREAM_DAMAGED, "its last segments are missing")
+    etcd.probe()  # after the listing, because another streamer may be adding segments
+    if etcd.revision < end:
+        raise TimelineEnded(DIVERGED, f"the cluster went back from revision {end} to {etcd.revision}")
+    if not etcd.has_revision(end):
+        raise TimelineEnded(COMPACTED, f"etcd compacted revision {end + 1} before it was streamed")
+    if not tail:
+        # A timeline starts without a segment only at the compaction revision, which a rollback would have undone.
+        if newest_base > 1 and not etcd.is_compacted_at(start):
+            raise TimelineEnded(DIVERGED, f"the cluster is no longer compacted at revision {start}")
+        return Position(timeline, start)
+    if own is not None and store.contains(timeline_id, own) and own not in tail:
+        _compare_own(store, etcd, own)
+    return Position(timeline, end, _compare(store, etcd, list(tail)), tail[-1].observed)
+
+
+def _compare_own(store: StreamStore, etcd: Connection, own: Segment) -> None:
+    """Detect a late upload of revisions that were rolled back, after which another streamer continued the timeline."""
+    try:
+        _compare(store, etcd, [own])
+    except Compacted:
+        return
+    except Failure as failure:
+        if failure.reason != OBJECT_MISSING:
+            raise
+
+
+def _compare(store: StreamStore, etcd: Connection, segments: Sequence[Segment]) -> int:
+    """Compare the last stored revisions with etcd's, and return the digest of the last one."""
+    end = segments[-1].last
+    stored, last_events, digest = _read_checksums(store, segments)
+    start = min(stored)
+    while True:
+        try:
+            live = _watch_checksums(etcd, start, end) if start <= end else {}
+            break
+        except Compacted as compacted:
+            if compacted.revision > end:
+                raise
+            start = compacted.revision + 1
+    differing = [number for number in sorted(stored) if number >= start and live.get(number) != stored[number]]
+    if start > end and not all(etcd.shows(event, end) for event in last_events):
+        differing = [end]
+    if differing:
+        raise TimelineEnded(DIVERGED, f"the cluster has different contents at revision {differing[0]}")
+    return digest
+
+
+def _read_checksums(store: StreamStore, segments: Sequence[Segment]) -> tuple[dict[int, int], list[Event], int]:
+    """Return a checksum of each of the last revisions, and some events and the digest of the very last."""
+    end = segments[-1].last
+    checksums: dict[int, int] = {}
+    events: list[Event] = []
+    running = digest = 0
+    for segment in segments:
+        try:
+            for part in decode_parts(store.bucket.read(segment.key)):
+                if part.number > end - COMPARED_REVISIONS:
+                    checksums[part.number] = next_digest(running, part.events)
+                    running = checksums[part.number] if part.partial else 0
+                if part.number == end:
+                    events, digest = part.events[:COMPARED_KEYS], part.digest
+        except CorruptSegment as corrupt:
+            raise TimelineEnded(STREAM_DAMAGED, f"{segment.key} {corrupt}") from None
+    if end not in checksums:
+        raise TimelineEnded(STREAM_DAMAGED, f"{segments[-1].key} lacks revision {end}")
+    return checksums, events, digest
+
+
+def _watch_checksums(etcd: Connection, start: int, end: int) -> dict[int, int]:
+    if etcd.is_compacted_at(start):  # the watch might never respond
+        raise Compacted(start)
+    checksums: dict[int, int] = {}
+    with etcd.watch(start) as responses:
+        for response in responses:
+            for event in response.events:
+                number = event.kv.mod_revision
+                if number > end:
+                    return checksums
+                checksums[number] = next_digest(checksums.get(number, 0), [to_event(event)])
+            if end in checksums and not response.fragment:
+                break
+    return checksums
+
+
+def _start_timeline(store: StreamStore, etcd: Connection, sequence: int, reason: str, message: str) -> Position:
+    """Start just before the current revision if possible, so that the next connect has a revision to compare."""
+    etcd.probe()
+    current = etcd.revision
+    timeline = Timeline(
+        id=f"{sequence}-{secrets.token_hex(3)}",
+        cluster_id=f"{etcd.member.cluster_id:x}",
+        start_revision=current - 1 if current > 1 and etcd.has_revision(current - 1) else current,
+        time=timestamp(time.time()),
+        reason=reason,
+        message=message,
+    )
+    store.write_timeline(timeline)
+    # Of two streamers that get here at once, at least one sees the other's record, even without conditional writes.
+    if any(other != timeline.id and sequence_number(other) >= sequence for other in store.timeline_ids()):
+        with contextlib.suppress(Failure):
+            store.bucket.delete(store.timeline_key(timeline.id))
+        raise Failure(TIMELINE_CONFLICT, "Another streamer is starting a timeline")
+    log.info("Started a timeline", extra={"timeline": timeline.id, "reason": reason, "detail": message})
+    return Position(timeline, timeline.start_revision)

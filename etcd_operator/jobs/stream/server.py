@@ -1,0 +1,53 @@
+"""Serves `/status`, `/metrics` and `/healthz`. aiohttp would take a seventh of the streamer's memory."""
+
+from __future__ import annotations
+
+import socket
+import socketserver
+from http import HTTPStatus
+from http.server import BaseHTTPRequestHandler
+from typing import Any
+
+import msgspec
+from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
+
+from etcd_operator.jobs.stream.progress import REGISTRY, Progress
+
+REQUEST_TIMEOUT_SECONDS = 10
+
+
+def create_server(address: str, port: int, progress: Progress) -> socketserver.ThreadingTCPServer:
+    """Listen on an address, or on all IPv4 and IPv6 addresses if it is empty."""
+
+    class Handler(BaseHTTPRequestHandler):
+        timeout = REQUEST_TIMEOUT_SECONDS
+
+        def do_GET(self) -> None:
+            match self.path.partition("?")[0]:
+                case "/healthz":
+                    self._send("text/plain", b"ok\n")
+                case "/status":
+                    self._send("application/json", msgspec.json.encode(progress.report()))
+                case "/metrics":
+                    progress.report()
+                    self._send(CONTENT_TYPE_PLAIN_0_0_4, generate_latest(REGISTRY))
+                case _:
+                    self.send_error(HTTPStatus.NOT_FOUND)
+
+        def _send(self, content_type: str, body: bytes) -> None:
+            self.send_response(HTTPStatus.OK)
+            self.send_header("Content-Type", content_type)
+            self.send_header("Content-Length", str(len(body)))
+            self.end_headers()
+            self.wfile.write(body)
+
+        def log_message(self, *_: Any) -> None:
+            """Log no requests."""
+
+    dual = not address and socket.has_dualstack_ipv6()
+    server = socketserver.ThreadingTCPServer((address, port), Handler, bind_and_activate=False)
+    server.daemon_threads = True
+    server.socket.close()
+    family = socket.AF_INET6 if dual or ":" in address else socket.AF_INET
+    server.socket = socket.create_server((address, port), family=family, dualstack_ipv6=dual)
+    return server

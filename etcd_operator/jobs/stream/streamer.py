@@ -1,0 +1,210 @@
+"""The two loops that move revisions: from etcd to the outbox, and from there to S3."""
+
+from __future__ import annotations
+
+import logging
+import random
+import threading
+import time
+from collections import deque
+from collections.abc import Callable
+from dataclasses import dataclass
+
+import grpc  # type: ignore[import-untyped]
+import msgspec
+
+from common.snapshot.catalog import claim_prefix
+from common.snapshot.failure import Failure
+from common.snapshot.manifest import Manifest, Owner
+from etcd_operator.api.versions import Version, parse_version
+from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
+from etcd_operator.jobs.backup_source import select_member
+from etcd_operator.jobs.stream.outbox import Assembler, Batch, Outbox, RevisionSkipped
+from etcd_operator.jobs.stream.progress import Progress
+from etcd_operator.jobs.stream.resume import Position, resume
+from etcd_operator.jobs.stream.source import Compacted, Connection, etcd_failure
+from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline
+
+log = logging.getLogger(__name__)
+OLDEST_ETCD = Version(3, 4, 0)
+"""Older releases cannot fragment a watch response, which would have to fit in memory."""
+BUSY_REVISIONS_PER_SECOND = 600
+"""Above this rate, etcd's history is read in batches, at a tenth of the CPU time of a message per revision."""
+BATCH_PAUSE_SECONDS = 0.2
+RATE_WINDOW_SECONDS = 0.2
+STALL_SECONDS = 5.0
+"""How long a watch stays open while S3 takes nothing. etcd keeps its unread responses in memory."""
+FIRST_RETRY_SECONDS = 0.1
+MAX_RETRY_SECONDS = 5.0
+REMEMBERED_SESSIONS = 8
+
+
+@dataclass
+class Session:
+    """The part of a timeline that was received over one connection."""
+
+    timeline: Timeline
+    owner: Owner
+    etcd: Connection
+    received: int
+
+    def witnessed(self, manifest: Manifest) -> bool:
+        """Whether a snapshot was taken while the cluster had this session's history, and has none beyond it."""
+        return (
+            self.may_witness(manifest) and manifest.taken <= self.etcd.confirmed and manifest.revision <= self.received
+        )
+
+    def may_witness(self, manifest: Manifest) -> bool:
+        """Whether `witnessed` becomes true if the session lasts long enough."""
+        return (
+            manifest.owner.cluster_id == self.timeline.cluster_id
+            and manifest.taken >= int(self.etcd.opened)
+            and manifest.revision >= self.timeline.start_revision
+        )
+
+
+class Streamer:
+    """Streams revisions for as long as the process lives. Each failure is reported and retried."""
+
+    def __init__(self, request: SnapshotRequest, store: StreamStore, progress: Progress, interval: float) -> None:
+        self._request, self._store, self._progress, self._interval = request, store, progress, interval
+        self.outbox = Outbox()
+        self.session: Session | None = None
+        """None while it is not connected."""
+        self.sessions: deque[Session] = deque(maxlen=REMEMBERED_SESSIONS)
+        self.connected = threading.Event()
+        """Set at the start of each session."""
+        self._uploaded: Segment | None = None
+        self._skipped_after: int | None = None
+        self._stopping = False
+
+    def receive_forever(self) -> None:
+        """Connect, resume and watch."""
+        delay = FIRST_RETRY_SECONDS
+        while not self._stopping:
+            began = time.monotonic()
+            try:
+                self._run_session()
+            except Compacted as compacted:
+                log.warning("Reconnecting after a compaction", extra={"revision": compacted.revision})
+            except Exception as error:
+                if not self._stopping:
+                    self._progress.fail("watch", error)
+            self.session = None
+            self.outbox.wait_until_stored()  # the next session resumes from what S3 has
+            delay = FIRST_RETRY_SECONDS if time.monotonic() - began > MAX_RETRY_SECONDS else delay
+            delay = _back_off(delay)
+
+    def upload_forever(self) -> None:
+        """Store the outbox's contents once per interval. A write after a pause is stored at once."""
+        began = 0.0
+        while True:
+            batch = self.outbox.take(max(0.0, began + self._interval - time.monotonic()))
+            began = time.monotonic()
+            self._uploaded = self._upload(batch)
+            self._progress.stored(self._uploaded)
+            del batch
+            self.outbox.done()
+
+    def flush(self, timeout: float) -> bool:
+        """Store what the cluster has by now if it is reachable, or else what was received. Return False on timeout."""
+        began, deadline = time.time(), time.monotonic() + timeout
+
+        def wait_while(behind: Callable[[Session], bool]) -> None:
+            while (session := self.session) and behind(session) and time.monotonic() < deadline - timeout / 2:
+                time.sleep(FIRST_RETRY_SECONDS)
+
+        wait_while(lambda session: session.etcd.confirmed < began)
+        wanted = self.session.etcd.revision if self.session else 0
+        wait_while(lambda session: session.received < wanted)
+        self._stopping = True
+        if session := self.session:
+            session.etcd.close()
+        return self.outbox.wait_until_stored(deadline - time.monotonic())
+
+    def _upload(self, batch: Batch) -> Segment:
+        delay = FIRST_RETRY_SECONDS
+        while True:
+            try:
+                return self._store.write_segment(
+                    self.sessions[-1].timeline.id,
+                    batch.body,
+                    first=batch.first,
+                    last=batch.last,
+                    observed=batch.observed,
+                )
+            except Exception as error:
+                self._progress.fail("upload", error)
+            delay = _back_off(delay)
+
+    def _run_session(self) -> None:
+        client = snapshot_client(self._request)  # reads the TLS files again
+        member = select_member(client.candidates())
+        if (version := parse_version(member.version)) is not None and version < OLDEST_ETCD:
+            raise Failure("VersionTooOld", f"Continuous backup needs etcd {OLDEST_ETCD} or later; upgrade {version}")
+        owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
+        claim_prefix(self._store.bucket, self._store.prefix, owner)
+        try:
+            with client.channel(member.url) as channel:
+                etcd = Connection(channel, member)
+                try:
+                    etcd.confirm()
+                    position = self._resume(etcd)
+                    self._follow(self._begin_session(etcd, owner, position), position.digest)
+                finally:
+                    etcd.close()
+        except grpc.RpcError as error:
+            raise etcd_failure(member.url, error) from None
+
+    def _resume(self, etcd: Connection) -> Position:
+        threading.Thread(target=etcd.keep_probing, args=(self._interval,), daemon=True).start()
+        position = resume(self._store, etcd, self._uploaded, self._skipped_after)
+        self._skipped_after = None
+        return position
+
+    def _begin_session(self, etcd: Connection, owner: Owner, position: Position) -> Session:
+        session = Session(position.timeline, owner, etcd, position.revision)
+        self.sessions.append(session)
+        self._progress.resumed(position, etcd)
+        self.session = session
+        self.connected.set()
+        extra = {"member": etcd.member.url, "timeline": position.timeline.id, "revision": position.revision}
+        log.info("Streaming", extra=extra)
+        return session
+
+    def _follow(self, session: Session, digest: int) -> None:
+        rate = _Rate(session.received)
+        while True:
+            assembler = Assembler(session.etcd, self.outbox, session.received, digest)
+            with session.etcd.watch(session.received + 1) as responses:
+                for response in responses:
+                    try:
+                        assembler.add(response)
+                    except RevisionSkipped as skipped:
+                        self._skipped_after = assembler.revision
+                        raise Failure("RevisionSkipped", str(skipped)) from None
+                    session.received, digest = assembler.revision, assembler.digest
+                    caught_up = session.received >= response.header.revision
+                    if not self.outbox.wait_for_room(STALL_SECONDS) or (caught_up and rate.is_busy(session.received)):
+                        break
+            time.sleep(BATCH_PAUSE_SECONDS)
+            self.outbox.wait_for_room()
+
+
+class _Rate:
+    def __init__(self, revision: int) -> None:
+        self._since, self._revision = time.monotonic(), revision
+
+    def is_busy(self, revision: int) -> bool:
+        """Whether a window has just ended in which the rate was high."""
+        elapsed, count = time.monotonic() - self._since, revision - self._revision
+        if elapsed < RATE_WINDOW_SECONDS:
+            return False
+        self._since, self._revision = self._since + elapsed, revision
+        return count > elapsed * BUSY_REVISIONS_PER_SECOND
+
+
+def _back_off(delay: float) -> float:
+    """Sleep, and return the next delay. The jitter separates two streamers."""
+    time.sleep(delay * random.uniform(0.5, 1))  # noqa: S311
+    return min(2 * delay, MAX_RETRY_SECONDS)

@@ -48,7 +48,8 @@ def with_stream_status(observed: Observation, plan: Plan) -> Plan:
 
 def _condition(observed: Observation) -> Condition | None:
     """Return the condition of the schedules that are worst off, or None if no streamer should run."""
-    due = [s for s in streaming_schedules(observed.spec.snapshots) if is_due(observed, s)]
+    schedules = streaming_schedules(observed.spec.snapshots)
+    due = schedules if observed.streams.forbidden else [s for s in schedules if is_due(observed, s)]
     states = [(schedule.name, _state(observed, schedule)) for schedule in due]
     if not states:
         return None

@@ -3,10 +3,11 @@ import pytest
 from common.cli.status.causes import Events
 from common.cli.status.explain import blocker_data
 from common.cli.status.overview import summarize
-from common.cli.status.render import overview_lines, why_lines
+from common.cli.status.render import detail_lines, overview_lines, why_lines
 from common.cli.status.state import cluster_state
 from common.cli.status.values import seconds
 from common.cli.terminal import plain
+from etcd_operator.cli.status import facts
 from tests.support.cli.samples import CREATED, sample
 
 NOW = seconds(CREATED) + 3 * 3600
@@ -50,4 +51,26 @@ def test_since_claims_only_what_the_condition_and_its_events_show(reported, endi
         f"  Since:     Degraded became True 3h ago ({CREATED}){ending}",
         "  Meaning:   The volume of a member is full.",
         "  Remedy:    Raise `spec.storage.size`.",
+    ]
+
+
+def test_details_show_the_window_of_each_continuous_backup():
+    window = {"timeline": "1-a", "firstRevision": 2, "firstTime": CREATED, "lastRevision": 9, "lastTime": CREATED}
+    gap = {"time": CREATED, "message": "etcd compacted revision 1"}
+    backups = [
+        {"schedule": "a", **window, "lagSeconds": 0},
+        {"schedule": "b", **window, "lagSeconds": 40, "lastGap": gap},
+        {"schedule": "c", **window},
+        {"schedule": "d"},
+    ]
+    cluster = sample("etcd", continuousBackup=backups)
+    data = summarize(cluster, None, []) | {"continuousBackup": facts(cluster, []).cluster["continuousBackup"]}
+    lines = [" ".join(plain(line).split()) for line in detail_lines(data | {"members": []}, NOW)]
+    revisions = f"Recoverable: revisions 2 ({CREATED}) to 9 ({CREATED})"
+    assert lines[-5:] == [
+        f"{revisions}; up to date; schedule a, timeline 1-a",
+        f"{revisions}; 40s behind; schedule b, timeline 1-a",
+        f"Last gap: 3h ago ({CREATED}): etcd compacted revision 1",
+        f"{revisions}; not reporting; schedule c, timeline 1-a",
+        "Recoverable: nothing yet (schedule d)",
     ]

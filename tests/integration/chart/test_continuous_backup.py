@@ -1,0 +1,55 @@
+"""The streamer's Deployment under real RBAC, Pod Security and garbage collection. No pod runs."""
+
+import json
+
+from tests.support.cli import Triad
+from tests.support.cli.reports import results
+
+V1, NAME = "data.triad.dev/v1", "db-stream-hourly"
+SELECTOR = {
+    "app.kubernetes.io/name": "etcd-stream",
+    "app.kubernetes.io/instance": "db",
+    "triad.dev/kind": "EtcdCluster.data.triad.dev",
+    "triad.dev/schedule": "hourly",
+}
+SCHEDULE = {"name": "hourly", "schedule": "@yearly", "destination": {"bucket": "backups"}, "continuous": True}
+
+
+def earlier_deployment():
+    """The operator creates none while no member runs, but it updates one that exists."""
+    labels = {**SELECTOR, "app.kubernetes.io/managed-by": "etcd-operator"}
+    pod = {"metadata": {"labels": labels}, "spec": {"containers": [{"name": "stream", "image": "outdated"}]}}
+    spec = {"selector": {"matchLabels": SELECTOR}, "template": pod}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": NAME, "labels": labels}, "spec": spec}
+
+
+def test_continuous_backup_needs_only_a_permission_that_the_chart_grants(release, kubeconfig):
+    cluster, team = release.cluster, release.create_namespace(**{"pod-security.kubernetes.io/enforce": "restricted"})
+    release.install(watchNamespaces=[team])
+    role = ("rbac.authorization.k8s.io/v1", "Role", team, f"etcd-operator-{release.namespace}")
+    rules = cluster.get(*role)["rules"]
+    cluster.patch(*role, {"rules": [rule for rule in rules if rule["resources"] != ["deployments"]]})
+    release.start("etcd-operator")
+    resource, spec = (V1, "EtcdCluster", team, "db"), {"size": 1, "version": "3.6.16", "snapshots": [SCHEDULE]}
+    cluster.apply({"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": "db"}, "spec": spec}, team)
+
+    def reason():
+        conditions = cluster.get(*resource).get("status", {}).get("conditions", ())
+        return next((c["reason"] for c in conditions if c["type"] == "ContinuousBackupHealthy"), None)
+
+    release.eventually(lambda: reason() == "PermissionMissing")
+    assert release.wait_for("batch/v1", "CronJob", team, "db-snapshot-hourly")
+    found = results(Triad(kubeconfig), "-n", team, "--no-jobs", code=1)
+    assert "failed: db: Schedule hourly: the operator may not list deployments.apps" in found["Continuous backup"]
+    assert "deployments" not in found["Operator RBAC"]
+
+    cluster.patch(*role, {"rules": rules})
+    release.kubectl("create", "-n", team, "-f-", stdin=json.dumps(earlier_deployment()))
+    (pod,) = release.eventually(lambda: cluster.pods(team, "app.kubernetes.io/name=etcd-stream"))
+    assert pod["spec"]["containers"][0]["args"][:2] == ["etcd_operator", "stream"]
+    assert [toleration["tolerationSeconds"] for toleration in pod["spec"]["tolerations"]] == [30, 30]
+    release.eventually(lambda: reason() == "StreamerStarting")
+
+    cluster.patch(*resource, {"spec": {"snapshots": [{**SCHEDULE, "suspend": True}]}})
+    release.eventually(lambda: not cluster.get("apps/v1", "Deployment", team, NAME) and reason() is None)
+    assert "overrides applied fields" not in release.logs()

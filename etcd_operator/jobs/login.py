@@ -104,7 +104,7 @@ class LoginChannel:
             self._login.worked_at = time.monotonic()
         return response
 
-    def _open(self, call: Callable[..., Any], request: Any, **options: Any) -> Any:
+    def _open(self, call: Callable[..., Any], request: Any, metadata: Any = (), **options: Any) -> Any:
         if time.monotonic() - self._login.worked_at > TOKEN_TRUSTED_SECONDS:
             self._login.renew(self._channel)
-        return call(request, metadata=token_metadata(self._login.token), **options)
+        return call(request, metadata=(*metadata, *token_metadata(self._login.token)), **options)

@@ -9,11 +9,13 @@ import pytest
 
 from common.certificates.observation import ObservedCertificate
 from common.control.plan import Refused
+from common.resources.fields import PasswordSource
 from etcd_operator.act.preconditions import unmet_restore_precondition
 from etcd_operator.analyze import analyze
 from etcd_operator.observation.auth import AuthObservation, LiveAuth, ManagedAuth
 from etcd_operator.observation.calls import ChangeAuth, ConfirmLoss, MakeRootPassword
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.login import with_passwords
 from etcd_operator.observation.recovery import RecoveryState
 from etcd_operator.observation.tls import TlsObservation, desired_tls_config
 from etcd_operator.rules.auth import auth_blocker, sync_auth, validate_auth
@@ -164,3 +166,24 @@ def test_members_that_deny_access_are_not_considered_lost() -> None:
     assert {c.type: c.status for c in plan.conditions}["Available"] == "Unknown"
     assert next_actions(denied) == []
     assert unmet_restore_precondition(ConfirmLoss(("db-0", "db-1")), denied)
+
+
+def test_named_root_password_replaces_the_certificate() -> None:
+    auth = {"rootPasswordSecret": {"name": "admin"}}
+    validate_auth(new(auth=auth, tls={"mode": "Off"}))
+    assert "Enable" in todo(with_auth(auth, tls={"mode": "Off"}))[0].differences
+
+
+def test_removing_the_password_that_the_jobs_need_is_rejected() -> None:
+    observed = with_auth({}, AuthObservation(managed=ManagedAuth(enabled=True)), tls={"mode": "Off"})
+    with pytest.raises(Refused, match="rootPasswordSecret"):
+        validate_auth(msgspec.structs.replace(observed, credentials=with_passwords(None, "uid", ["old"])))
+
+
+def test_wrong_password_is_reported_although_the_members_show_their_status() -> None:
+    """Members before 3.5.28 do."""
+    there = AuthObservation(login=PasswordSource(name="admin"), denied=True)
+    plan = analyze(with_auth({"rootPasswordSecret": {"name": "admin"}}, there, tls={"mode": "Off"}))
+    degraded = next(c for c in plan.conditions if c.type == "Degraded")
+    assert (degraded.status, degraded.reason) == ("True", "OperatorDenied")
+    assert "key password of Secret admin" in degraded.message

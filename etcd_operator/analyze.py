@@ -42,6 +42,9 @@ from etcd_operator.rules import (
     validation,
 )
 from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
+from etcd_operator.rules.import_checks import validate_import
+from etcd_operator.rules.import_status import import_annotations
+from etcd_operator.rules.live_import import plan_import
 from etcd_operator.rules.restore import clean_up_old_data, restore
 from etcd_operator.rules.stream_status import with_stream_status
 
@@ -97,10 +100,13 @@ def analyze(observed: Observation) -> Plan:
     try:
         for check in (*validation.VALIDATIONS, *tls.TLS_VALIDATIONS, auth.validate_auth, stream.validate_streams):
             check(observed)
+        validate_import(observed)
     except Refused as refused:
         return _plan_for_rejected_spec(observed, refused)
     if (blocked := await_garbage_collection(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, blocked), requeue_after=blocked.requeue_after)
+    if observed.importing:
+        return _with_status(observed, plan_import(observed))
     if (recreation := storage.recreate_unbound_pvcs(observed)) is not None:
         return msgspec.structs.replace(_with_status(observed, recreation), requeue_after=recreation.requeue_after)
     release = upgrade.target_release(observed)
@@ -190,11 +196,14 @@ NO_PODS_REQUEUE_SECONDS = CONTAINER_CREATION_TIMEOUT_SECONDS + 5.0
 
 def _with_status(observed: Observation, plan: Plan) -> Plan:
     """Add conditions, status, events and metrics, and requeue less often while no pod runs."""
-    has_activity = observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
+    has_activity = (
+        observed.importing or observed.recovery_state.in_progress or any(pod.address for pod in observed.pods)
+    )
     plan = msgspec.structs.replace(
         plan,
         conditions=status.build_conditions(observed, plan),
         status=status.build_status(observed, plan),
+        annotations=import_annotations(observed),
         unready_pods=tuple(pod.name for pod in observed.pods if not pod.ready),
         events=plan.events + snapshot_events(observed.snapshots, backup.describe_snapshot),
         metrics={**plan.metrics, **snapshot_metrics(observed.snapshots), **maintenance.space_metrics(observed)},

@@ -8,6 +8,8 @@ CLUSTER_READINESS = Readiness(
             "CorruptionUnclear",
             "DataLost",
             "ForeignData",
+            "ImportAborted",
+            "ImportSnapshotFailed",
             "InvalidPermission",
             "OperatorDenied",
             "QuorumLost",

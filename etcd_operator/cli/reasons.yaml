@@ -18,8 +18,8 @@
       the mode `Own`.
     VolumesWithTLS: Retained volumes belong to an earlier cluster with peer TLS, but the spec has none. | Set
       `spec.tls.mode` to its previous value, or delete the PVCs to start empty.
-    RunByAnotherOperator: The cluster was created by coreos/etcd-operator and may still be running. | Migrate it with a
-      snapshot. See [Legacy APIs](../etcd/legacy-apis.md).
+    RunByAnotherOperator: The cluster was created by coreos/etcd-operator and may still be running. | Migrate it with
+      `spec.importFrom` or a snapshot. See [Legacy APIs](../etcd/legacy-apis.md).
     SelfHostedNotSupported: Self-hosted etcd is not supported. | Remove `spec.selfHosted`.
     NoEndpoints: An EtcdBackup has no endpoints. | Set `spec.etcdEndpoints`.
     StorageNotSupported: An EtcdBackup uses a storage type other than S3. | Set `spec.storageType` to `S3`.
@@ -49,6 +49,11 @@
     TidyingUp: The data from before the restore is being removed from the volumes.
     Rebuilding: The cluster is being rebuilt from a surviving member after quorum loss.
     QuorumBack: The quorum returned, so the rebuild was cancelled.
+    Importing: A live import is starting, waits for a member, or keeps the source's members in the majority.
+    ImportSnapshot: A snapshot of the source is being taken before a live import changes it.
+    ReadyForCutover: The new members have joined the source. | Move the clients, then set `spec.importFrom.cutover`.
+    CuttingOver: The leadership moves to the new members, and the source's members are removed.
+    ImportAborting: The new members leave the source, and their pods and PVCs are deleted.
     Waiting: An EtcdBackup has not taken its snapshot yet.
 - title: etcd faults and risks
   entries:
@@ -60,6 +65,11 @@
     QuorumAtRisk: A member is not removed because that would endanger the quorum. | Bring the other members back.
     RestartWouldLoseData: A pod is not restarted because data that the cluster needs would be lost with it. | Add
       members if storage is ephemeral. For a PVC that is being deleted, see `PVCTerminating`.
+    ImportBlocked: The source of a live import is unhealthy, unreachable or does not fit the spec. The operator keeps
+      checking. | See the message and [Import a running cluster](../etcd/import.md).
+    ImportSnapshotFailed: The snapshot of the source failed, so nothing was changed. | Fix the cause in the message, and
+      delete the Job to retry at once.
+    ImportAborted: The live import was called off. | Delete the resource, or unset `spec.importFrom.abort` to retry.
     LearnerStuck: A new member failed to join several times. The operator retries at the time in the message. | Check
       the logs and the volume of its pod.
     RollStalled: A pod does not become healthy with the new template, so the rollout has stopped. | Correct or revert

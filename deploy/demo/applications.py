@@ -18,6 +18,7 @@ from deploy.install.cluster import Cluster, pod_is_ready, why_not_ready
 from deploy.install.elastic import Login, login
 from deploy.install.waiting import State
 
+STREAMER_PORT = 8080
 PROMETHEUS_PORT = 9090
 ALERTMANAGER_PORT = 9093
 
@@ -149,10 +150,22 @@ class Etcd(Application):
 
     def keys(self, prefix: str) -> set[str]:
         """Return all keys with this prefix."""
-        end = prefix[:-1] + chr(ord(prefix[-1]) + 1)
-        request = {"key": _base64(prefix), "range_end": _base64(end), "keys_only": True}
-        found = self.call(self.ready_pod(), "/v3/kv/range", request).get("kvs", [])
+        found = self.call(self.ready_pod(), "/v3/kv/range", {**_key_range(prefix), "keys_only": True}).get("kvs", [])
         return {base64.b64decode(kv["key"]).decode() for kv in found}
+
+    def delete_keys(self, prefix: str) -> int:
+        """Delete all keys with this prefix, and return the revision of the deletion."""
+        return int(self.call(self.ready_pod(), "/v3/kv/deleterange", _key_range(prefix))["header"]["revision"])
+
+    def streamed(self, revision: int = 1) -> State:
+        """Check that the continuous backup can restore a revision. The status of the resource would report it later."""
+        selector = f"app.kubernetes.io/instance={self.name},app.kubernetes.io/name=etcd-stream"
+        pods = [pod["metadata"]["name"] for pod in self.cluster.pods(self.namespace, selector) if pod_is_ready(pod)]
+        report = self.ask(pods[0], STREAMER_PORT, "/status") if pods else {}
+        if not report.get("streaming"):
+            return State(False, report.get("message") or "the streamer is starting")
+        stored = report["storedRevision"]
+        return State(stored >= revision, f"timeline {report['timeline']} is in S3 up to revision {stored}")
 
     def call(self, pod: str, path: str, body: Mapping[str, Any] | None = None) -> Any:
         """Call the etcd API on one member."""
@@ -280,6 +293,10 @@ class Alertmanager(Application):
 
 _GATEWAYS: dict[tuple[int, str, str], Gateway] = {}
 """Cached because each new connection needs a port forward and a TLS handshake."""
+
+
+def _key_range(prefix: str) -> dict[str, str]:
+    return {"key": _base64(prefix), "range_end": _base64(prefix[:-1] + chr(ord(prefix[-1]) + 1))}
 
 
 def _base64(text: str) -> str:

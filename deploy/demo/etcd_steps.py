@@ -1,10 +1,11 @@
-"""The etcd steps of the full demo: a minor upgrade, a snapshot, the loss of all volumes, and a restore.
+"""The etcd steps of the full demo: a minor upgrade, a snapshot, and recovery from lost volumes and from an accident.
 
-A client writes throughout. The last step compares its acknowledged writes with the restored keys.
+A client writes until the volumes are recovered. Its acknowledged writes are then compared with the restored keys.
 """
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable
 
 from deploy.demo import on_demand
@@ -20,6 +21,9 @@ EXAMPLE = ROOT / "deploy/etcd/examples/snapshots.yaml"
 TARGET_VERSION = "3.6.16"
 PREFIX = "demo/orders/"
 SNAPSHOT, RESTORE = "before-the-fire", "after-the-fire"
+RECOVERY = "before-the-accident"
+MAX_LOSS_SECONDS = 2.0
+"""The continuous backup may lack the writes of this period before the loss of all volumes."""
 
 
 class EtcdSteps:
@@ -33,6 +37,7 @@ class EtcdSteps:
         self._say = say
         self._settle = settle
         self._before_snapshot = 0
+        self._must_survive = 0
 
     def create(self) -> dict[str, float]:
         """Create the cluster and its bucket, and start the client."""
@@ -40,7 +45,9 @@ class EtcdSteps:
         s3.start()
         self._say(f"  kubectl apply -f {EXAMPLE.relative_to(ROOT)}")
         self._cluster.apply_file(EXAMPLE, self.etcd.namespace)
-        took = self._settle({self.title: self.etcd.state, "S3 server": s3.state})
+        took = self._settle(
+            {self.title: self.etcd.state, "S3 server": s3.state, "continuous backup": self.etcd.streamed}
+        )
         self.client.start()
         return {self.title: took[self.title]}
 
@@ -56,7 +63,7 @@ class EtcdSteps:
         return took
 
     def snapshot(self) -> dict[str, float]:
-        """Take a snapshot on demand. Every write that was acknowledged before it must survive the restore."""
+        """Take a snapshot on demand. A restore replays the continuous backup on top of a snapshot."""
         self._before_snapshot = self.client.acknowledged
         self._say(f"  EtcdSnapshot {SNAPSHOT}, after {self._before_snapshot} acknowledged writes")
         on_demand.create(self.etcd, "EtcdSnapshot", SNAPSHOT, {"clusterName": self.etcd.name})
@@ -64,6 +71,9 @@ class EtcdSteps:
 
     def delete_all_data(self) -> dict[str, float]:
         """Delete all pods and PVCs, and wait until the operator reports DataLost."""
+        self._settle({"continuous backup": self.etcd.streamed})
+        self._must_survive = self.client.acknowledged
+        time.sleep(MAX_LOSS_SECONDS)
         pods = [pod["metadata"]["name"] for pod in self.etcd.pods()]
         self._say(f"  Deleting the pods and PVCs of {', '.join(pods)}")
         for pod in pods:
@@ -75,8 +85,8 @@ class EtcdSteps:
 
     def restore(self) -> dict[str, float]:
         """Restore in place. The Service stays the same, so the client resumes without reconfiguration."""
-        self._say(f"  EtcdRestore {RESTORE}: snapshot {SNAPSHOT} into {self.etcd.name}")
-        spec = {"clusterName": self.etcd.name, "source": {"snapshotName": SNAPSHOT}}
+        self._say(f"  EtcdRestore {RESTORE}: {self.etcd.name} to the end of its continuous backup")
+        spec = {"clusterName": self.etcd.name, "source": {"toLatest": True}}
         on_demand.create(self.etcd, "EtcdRestore", RESTORE, spec)
         resumed = self.client.acknowledged
         took = self._settle({self.title: self.etcd.state, "client": lambda: self._client_resumed(resumed)})
@@ -84,21 +94,46 @@ class EtcdSteps:
         self._verify_writes(resumed)
         return {self.title: took[self.title]}
 
+    def undo_accident(self) -> dict[str, float]:
+        """Delete the client's keys, and restore the revision before the deletion."""
+        self._settle({self.title: self._settled, "continuous backup": self.etcd.streamed})
+        self.etcd.put(f"{PREFIX}last", "just before the accident")
+        before = self.etcd.keys(PREFIX)
+        accident = self.etcd.delete_keys(PREFIX)
+        self._say(f"  Revision {accident} deleted {len(before)} keys")
+        self._settle({"continuous backup": lambda: self.etcd.streamed(accident)})
+        self._say(f"  EtcdRestore {RECOVERY}: {self.etcd.name} to revision {accident - 1}")
+        spec = {"clusterName": self.etcd.name, "source": {"toRevision": accident - 1}}
+        on_demand.create(self.etcd, "EtcdRestore", RECOVERY, spec)
+        took = self._settle({self.title: lambda: on_demand.succeeded(self.etcd, "EtcdRestore", RECOVERY)})
+        self._settle({self.title: self._settled})
+        missing = before - self.etcd.keys(PREFIX)
+        self._say(f"  keys before the accident: {len(before)}, lost: {len(missing)}")
+        if missing:
+            raise AssertionError(f"{len(missing)} keys that existed before the accident are lost")
+        return took
+
     @property
     def title(self) -> str:
         """The row label in the progress table."""
         return f"etcd {self.etcd.name}"
 
     def _verify_writes(self, before_loss: int) -> None:
-        """Raise AssertionError if a write that was acknowledged before the snapshot is missing."""
+        """Raise AssertionError if a write that was acknowledged MAX_LOSS_SECONDS before the loss is missing."""
         stored = self.etcd.keys(PREFIX)
         lost = _missing(stored, self._before_snapshot)
         after = _missing(stored, before_loss) - lost
         self._say(f"  writes before the snapshot: {self._before_snapshot}, lost: {lost}")
         self._say(f"  writes between snapshot and data loss: {before_loss - self._before_snapshot}, lost: {after}")
         self._say(f"  writes after the restore: {self.client.acknowledged - before_loss}")
-        if lost:
-            raise AssertionError(f"{lost} writes that were acknowledged before the snapshot are lost")
+        if old := _missing(stored, self._must_survive):
+            raise AssertionError(f"{old} writes from more than {MAX_LOSS_SECONDS:g} s before the disaster are lost")
+
+    def _settled(self) -> State:
+        """After a restore the members restart one at a time, which would interrupt a request that is not retried."""
+        conditions = self.etcd.resource().get("status", {}).get("conditions", [])
+        progress = next((c for c in conditions if c["type"] == "Progressing"), {})
+        return State(progress.get("reason") == "Settled", progress.get("message", ""))
 
     def _upgraded(self) -> State:
         pods = [pod["metadata"]["name"] for pod in self.etcd.pods() if pod_is_ready(pod)]

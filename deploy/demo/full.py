@@ -60,7 +60,7 @@ class FullDemo(Demo):
         yield Step("Scale up each application", "scaled up", self.scale_up)
         yield Step("Prometheus: discover the new pods", "", self.check_targets)
         etcd, elasticsearch = self.etcd_steps, self.elasticsearch_steps
-        yield Step("etcd: create a second cluster with snapshots, and start a client", "ready", etcd.create)
+        yield Step("etcd: create a second cluster with continuous backup, and start a client", "ready", etcd.create)
         if not self.brief:
             yield Step(
                 "Elasticsearch: schedule snapshots, and start a client", "scheduled", elasticsearch.enable_schedule
@@ -68,7 +68,8 @@ class FullDemo(Demo):
         yield Step("etcd: upgrade to the next minor version", "upgraded", etcd.upgrade)
         yield Step("etcd: take a snapshot", "snapshotted", etcd.snapshot)
         yield Step("etcd: delete all pods and volumes", "loss reported", etcd.delete_all_data)
-        yield Step("etcd: restore the snapshot in place", "restored", etcd.restore)
+        yield Step("etcd: restore the continuous backup in place", "restored", etcd.restore)
+        yield Step("etcd: delete all keys by accident, and recover the moment before", "recovered", etcd.undo_accident)
         yield Step("Prometheus: take a snapshot", "snapshotted", self.prometheus_steps.snapshot)
         yield Step("Prometheus: restore the snapshot into a copy", "restored", self.prometheus_steps.restore)
         if not self.brief:

@@ -10,13 +10,14 @@ from typing import Any
 from deploy.demo.command import Triad
 from deploy.demo.s3 import S3Server
 from deploy.demo.script import Demo, Step
-from deploy.demo.tour import Tour, tours
+from deploy.demo.tour import EtcdTour, Tour, tours
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
 from deploy.install.waiting import State
 
 NAMESPACE = "triad-demo"
 LABELS = {"app.kubernetes.io/managed-by": "triad-demo"}
+LATE_ENTRY = ("last-write", "just before the accident")
 
 
 class ShortDemo(Demo):
@@ -28,11 +29,15 @@ class ShortDemo(Demo):
         for tour in tours(self.cluster, NAMESPACE, self._settle):
             name = tour.application.title
             self.applications += (tour.application,)
+            restore = ("restore the snapshot into a copy", "restored", partial(self._restore, tour))
+            if isinstance(tour, EtcdTour):
+                title = "delete the data by accident, and recover the moment before into a copy"
+                restore = (title, "recovered", partial(self._recover, tour))
             for title, result, step in (
                 ("create it and store data", "ready", partial(self._create, tour)),
                 ("scale it up", "scaled", partial(self._scale, tour)),
                 ("take a snapshot to S3", "snapshotted", partial(self._snapshot, tour)),
-                ("restore the snapshot into a copy", "restored", partial(self._restore, tour)),
+                restore,
             ):
                 yield Step(f"{name}: {title}", result, partial(_timed, name, step))
         yield Step("Show the result", "", self._status)
@@ -69,9 +74,26 @@ class ShortDemo(Demo):
         self._triad("backup", tour.application.name, *s3.flags)
         self._triad("backups", tour.application.name)
 
-    def _restore(self, tour: Tour[Any]) -> None:
-        self._triad("restore", tour.application.name, "--into", tour.copy.name, "--yes", manifest=tour.copy_manifest())
+    def _restore(self, tour: Tour[Any], *flags: str) -> None:
+        name, manifest = tour.application.name, tour.copy_manifest()
+        self._triad("restore", name, *flags, "--into", tour.copy.name, "--yes", manifest=manifest)
         tour.verify(tour.copy)
+
+    def _recover(self, tour: EtcdTour) -> None:
+        etcd, destination = tour.application, S3Server(self.cluster, NAMESPACE).destination
+        self.say(f"  EtcdCluster {etcd.name}: adding a snapshot schedule with continuous: true")
+        etcd.edit(
+            {"snapshots": [{"name": "daily", "schedule": "@daily", "destination": destination, "continuous": True}]}
+        )
+        self._settle({"continuous backup": etcd.streamed})
+        etcd.put(*LATE_ENTRY)
+        accident = etcd.delete_keys("tour/")
+        self.say(f"  Wrote {LATE_ENTRY[0]}, which no snapshot contains. Then revision {accident} deleted all of tour/.")
+        self._settle({"continuous backup": partial(etcd.streamed, accident)})
+        self._restore(tour, "--to", str(accident - 1))
+        if tour.copy.read(LATE_ENTRY[0]) != LATE_ENTRY[1]:
+            raise AssertionError(f"{tour.copy.name} lacks the last write before the accident")
+        self.say(f"  {tour.copy.name} also has {LATE_ENTRY[0]}")
 
     def _status(self) -> dict[str, float]:
         self._triad("status")

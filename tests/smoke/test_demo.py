@@ -37,8 +37,14 @@ def output():
 )
 def test_life_cycle_keeps_the_data(output, application, restored_data):
     steps = re.findall(rf"^ +{application} +(\w+)", output.partition("Summary")[2], re.M)
-    assert steps == ["ready", "scaled", "snapshotted", "restored"]
+    assert steps == ["ready", "scaled", "snapshotted", "recovered" if application == "etcd" else "restored"]
     assert re.search(restored_data, output)
+
+
+def test_etcd_is_recovered_to_the_revision_before_the_accident(output):
+    accident = int(re.search(r"revision (\d+) deleted", output)[1])
+    assert re.search(rf"^Restored from .* up to revision {accident - 1} ", output, re.M)
+    assert "config-copy also has last-write" in output
 
 
 def test_the_command_previews_and_shows_the_clusters(output):

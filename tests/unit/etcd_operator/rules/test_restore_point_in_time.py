@@ -105,6 +105,22 @@ def test_new_cluster_passes_its_target_to_the_job():
     assert (options.bucket, options.to_time, options.timeline, options.best_effort) == ("hot", time, "1-ab", False)
 
 
+@pytest.mark.parametrize(
+    ("source", "succeeds"),
+    [
+        ({"toLatest": True}, True),
+        ({"key": "default/db/1.db"}, True),
+        ({"key": "default/other/1.db"}, False),
+        ({"destination": {"bucket": "hot", "prefix": "default/other"}}, False),
+        ({"destination": {"bucket": "hot", "endpoint": "https://elsewhere"}}, False),
+        ({"destination": {"bucket": "cold"}}, False),
+    ],
+)
+def test_new_cluster_asks_for_the_prefix_only_if_it_is_restored_from_its_own(source, succeeds):
+    options = options_of(new(restoreFrom=source, snapshots=[STREAM]))
+    assert (options.owner, options.owner_uid) == (("default/db", "uid-of-db") if succeeds else ("", ""))
+
+
 def test_members_replay_what_was_verified():
     active = written_by(analyze(asked(cluster("abc"), selected()))).restoring
     options = parser().parse_args(fetch_args(active)[2:])

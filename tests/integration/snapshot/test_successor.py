@@ -1,0 +1,38 @@
+"""A cluster that is restored after its deletion takes over the prefix, and no other does."""
+
+from __future__ import annotations
+
+import pytest
+
+from common.snapshot.arguments import format_args
+from common.snapshot.catalog import claim_prefix
+from common.snapshot.failure import Failure
+from common.snapshot.manifest import Owner
+from etcd_operator.jobs.restore import main
+from tests.integration.snapshot.test_bucket_options import client
+
+
+def test_only_a_namesake_succeeds_the_owner_and_a_running_owner_returns(snapshots, s3, tmp_path):
+    def restore(name, uid):
+        options = {"bucket": s3.bucket, "s3-endpoint": s3.url, "credentials": s3.keys, "prefix": "default/db"}
+        options |= {"owner": f"default/{name}", "owner-uid": uid, "termination-log": tmp_path / "result"}
+        assert main(["choose", "--path-style", *format_args(options)]) == 0
+
+    def claim(name, uid):
+        claim_prefix(client(s3), "default/db", Owner(uid=uid, namespace="default", name=name, cluster_id=uid))
+
+    assert snapshots.take(owner_uid="original")["exit"] == 0
+    restore("copy", "copy")
+    with pytest.raises(Failure, match="PrefixTaken"):
+        claim("copy", "copy")
+    with pytest.raises(Failure, match="PrefixTaken"):
+        claim("db", "not-restored")
+
+    for uid in ("second", "third"):
+        restore("db", uid)
+        claim("db", uid)
+
+    assert snapshots.take(owner_uid="original")["exit"] == 0
+    for uid in ("second", "third"):
+        with pytest.raises(Failure, match="PrefixTaken"):
+            claim("db", uid)

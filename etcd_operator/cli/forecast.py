@@ -24,6 +24,7 @@ from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import read_templates
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, resolve_source
+from etcd_operator.observation.tls import TlsConfig, TlsObservation
 from etcd_operator.observe.cluster import observe
 from etcd_operator.observe.resources import CLUSTER_KINDS, find_cluster
 from etcd_operator.observe.restore import RESTORE_KINDS, pending_requests, target_cluster_name
@@ -121,8 +122,8 @@ def _interruption(observed: Observation, report: reported.Report) -> Forecast | 
 
 
 def _without_waits(observed: Observation) -> Observation:
-    """Skip what a new cluster waits for before its first pod: cert-manager, and the selection of a snapshot."""
-    if observed.stateful_set is None:
+    """Skip the waits for cert-manager's first certificates, and for the selection of a new cluster's snapshot."""
+    if observed.stateful_set is None or observed.tls.config.stage == "Issuing":
         observed = replace(observed, tls=replace(observed.tls, pending=()))
     return replace(observed, spec=replace(observed.spec, restore_from=None)) if awaits_restore(observed) else observed
 
@@ -147,7 +148,19 @@ def _creation_notes(observed: Observation) -> Iterator[str]:
         yield f"No pod starts until cert-manager has issued {', '.join(observed.tls.pending)}."
 
 
+def _tls_notes(before: TlsConfig, after: TlsObservation) -> Iterator[str]:
+    target = after.config.target
+    if after.config.stage == "Issuing" and after.pending:
+        yield f"No member restarts for TLS until cert-manager has issued {', '.join(after.pending)}."
+    accepted, accepts = (not config.server or config.plaintext_clients for config in (before.target, target))
+    if accepted and not accepts:
+        yield "Clients that connect without TLS will be refused."
+    elif target.plaintext_clients and not before.target.plaintext_clients:
+        yield "Clients may connect with or without TLS until spec.tls.plaintextClients is Deny."
+
+
 def _spec_notes(before: Observation, after: Observation) -> Iterator[str]:
+    yield from _tls_notes(before.tls.config, after.tls)
     policy = after.spec.storage.when_deleted
     if policy != before.spec.storage.when_deleted and not after.ephemeral:
         yield f"Deleting the resource will {'delete' if policy == 'Delete' else 'keep'} its PVCs."
@@ -178,7 +191,7 @@ def _unknown(observed: Observation, live: CustomResource | None, report: reporte
         yield "The live spec is paused or rejected, and the one in effect was not recorded. More pods may restart."
     if not observed.has_quorum and not report.conditions and any(pod.ready for pod in observed.pods):
         yield "The members could not be queried, and the status does not describe them."
-    if observed.tls.pending:
+    if observed.tls.pending and observed.tls.config.stage != "Issuing":
         yield f"cert-manager issues {', '.join(observed.tls.pending)} again. Every member restarts if the CA changes."
 
 

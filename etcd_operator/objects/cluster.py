@@ -44,7 +44,13 @@ def pvc_spec(storage: Storage) -> dict[str, Any]:
 
 
 def members_config_map(observed: Observation, record: ClusterRecord) -> names.Manifest:
-    """Return the ConfigMap that holds the pods' startup settings and the cluster record."""
+    """Return the ConfigMap that holds the pods' startup settings and the cluster record.
+
+    It has the TLS configuration from the start of a switch until the StatefulSet shows its end.
+    """
+    config, live = observed.tls.config, observed.stateful_set
+    switching = config.switch is not None or (live is not None and live.terms.switch is not None)
+    record = msgspec.structs.replace(record, tls=config if switching else None)
     return names.TEMPLATES.render("members", **_template_values(observed), data=encode_record(record))
 
 
@@ -166,9 +172,12 @@ class ClusterObjects:
         )
 
     def _pvc_annotations(self) -> dict[str, str]:
-        live = self._observed.stateful_set
-        protection = template_annotations(None) if live is None else live.prune_protection
-        return {**protection, **({TLS_ANNOTATION: PVC_PEER_TLS} if self._observed.tls.config.peer else {})}
+        if (live := self._observed.stateful_set) is not None:
+            return live.prune_protection  # the PVC template is immutable
+        return {
+            **template_annotations(None),
+            **({TLS_ANNOTATION: PVC_PEER_TLS} if self._observed.tls.config.peer else {}),
+        }
 
     def _token(self) -> str:
         """A recreated resource has a new UID, which must not restart the members."""

@@ -10,6 +10,7 @@ from etcd_operator.observation.evidence import holds_last_copy
 from etcd_operator.observation.members import Member, ObservedPod
 from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.scaling import is_caught_up, transfer_leadership, was_added
+from etcd_operator.rules.tls_switch import ENABLING_TLS, describe_stage
 
 FAILING_POD_TIMEOUT_SECONDS = 15.0
 """The pod age from which a reported problem no longer counts as a transient startup error."""
@@ -123,16 +124,22 @@ def _changes_version(observed: Observation) -> bool:
     )
 
 
+def _enables_tls(observed: Observation) -> bool:
+    return observed.tls.config.stage in ("Preparing", "Encrypting")
+
+
 def _reason_code(observed: Observation) -> str:
     deployed = observed.stateful_set.version if observed.stateful_set is not None else None
     if deployed is None or not _changes_version(observed):
-        return "Rolling"
+        return ENABLING_TLS if _enables_tls(observed) else "Rolling"
     return "Downgrading" if any(v > deployed for v in observed.versions()) else "Upgrading"
 
 
 def _restart_message(observed: Observation, pod: ObservedPod, member: Member) -> str:
     deployed = observed.stateful_set.version if observed.stateful_set is not None else None
     if deployed is None or member.version in (None, deployed):
+        if _enables_tls(observed):
+            return f"{describe_stage(observed.tls.config)}; restarting {pod.name}"
         return f"Restarting {pod.name} to apply the new pod template"
     done = sum(m.version == deployed for m in observed.members)
     return f"Updating {pod.name} from {member.version} to {deployed} (member {done + 1} of {len(observed.members)})"

@@ -115,6 +115,8 @@ def _restart_cause(pod: ObservedPod, model: Model) -> str:
         return ""
     if (running := model.versions.get(pod.name)) not in (None, stateful_set.version):
         return f"etcd {running} to {stateful_set.version}"
+    if stateful_set.terms.stage in ("Preparing", "Encrypting"):
+        return "It loads its certificates" if stateful_set.terms.stage == "Preparing" else "It switches to peer TLS"
     if stateful_set.trust not in ("", pod.trust):
         return "The trusted CAs change"
     return "A rollout is under way" if model.pod_templates[pod.name] is None else "The pod template changes"

@@ -26,6 +26,7 @@ from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import MIN_CONNECTED_SECONDS, Observation
 from etcd_operator.observation.members import ClusterProtocol, DataFault, Member, ObservedPod, ObservedPvc, VolumeState
 from etcd_operator.observation.state import INITIAL_CLUSTER, MaintenanceState, decode_record
+from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observe.workload import observe_stateful_set, pod_ordinal
 from etcd_operator.rules.rollout import STALL_TIMEOUT_SECONDS
 
@@ -51,7 +52,8 @@ class Model:
             case Apply(object={"kind": STATEFUL_SET.kind} as manifest):
                 self._apply_stateful_set(manifest)
             case Apply(object={"kind": CONFIG_MAP.kind, "data": data}) if INITIAL_CLUSTER in data:
-                self._set(record=decode_record(data))
+                record = decode_record(data)
+                self._set(record=record, tls=replace(observed.tls, config=record.tls or observed.tls.config))
             case Delete(kind=STATEFUL_SET.kind):
                 self._set(stateful_set=None)
             case Delete(kind=POD.kind, name=name) | calls.RestartMember(pod=name):
@@ -60,6 +62,8 @@ class Model:
                 self._change_pvc(name, terminating=True)
             case GrowClaim(claim=name, size=size):
                 self._change_pvc(name, requested=to_bytes(size))
+            case RecordPeerTls(claim=name):
+                self._change_pvc(name, peers_by_tls=True)
             case calls.MakeRootPassword():
                 self._set(auth=replace(observed.auth, missing=()))
             case TlsCall():
@@ -79,6 +83,9 @@ class Model:
                 self._set(members=tuple(replace(m, learner=False) if m.id == id_ else m for m in observed.members))
             case calls.RemoveMember(id=id_):
                 self._set(members=tuple(m for m in observed.members if m.id != id_))
+            case UpdatePeerUrls(id=id_, urls=urls):
+                moved: dict[str, Any] = {"url": urls[0], "other_urls": urls[1:]}
+                self._set(members=tuple(replace(m, **moved) if m.id == id_ else m for m in observed.members))
             case calls.MoveLeader(to_id=id_):
                 self._set(members=tuple(replace(m, leader=m.id == id_) for m in observed.members))
             case calls.TurnLog(until=until):

@@ -60,7 +60,8 @@ def recorded_members(observed: Observation) -> tuple[Member, ...]:
     if record is None:
         return ()
     members = []
-    for number, (_, url) in enumerate(record.initial_cluster, 1):
+    for number, name in enumerate(dict(record.initial_cluster), 1):
+        url, *other_urls = (url for listed, url in record.initial_cluster if listed == name)
         pod = pod_of_url(url)
         ordinal, volume = pod_ordinal(observed.key.name, pod), record.volumes.get(pod)
         members.append(
@@ -68,6 +69,7 @@ def recorded_members(observed: Observation) -> tuple[Member, ...]:
                 id=record.joined_members().get(pod) or (volume.id if volume is not None else number),
                 pod=pod if ordinal >= 0 else "",
                 url=url,
+                other_urls=tuple(other_urls),
                 ordinal=ordinal,
                 learner=volume is not None and not volume.voter,
             )
@@ -107,7 +109,7 @@ def _is_healthy(observed: Observation, report: Report, name: str) -> bool:
 def with_presumed_secrets(observed: Observation, annotations_before: Mapping[str, str]) -> Observation:
     """Presume that the Secrets exist, and that the CA is the deployed one and is not due for rotation."""
     tls = observed.tls
-    if tls.config.mode == "Own" and tls.deployed_trust.isdecimal():
+    if tls.config.target.mode == "Own" and tls.deployed_trust.isdecimal():
         rotation = annotations_before.get(ROTATE_CA, "")
         tls = replace(tls, authority=fresh_ca(("deployed",), int(tls.trust), observed.now, rotation))
     return replace(observed, tls=tls, missing_secrets=(), auth=replace(observed.auth, missing=()))

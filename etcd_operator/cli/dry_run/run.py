@@ -17,6 +17,7 @@ from etcd_operator.cli.dry_run.model import Model
 from etcd_operator.cli.dry_run.templates import Templates
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.rules.upgrade import target_release
 from etcd_operator.rules.upgrade_checks import await_pre_upgrade_snapshot
 
@@ -77,7 +78,7 @@ def _run(model: Model, effects: Effects) -> Plan | None:
 
 def _is_postponed(action: Action, observed: Observation) -> bool:
     """Whether `act` refuses a call. A template that was just applied thus rolls out before a downgrade begins."""
-    unchecked = TlsCall | calls.SetSecretOwner | calls.RestoreCall | calls.AuthCall
+    unchecked = TlsCall | TlsSwitchCall | calls.SetSecretOwner | calls.RestoreCall | calls.AuthCall
     return isinstance(action, Call) and not isinstance(action, unchecked) and bool(unmet_precondition(action, observed))
 
 

@@ -38,6 +38,7 @@ from etcd_operator.rules import (
     storage,
     stream,
     tls,
+    tls_switch,
     upgrade,
     validation,
 )
@@ -57,7 +58,13 @@ WARNING_RULES = (
     tls.warn_certificates_pending,
 )
 """Rules that report a problem alongside the current operation."""
-CONCURRENT_RULES = (remediation.track_unmanaged_members, auth.sync_auth, secrets.set_secret_owners, storage.expand_pvcs)
+CONCURRENT_RULES = (
+    remediation.track_unmanaged_members,
+    auth.sync_auth,
+    secrets.set_secret_owners,
+    tls_switch.record_peer_tls,
+    storage.expand_pvcs,
+)
 """Rules that run in every reconcile. Their calls come last, so that one that keeps failing cannot block the replacement
 of a member. PVC expansion is the very last: a storage quota can block it for months.
 """
@@ -81,6 +88,7 @@ RULES = (
     storage.recreate_stateful_set,
     upgrade.cancel_downgrade,
     rollout.rolling_restart,
+    tls_switch.enable_tls,
     tls.await_ca_rotation,
     upgrade.change_minor_version,
     maintenance.defragment,

@@ -36,6 +36,7 @@
     Joining: A new member joins as a learner and catches up before it is promoted.
     Replacing: A lost or corrupt member is being replaced, or an unmanaged member that never started is being removed.
     Rolling: Members are restarted one at a time to apply a new pod template.
+    EnablingTLS: TLS is being turned on for the running cluster. The message names the stage.
     Upgrading: Members are moving to a newer version.
     UpgradeWaits: The version change waits for a precondition, such as healthy members or a snapshot.
     Downgrading: Members are moving to an older version.
@@ -101,6 +102,8 @@
     DataRolledBack: A restore or rebuild may have discarded writes (event). The message gives the revisions.
     EphemeralStorage: The data is in emptyDir volumes, and is lost if a majority of the pods is deleted at once. | Use
       persistent storage for data that you need.
+    PlaintextAllowed: TLS is being turned on, or the client port still accepts connections without TLS. | Wait until the
+      message allows https, move all clients to it, and set `spec.tls.plaintextClients` to `Deny`.
     EvenSize: An even number of members tolerates no more failures than one member fewer. | Use an odd `spec.size`.
     VersionDiffers: The image runs another version than `spec.version` says. | Set `spec.version` to the version of the
       image.

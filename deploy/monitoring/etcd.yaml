@@ -83,3 +83,33 @@ spec:
           annotations:
             summary: "etcd member {{ $labels.namespace }}/{{ $labels.pod }} has a p99 WAL fsync latency of {{ $value | humanizeDuration }}"
             description: Every write waits for this fsync, which should take less than 10 ms. Use faster storage.
+        # The members' PodMonitor puts the number of expected streamers into the label continuous_backups.
+        - alert: etcdContinuousBackupDown
+          expr: |
+            group by (namespace, name, continuous_backups) (
+              label_replace(etcd_server_id{continuous_backups!=""}, "name", "$1", "etcd_cluster", "(.*)")
+            )
+            unless count_values by (namespace, name) ("continuous_backups",
+              count by (namespace, name) (max by (namespace, name, schedule) (triad_etcd_stream_up) == 1)
+            )
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "A continuous backup of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is not running"
+            description: Its streamer is missing or failing. Check the condition ContinuousBackupHealthy and the streamer's Deployment.
+        - alert: etcdContinuousBackupBehind
+          expr: min by (namespace, name, schedule) (triad_etcd_stream_lag_seconds) > 60
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} is {{ $value | humanizeDuration }} behind"
+            description: Newer writes cannot be restored. Check the streamer's log, the bucket and the cluster.
+        - alert: etcdContinuousBackupGap
+          expr: time() - max by (namespace, name, schedule) (triad_etcd_stream_last_gap_timestamp_seconds > 0) < 3600
+          labels:
+            severity: warning
+          annotations:
+            summary: "Continuous backup {{ $labels.schedule }} of etcd cluster {{ $labels.namespace }}/{{ $labels.name }} has a gap"
+            description: etcd compacted revisions before they were stored. Find out what delayed the streamer, or keep more history.

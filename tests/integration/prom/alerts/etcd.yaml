@@ -94,3 +94,57 @@ tests:
             exp_annotations:
               summary: etcd member a/e-0 has a p99 WAL fsync latency of 995ms
               description: Every write waits for this fsync, which should take less than 10 ms. Use faster storage.
+  - name: a streamer that never started, disappeared or fails, without any metric of the operator
+    interval: 1m
+    input_series:
+      - {series: 'etcd_server_id{etcd_cluster="never", namespace="a", continuous_backups="1"}', values: 1x60}
+      - {series: 'etcd_server_id{etcd_cluster="two", namespace="a", continuous_backups="2"}', values: 1x60}
+      - {series: 'triad_etcd_stream_up{name="two", namespace="a", schedule="near", pod="old"}', values: 1x60}
+      - {series: 'triad_etcd_stream_up{name="two", namespace="a", schedule="near", pod="new"}', values: 1x60}
+      - {series: 'triad_etcd_stream_up{name="two", namespace="a", schedule="far"}', values: 1x20 stale}
+      - {series: 'etcd_server_id{etcd_cluster="fails", namespace="a", continuous_backups="1"}', values: 1x60}
+      - {series: 'triad_etcd_stream_up{name="fails", namespace="a", schedule="s"}', values: 1x20 0x40}
+      - {series: 'etcd_server_id{etcd_cluster="turned-off", namespace="a", continuous_backups="1"}', values: 1x20 stale}
+      - {series: 'etcd_server_id{etcd_cluster="turned-off", namespace="a"}', values: _x21 1x40}
+      - {series: 'triad_etcd_stream_up{name="turned-off", namespace="a", schedule="s"}', values: 1x20 stale}
+    alert_rule_test:
+      - {eval_time: 9m, alertname: etcdContinuousBackupDown}
+      - eval_time: 25m
+        alertname: etcdContinuousBackupDown
+        exp_alerts:
+          - &never
+            exp_labels: {severity: warning, namespace: a, name: never, continuous_backups: "1"}
+            exp_annotations:
+              summary: A continuous backup of etcd cluster a/never is not running
+              description: &down Its streamer is missing or failing. Check the condition ContinuousBackupHealthy and the streamer's Deployment.
+      - eval_time: 40m
+        alertname: etcdContinuousBackupDown
+        exp_alerts:
+          - *never
+          - exp_labels: {severity: warning, namespace: a, name: two, continuous_backups: "2"}
+            exp_annotations: {summary: A continuous backup of etcd cluster a/two is not running, description: *down}
+          - exp_labels: {severity: warning, namespace: a, name: fails, continuous_backups: "1"}
+            exp_annotations: {summary: A continuous backup of etcd cluster a/fails is not running, description: *down}
+  - name: a continuous backup falls behind and is overtaken
+    interval: 1m
+    input_series:
+      - {series: 'triad_etcd_stream_lag_seconds{name="e", namespace="a", schedule="s"}', values: 0x9 0+60x10 0x70}
+      - {series: 'triad_etcd_stream_last_gap_timestamp_seconds{name="e", namespace="a", schedule="s"}', values: 0x20 1260x70}
+    alert_rule_test:
+      - {eval_time: 15m, alertname: etcdContinuousBackupBehind}
+      - eval_time: 20m
+        alertname: etcdContinuousBackupBehind
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: a, name: e, schedule: s}
+            exp_annotations:
+              summary: Continuous backup s of etcd cluster a/e is 10m 0s behind
+              description: Newer writes cannot be restored. Check the streamer's log, the bucket and the cluster.
+      - {eval_time: 20m, alertname: etcdContinuousBackupGap}
+      - eval_time: 22m
+        alertname: etcdContinuousBackupGap
+        exp_alerts:
+          - exp_labels: {severity: warning, namespace: a, name: e, schedule: s}
+            exp_annotations:
+              summary: Continuous backup s of etcd cluster a/e has a gap
+              description: etcd compacted revisions before they were stored. Find out what delayed the streamer, or keep more history.
+      - {eval_time: 85m, alertname: etcdContinuousBackupGap}

@@ -15,9 +15,11 @@ from etcd_operator.act.maintenance import act_maintenance
 from etcd_operator.act.preconditions import PreconditionError, is_done, unmet_precondition, unmet_restore_precondition
 from etcd_operator.act.tls import act_tls
 from etcd_operator.act.tls_switch import act_tls_switch
+from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import UnhealthyClusterError, session
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
+from etcd_operator.observation.live_import import SourceAddress
 from etcd_operator.observation.tls_calls import TlsSwitchCall
 from etcd_operator.observe.cluster import observe_live
 
@@ -70,7 +72,9 @@ async def _check_and_act(call: Call, observed: Observation, world: World, client
 
 
 async def _call_leader(call: Call, observed: Observation) -> None:
-    async with session(_leader_address(observed), credentials=observed.credentials) as leader:
+    source = observed.source.addresses.get(observed.leader.id) if observed.leader is not None else None
+    address = source or SourceAddress(_leader_address(observed), CLIENT_PORT, observed.credentials)
+    async with session(address.host, address.port, address.credentials) as leader:
         match call:
             case calls.AddLearner(url=url):
                 await leader.add_learner(url)

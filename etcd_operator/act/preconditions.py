@@ -6,6 +6,7 @@ from common.control.plan import Call
 from common.control.storage import GrowClaim
 from common.kube.errors import Conflict
 from common.kube.quantity import to_bytes
+from etcd_operator.act.live_import import import_blocker
 from etcd_operator.observation import calls
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.evidence import deletion_releases_data, holds_last_copy, lost_voters, voters_at_risk
@@ -47,6 +48,10 @@ def unmet_precondition(call: Call, observed: Observation) -> str:
         return _maintenance_blocker(call, observed)
     if observed.leader is None:
         return "the cluster has no quorum"
+    return import_blocker(call, observed) or _membership_blocker(call, observed)
+
+
+def _membership_blocker(call: Call, observed: Observation) -> str:
     match call:
         case calls.AddLearner(pod=pod):
             return _add_learner_blocker(pod, observed)
@@ -95,7 +100,7 @@ def _remove_member_blocker(call: calls.RemoveMember, member: Member, observed: O
     if not (call.lost or call.spoiled or call.unstarted) and voters_at_risk(observed, member):
         return "the PVCs of the remaining members are being deleted"
     if observed.must_transfer_leadership(member):
-        return f"{member.pod} is the leader"
+        return f"{call.pod} is the leader"
     return "" if observed.has_quorum_without(member) else f"quorum would be lost without {call.pod}"
 
 

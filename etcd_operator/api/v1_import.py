@@ -45,6 +45,13 @@ class ImportFrom(Struct, rename="camel", frozen=True, kw_only=True):
     def __post_init__(self) -> None:
         if self.skip_snapshot and self.destination is not None:
             raise ValueError("set destination or skipSnapshot, not both")
+        if len({url.partition(":")[0] for url in self.endpoints}) > 1:
+            raise ValueError("endpoints mixes http and https; use one of them")
+
+    @property
+    def uses_tls(self) -> bool:
+        """Whether the endpoints are https URLs."""
+        return self.endpoints[0].startswith("https:")
 
 
 class ImportStatus(Struct, rename="camel", frozen=True, kw_only=True):

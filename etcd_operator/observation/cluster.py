@@ -16,6 +16,7 @@ from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.api.versions import MOVE_LEADER_SINCE, MinorVersion, Version, parse_version
 from etcd_operator.observation.auth import NO_AUTH, AuthObservation
 from etcd_operator.observation.backup import BackupObservation
+from etcd_operator.observation.live_import import ImportState, SourceObservation
 from etcd_operator.observation.members import (
     Alarm,
     ClusterProtocol,
@@ -93,6 +94,9 @@ class Observation(Struct, frozen=True, kw_only=True):
     handshake_errors: Mapping[str, HandshakeError] = {}
     """The pods with which the TLS handshake failed. Their members may be healthy."""
     streams: ObservedStreams = ObservedStreams()
+    import_state: ImportState | None = None
+    """None unless the cluster began with a live import. While that is active, `members` has the source's too."""
+    source: SourceObservation = SourceObservation()
 
     @property
     def created_at(self) -> float:
@@ -153,6 +157,26 @@ class Observation(Struct, frozen=True, kw_only=True):
     def voters(self) -> tuple[Member, ...]:
         """The voting members."""
         return tuple(m for m in self.members if not m.learner)
+
+    @property
+    def importing(self) -> bool:
+        """Whether a live import has not completed, so that the cluster is not the operator's own."""
+        return self.import_state is not None and self.import_state.active
+
+    @property
+    def own_members(self) -> list[Member]:
+        """The members that run in this cluster's pods."""
+        return [m for m in self.members if m.pod]
+
+    @property
+    def own_voters(self) -> list[Member]:
+        """The voters that run in this cluster's pods."""
+        return [m for m in self.voters if m.pod]
+
+    @property
+    def source_members(self) -> list[Member]:
+        """During a live import, the members of the source."""
+        return [m for m in self.members if not m.pod]
 
     @property
     def learner(self) -> Member | None:

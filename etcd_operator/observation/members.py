@@ -83,6 +83,13 @@ class Member(Struct, frozen=True, kw_only=True):
     """The storage version, reported since 3.6."""
     other_urls: tuple[str, ...] = ()
     """Further peer URLs. A member has two while peer TLS is being turned on."""
+    name: str = ""
+    """The name that it has published."""
+
+    @property
+    def label(self) -> str:
+        """What to call the member in a message."""
+        return self.pod or self.name[:100] or self.url
 
     @property
     def urls(self) -> tuple[str, ...]:

@@ -26,6 +26,7 @@ from msgspec import Struct
 
 from common.workload.manifests import decode_or
 from etcd_operator.api.versions import MinorVersion, parse_version
+from etcd_operator.observation.live_import import ImportState, decode_import_state, encode_import_state
 from etcd_operator.observation.recovery import RecoveryState, decode_recovery_state, encode_recovery_state
 from etcd_operator.observation.tls import TlsConfig, decode_tls_config, encode_tls_config
 
@@ -41,6 +42,9 @@ RECOVERY_KEY = "recovery"
 RESTORE_PENDING_KEY = "restore-pending"
 TEMPLATE_KEY = "template"
 TLS_KEY = "tls"
+IMPORT_KEY = "import"
+SOURCE_MEMBER_PREFIX = "source."
+"""Names a member of an import's source in the initial cluster. Its pod may be named like one of ours."""
 _JOINED_MEMBER_NAME = re.compile(r"member-([0-9a-f]+)")
 INITIAL_BACKOFF_SECONDS = 60.0
 MAX_BACKOFF_SECONDS = 3600.0
@@ -86,6 +90,12 @@ class ClusterRecord(Struct, frozen=True):
     """The Raft index below which the log may hold v2 requests, V2_LOG_STILL_WRITTEN, or None; see `v2_log`."""
     tls: TlsConfig | None = None
     """Present only while TLS is being turned on. `members_config_map` sets it."""
+    importing: ImportState | None = None
+
+    @property
+    def own_urls(self) -> list[str]:
+        """The peer URLs in the initial cluster, except those of an import's source."""
+        return [url for name, url in self.initial_cluster if not name.startswith(SOURCE_MEMBER_PREFIX)]
 
     def may_start_empty(self, pod: str) -> bool:
         """Whether this pod may start without data."""
@@ -125,7 +135,10 @@ def decode_record(data: Mapping[str, str]) -> ClusterRecord:
     recovery = decode_recovery_state(data.get(RECOVERY_KEY, ""))
     v2_log = _parse_v2_log(data.get(V2_LOG_KEY, ""))
     tls = decode_tls_config(data[TLS_KEY]) if TLS_KEY in data else None
-    return ClusterRecord(initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls)
+    importing = decode_import_state(data.get(IMPORT_KEY, ""))
+    return ClusterRecord(
+        initial, existing, cluster_id, recorded, minor, recovery, version, image, v2_log, tls, importing
+    )
 
 
 def _role(recorded: MemberVolume) -> str:
@@ -154,6 +167,8 @@ def encode_record(record: ClusterRecord) -> dict[str, str]:
         data[V2_LOG_KEY] = str(record.v2_log)
     if record.tls is not None:
         data[TLS_KEY] = encode_tls_config(record.tls)
+    if record.importing is not None:
+        data[IMPORT_KEY] = encode_import_state(record.importing)
     if record.volumes:
         data[MEMBERS_KEY] = "".join(
             f"{pod} {recorded.id:x} {recorded.volume} {_role(recorded)}\n"

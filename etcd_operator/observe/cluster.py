@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Collection, Sequence
+from functools import partial
 from typing import Any
 
 import msgspec
@@ -38,6 +39,7 @@ from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
@@ -161,7 +163,10 @@ async def _build_observation(
     observed = msgspec.structs.replace(observed, expandable=growth, has_predecessor=before)
     ages = {p.metadata.name: world.now - epoch(p.metadata.creation_timestamp) for p in objects.pods}
     gone = await find_stranded_pods(objects.pods, objects.claims, world.now, lookup)
-    observed = msgspec.structs.replace(observed, members=_observe_members(observed, report, ages, gone))
+    progress = current_import_state(hub.spec, resource.metadata, record, is_new=observed.is_new)
+    to_members = partial(_observe_members, observed, ages=ages, stranded=gone)
+    observed = msgspec.structs.replace(observed, members=to_members(report), import_state=progress)
+    observed = await with_source(observed, report, running, to_members, world, lookup)
     leader = running.get(observed.leader.pod, "") if observed.leader is not None else ""
     return msgspec.structs.replace(observed, auth=await observe_auth(key, hub.spec, leader, credentials, world, login))
 
@@ -220,8 +225,8 @@ def _effective_tls(
 ) -> TlsConfig:
     """Return the TLS configuration in effect. Without a StatefulSet, the record or the PVCs give the peer scheme."""
     by_tls: bool | None = None
-    if record is not None and record.initial_cluster:
-        by_tls = any(url.startswith("https:") for _, url in record.initial_cluster)
+    if record is not None and record.own_urls:
+        by_tls = any(url.startswith("https:") for url in record.own_urls)
     elif pvcs:
         by_tls = any(c.peers_by_tls for c in pvcs)
     deployed = stateful_set.terms if stateful_set is not None else None
@@ -251,6 +256,7 @@ def _observe_members(
                 pod=pod,
                 url=url,
                 other_urls=listed.peer_urls[1:],
+                name=listed.name,
                 ordinal=pod_ordinal(observed.key.name, pod),
                 learner=listed.learner,
                 started=listed.started,

@@ -12,7 +12,13 @@ from etcd_operator.objects.cluster import maintenance_config_map
 from etcd_operator.objects.names import peer_url
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import MAX_MEMBERS, DataFault, Member, VolumeState
-from etcd_operator.observation.state import ClusterRecord, MaintenanceState, MemberVolume, pod_of_url
+from etcd_operator.observation.state import (
+    SOURCE_MEMBER_PREFIX,
+    ClusterRecord,
+    MaintenanceState,
+    MemberVolume,
+    pod_of_url,
+)
 from etcd_operator.observation.v2_log import last_v2_entry
 from etcd_operator.rules.quorum import quorum_is_lost
 from etcd_operator.rules.restore_progress import next_recovery_state, recovery_replicas
@@ -24,7 +30,7 @@ UNKNOWN_MEMBER_ID = 0
 def next_record(observed: Observation) -> ClusterRecord:
     """Return the record that this reconcile persists."""
     recovery = next_recovery_state(observed, quorum_lost=quorum_is_lost(observed))
-    return msgspec.structs.replace(_membership_record(observed), recovery=recovery)
+    return msgspec.structs.replace(_membership_record(observed), recovery=recovery, importing=observed.import_state)
 
 
 def with_pending_promotions(record: ClusterRecord, pods: Iterable[str]) -> ClusterRecord:
@@ -80,6 +86,8 @@ def desired_replicas(observed: Observation) -> int:
     live = observed.stateful_set.replicas if observed.stateful_set is not None else None
     if observed.has_quorum:
         needed = max((m.ordinal for m in observed.members), default=-1) + 1
+        if observed.importing:  # a pod exists only for a member that the source has accepted
+            return needed
         return max(needed, min(needed if live is None else live, observed.spec.size), 1)
     if live is not None:
         return max(live, *_recorded_replicas(observed), 0)  # a stale cache may not show the last scale-up yet
@@ -145,14 +153,21 @@ def _previous_replicas(observed: Observation) -> int:
 def _recorded_replicas(observed: Observation) -> list[int]:
     """Return the replica count that each recorded member needs."""
     record = observed.record or ClusterRecord(())
-    written = {*record.volumes, *(pod_of_url(url) for _, url in record.initial_cluster)}
+    written = {*record.volumes, *(pod_of_url(url) for url in record.own_urls)}
     return [i + 1 for i in range(MAX_MEMBERS) if observed.pod_name(i) in written]
 
 
 def _initial_cluster(observed: Observation) -> tuple[tuple[str, str], ...]:
     """Only a member that has not joined is listed under its pod's name; see `observation.state`."""
     members = sorted(observed.members, key=lambda m: (m.ordinal, m.id))
-    return tuple((m.pod if not m.started and m.pod else f"member-{m.id:x}", url) for m in members for url in m.urls)
+    return tuple((_initial_name(observed, m), url) for m in members for url in m.urls)
+
+
+def _initial_name(observed: Observation, member: Member) -> str:
+    """A joining member compares only the peer URLs with the cluster's list, so the others' names are free."""
+    if observed.importing and not member.pod:
+        return f"{SOURCE_MEMBER_PREFIX}{member.id:x}"
+    return member.pod if member.pod and not member.started else f"member-{member.id:x}"
 
 
 def _cluster_minor(observed: Observation) -> MinorVersion | None:

@@ -21,6 +21,7 @@ from etcd_operator.observation.members import Member, ObservedStatefulSet, Volum
 from etcd_operator.observation.recovery import MAX_HISTORY
 from etcd_operator.observation.restore import RESTORE_FROM_FIELD, restore_from_id
 from etcd_operator.rules.auth import auth_blocker
+from etcd_operator.rules.import_status import ignored_import_fields, import_status
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
 from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
@@ -42,10 +43,12 @@ _BLOCKED_REASONS = frozenset(
         "LearnerStuck",
         "ForeignMember",
         "OperatorDenied",
+        "ImportBlocked",
+        "ImportSnapshotFailed",
         HANDSHAKE_FAILED,
     }
 )
-_NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", *_BLOCKED_REASONS, *_FAILED_REASONS})
+_NOT_PROGRESSING_REASONS = frozenset({"Paused", "MembersDown", "ImportAborted", *_BLOCKED_REASONS, *_FAILED_REASONS})
 
 
 def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]:
@@ -63,7 +66,7 @@ def build_conditions(observed: Observation, plan: Plan) -> tuple[Condition, ...]
 
 
 def _available(observed: Observation, plan: Plan) -> Condition:
-    if observed.leader is not None:
+    if observed.leader is not None and (not observed.importing or any(m.alive for m in observed.own_voters)):
         return Condition("Available", "True", "QuorumAnswers", "The cluster has a quorum")
     reason = plan.reasons[0].code if plan.reasons else "NoLeader"
     message = plan.reasons[0].message if plan.reasons else "No leader is responding"
@@ -99,7 +102,7 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
 def _member_health(observed: Observation) -> Condition:
     if down := [m.pod for m in observed.members if m.pod and _is_down(m)]:
         return Condition("Degraded", "True", "MembersDown", f"No response from {', '.join(down)}")
-    if observed.was_short_of_members and len(observed.voters) < observed.spec.size:
+    if observed.was_short_of_members and not observed.importing and len(observed.voters) < observed.spec.size:
         return Condition(
             "Degraded", "True", "MembersDown", f"Only {len(observed.voters)} of {observed.spec.size} members vote"
         )
@@ -110,7 +113,8 @@ def _member_health(observed: Observation) -> Condition:
 
 def _outage(observed: Observation) -> Condition:
     restoring = observed.recovery_state.restoring
-    if not observed.bootstrapped or (restoring is not None and restoring.asked_by == RESTORE_FROM_FIELD):
+    no_members = observed.importing and observed.stateful_set is None
+    if not observed.bootstrapped or no_members or (restoring is not None and restoring.asked_by == RESTORE_FROM_FIELD):
         return Condition("Degraded", "False", "Creating", "The cluster has not started yet")
     cause = "a restore" if restoring is not None else "a rebuild" if observed.recovery_state.rebuild is not None else ""
     return Condition("Degraded", "True", "MembersDown", f"The members are down for {cause}" if cause else "No quorum")
@@ -154,7 +158,8 @@ def _risks(observed: Observation) -> list[tuple[str, str]]:
     deployed = observed.stateful_set.version if observed.stateful_set is not None else None
     present = observed.stateful_set is not None and observed.stateful_set.settled
     settled = present and bool(observed.pods) and not any(p.outdated or not p.ready for p in observed.pods)
-    others = sorted({v for v in observed.versions() if v != deployed}) if settled and deployed is not None else []
+    running = {m.version for m in observed.own_members if m.version is not None}
+    others = sorted(v for v in running if v != deployed) if settled and deployed is not None else []
     if others:
         risks.append(("VersionDiffers", f"The {deployed} image runs etcd {others[0]}; set spec.version to match"))
     version = parse_version(observed.spec.version)
@@ -184,6 +189,7 @@ def _immutable_field_changes(observed: Observation) -> list[str]:
     refused = ignored_tls_change(observed)
     unauthenticated = auth_blocker(observed)
     message = [refused, f"spec.auth ({unauthenticated})" if unauthenticated else "", _ignored_restore_from(observed)]
+    message.append(ignored_import_fields(observed))
     return [*filter(None, message), *_immutable_storage_changes(observed, deployed)]
 
 
@@ -227,14 +233,15 @@ def build_status(observed: Observation, plan: Plan) -> dict[str, Any]:
     desired = parse_version(observed.spec.version)
     return {
         "phase": _phase(observed, plan),
-        "size": len(observed.voters),
-        "readyMembers": sum(m.alive for m in observed.members),
+        "size": len(observed.own_voters if observed.importing else observed.voters),
+        "readyMembers": sum(m.alive for m in observed.own_members),
         "alarms": _alarm_names(observed),
         "members": [_member_status(m) for m in sorted(observed.members, key=lambda m: (m.ordinal, m.id))],
         "currentVersion": "" if oldest is None else str(oldest),
         "targetVersion": "" if desired is None or oldest in (None, desired) else str(desired),
         "clusterVersion": "" if observed.protocol.line is None else "{}.{}".format(*observed.protocol.line),
         **recovery_status(observed.recovery_state),
+        **import_status(observed, plan),
         **drill_status(observed.restores.drills),
         "clusterId": f"{observed.cluster_id:x}" if observed.cluster_id else "",
         **snapshot_status(observed.snapshots),
@@ -251,7 +258,7 @@ def _phase(observed: Observation, plan: Plan) -> str:
         return "Paused"
     if codes & _FAILED_REASONS:
         return "Failed"
-    return "Running" if observed.bootstrapped else "Creating"
+    return "Running" if observed.bootstrapped and not observed.importing else "Creating"
 
 
 def _member_status(member: Member) -> dict[str, Any]:

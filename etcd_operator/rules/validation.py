@@ -34,8 +34,8 @@ def validate_no_legacy_operator(observed: Observation) -> None:
         name = observed.key.name
         raise Refused(
             "RunByAnotherOperator",
-            "coreos/etcd-operator created this cluster, and it may still be running. Take a snapshot (EtcdBackup "
-            "with etcdEndpoints) and restore it into a cluster with another name. To start empty instead, delete "
+            "coreos/etcd-operator created this cluster, and it may still be running. Move it into an EtcdCluster of "
+            "another name with spec.importFrom, or restore a snapshot of it there. To start empty instead, delete "
             f"the Services {name} and {name}-client",
             requeue_after=60.0,
         )

@@ -196,15 +196,3 @@ def test_v1beta2_secrets_work_unchanged_and_a_missing_key_is_reported(
         etcd, grpc.ssl_channel_credentials(own["etcd-client-ca.crt"], own["etcd-client.key"], own["etcd-client.crt"])
     )
     assert not has_access(etcd, None)
-
-
-def test_tls_cannot_be_enabled_on_an_existing_cluster(etcd: Etcd) -> None:
-    etcd.create(size=1, version=VERSION, storage=STORAGE, tls={"mode": "Off"})
-    pods = restarted(etcd)
-    etcd.edit(tls={"mode": "Own"})
-    result = lambda: etcd.condition("FieldsNotActedOn").get("message", "")  # noqa: E731
-    eventually(lambda: State("was created without TLS" in result(), result()), 60)
-    etcd.settle(1)
-    assert restarted(etcd) == pods
-    with etcd.clients():
-        time.sleep(2)

@@ -91,11 +91,15 @@ class EtcdUser(Struct, rename="camel", frozen=True, kw_only=True):
 
 
 class Auth(Struct, rename="camel", frozen=True, kw_only=True):
-    """etcd authentication. The operator connects as root with its client certificate."""
+    """etcd authentication. The operator connects as root with its client certificate, or else with a password."""
 
     enabled: Annotated[bool, doc("Enable authentication, which also creates the root user. Defaults to true.")] = True
     root_password_secret: Annotated[
-        PasswordSource | None, doc("Secret key with root's password. If unset, one is generated in Secret <name>-root.")
+        PasswordSource | None,
+        doc(
+            "Secret key with root's password. Required unless the operator's client certificate makes it root. If unset, "
+            "one is generated in Secret <name>-root."
+        ),
     ] = None
     users: Annotated[list[EtcdUser], doc("Users that the operator manages."), keyed("name"), Meta(max_length=128)] = []
     roles: Annotated[list[EtcdRole], doc("Roles that the operator manages."), keyed("name"), Meta(max_length=128)] = []

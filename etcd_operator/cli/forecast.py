@@ -18,8 +18,10 @@ from common.snapshot.api import Retention
 from etcd_operator.api import coreos_v1beta2_backup
 from etcd_operator.api.hub import spec_of
 from etcd_operator.api.v1 import EtcdClusterSpec
+from etcd_operator.api.v1_stream import streaming_schedules
 from etcd_operator.cli.dry_run import reported
 from etcd_operator.cli.dry_run.effects import TRANSFERS_LEADERSHIP
+from etcd_operator.cli.dry_run.live_import import forecast_import
 from etcd_operator.cli.dry_run.run import dry_run
 from etcd_operator.cli.dry_run.templates import read_templates
 from etcd_operator.observation.cluster import Observation
@@ -58,6 +60,8 @@ async def _cluster(edit: Edit, resource: CustomResource) -> Forecast:
         return _paused(observed.spec, None if before is None else before.spec)
     if (interruption := _interruption(observed, report)) is not None:
         return interruption
+    if observed.importing:
+        return forecast_import(observed, None if before is None else before.spec)
     if edit.after.secrets is None:
         observed = reported.with_presumed_secrets(observed, {} if live is None else live.metadata.annotations)
     out_of_reach = reported.is_out_of_reach(observed, report)
@@ -166,6 +170,11 @@ def _spec_notes(before: Observation, after: Observation) -> Iterator[str]:
         yield f"Deleting the resource will {'delete' if policy == 'Delete' else 'keep'} its PVCs."
     for name in sorted({s.name for s in before.spec.snapshots} - {s.name for s in after.spec.snapshots}):
         yield f"Schedule {name} stops; its snapshots stay in the bucket."
+    streamed, streams = ({s.name for s in streaming_schedules(o.spec.snapshots)} for o in (before, after))
+    for name in sorted(streams - streamed):
+        yield f"A Deployment starts the continuous backup of schedule {name}; this restarts no member."
+    for name in sorted(streamed - streams):
+        yield f"The continuous backup of schedule {name} stops, so later writes are only in full snapshots."
     if after.spec.auth != before.spec.auth and after.auth.live is None:
         yield "Users and roles change without a restart; the current ones could not be read."
 

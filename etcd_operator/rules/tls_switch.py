@@ -105,8 +105,10 @@ def _blocker(observed: Observation) -> str:
     """Return why a requested switch cannot proceed. The operator cannot restart members that it does not manage."""
     if observed.tls.config.switch is None:
         return ""
+    if observed.importing:
+        return "TLS is enabled once the import has completed"
     if any(not member.pod for member in observed.members):
-        return "TLS is enabled once the cluster has no unmanaged members, such as those of an import"
+        return "TLS is enabled once the unmanaged members are removed"
     return ""
 
 

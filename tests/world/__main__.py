@@ -13,16 +13,17 @@ from typing import Any
 
 from tests.support.simulation.es.scenario import ES
 from tests.support.simulation.etcd.scenario import ETCD
+from tests.support.simulation.etcd_tls import ETCD_TLS
 from tests.support.simulation.run import replay, run
 from tests.support.simulation.scenario import Scenario
 
-SCENARIOS: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ES)}
+SCENARIOS: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ETCD_TLS, ES)}
 
 
 def main() -> int:
     """Run the simulations and return the exit code."""
     parser = argparse.ArgumentParser(prog="tests.world", description=__doc__)
-    parser.add_argument("scenario", nargs="*", default=list(SCENARIOS), help="applications to simulate (default: all)")
+    parser.add_argument("scenario", nargs="*", default=["etcd", "es"], help=f"of {list(SCENARIOS)} (default: etcd es)")
     parser.add_argument("--seeds", type=int, default=500, help="number of seeds")
     parser.add_argument("--first", type=int, default=0, help="first seed")
     parser.add_argument("--steps", type=int, default=100, help="number of steps per seed")

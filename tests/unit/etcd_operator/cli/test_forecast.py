@@ -16,6 +16,8 @@ from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
 from common.resources.decode import decode
 from etcd_operator.api import coreos_v1beta1, coreos_v1beta2, coreos_v1beta2_backup, v1, v1_restore
 from etcd_operator.cli.forecast import forecast
+from etcd_operator.observation.live_import import ImportState, encode_import_state
+from etcd_operator.observation.state import IMPORT_KEY
 from etcd_operator.operator import OPERATOR
 
 PODS = ("db-0", "db-1", "db-2")
@@ -240,3 +242,45 @@ async def test_restore_overwrites_only_an_existing_cluster_once(target, phase, o
     )
     predicted = await cluster.apply(cluster.world(SPEC), after, key)
     assert [(loss.name, loss.replicated) for loss in predicted.data_loss] == [("db", False)] * overwrites
+
+
+@pytest.mark.parametrize("storage", [{}, {"ephemeral": True}])
+@pytest.mark.parametrize(("plaintext", "note"), [("Allow", "with or without TLS"), ("Deny", "will be refused")])
+async def test_enabling_tls_takes_two_rollouts(storage, plaintext, note):
+    cluster = await Cluster({**SPEC, "storage": storage, "tls": {"mode": "Off"}}).start()
+    assert (await cluster.edit(tls={"mode": "Own"})).restarts == ()
+    predicted = await cluster.edit(tls={"mode": "Own", "plaintextClients": plaintext})
+    causes = [restart.why.partition(";")[0] for restart in predicted.restarts]
+    assert causes == ["It loads its certificates"] * 3 + ["It switches to peer TLS"] * 3
+    assert (predicted.blocked, predicted.unknown, note in predicted.notes[-2]) == (None, (), True)
+
+
+async def test_denying_plaintext_takes_one_rollout():
+    cluster = await Cluster({**SPEC, "tls": {"plaintextClients": "Allow"}}).start()
+    assert await cluster.edit() == Forecast()
+    predicted = await cluster.edit(tls={})
+    assert (len(predicted.restarts), "will be refused" in predicted.notes[0]) == (3, True)
+
+
+async def test_continuous_backup_restarts_no_member():
+    schedule = {"name": "daily", "schedule": "@daily", "destination": {"bucket": "backups"}}
+    specs = [{**SPEC, "snapshots": [{**schedule, "continuous": continuous}]} for continuous in (False, True)]
+    for (before, after), word in ((specs, "starts"), (specs[::-1], "stops")):
+        predicted = await (await Cluster(before).start()).edit(**after)
+        assert (predicted, word in predicted.notes[0]) == (Forecast(notes=predicted.notes[:1]), True)
+
+
+async def test_import_is_forecast_without_its_source():
+    source = {"endpoints": ["http://old:2379"], "skipSnapshot": True}
+    cluster = await Cluster({**SPEC, "tls": {"mode": "Off"}}).start()
+    cluster.spec = {**cluster.spec, "importFrom": source}
+    created = await cluster.apply(Cluster().world(None), Cluster().world(cluster.spec))
+    assert created == Forecast(added=PODS, notes=created.notes)
+
+    cluster.objects[CONFIG_MAP][0]["data"][IMPORT_KEY] = encode_import_state(ImportState(stage="Joining"))
+    cluster.status = status_of(v1.KIND, cluster.spec)
+    cutover = await cluster.edit(importFrom={**source, "cutover": True})
+    assert (cutover, "cannot be undone" in cutover.notes[0]) == (Forecast(notes=cutover.notes), True)
+    aborted = await cluster.edit(importFrom={**source, "abort": True})
+    assert (aborted.removed, [loss.replicated for loss in aborted.data_loss]) == (PODS[::-1], [True] * 3)
+    assert "import is in progress" in (await cluster.edit(**DEBUG)).unknown[0]

@@ -15,6 +15,7 @@ from es_operator.api.versions import oldest_tested, product_name
 from es_operator.objects.memory import is_memory_bounded
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import EXCLUDE_SETTING
+from es_operator.rules.bootstrap import initial_masters
 from es_operator.rules.storage import pvcs_at_max_size, unexpandable_pvc
 from es_operator.rules.storage_classes import unavailable_storage_class
 from es_operator.rules.tls import handshake_failure
@@ -81,6 +82,8 @@ def unused_volumes(observed: Observation) -> Condition | None:
     """Report PVCs left by a node set whose StatefulSet was deleted during its drain, for example with the CRD."""
     if observed.cluster is None or (observed.cluster.health is not None and observed.cluster.health.status != "red"):
         return None
+    if not observed.cluster_uuid and initial_masters(observed):
+        return None  # a new cluster lacks no data, and the PVCs of abandoned initial masters are empty
     for pvc in observed.claims:
         unused = observed.layout.group(pvc.group) is None and observed.workload(pvc.group) is None
         if unused and not (pvc.drained or pvc.waits or pvc.terminating):

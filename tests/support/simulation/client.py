@@ -99,6 +99,9 @@ class FakeClient:
         else:
             self._checker.deletes(resource, live, propagation)
             self._api.remove(resource, name)
+            if resource == STATEFUL_SET and propagation != "Orphan":
+                for pod in self._kubernetes.pods_of(name):
+                    self._kubernetes.end(pod)
         self._gate.after(what)
         return True
 

@@ -163,8 +163,9 @@ class EsChecker(invariants.InvariantChecker):
             raise InvariantViolation(f"{name} is expanded before the first expansion has succeeded")
 
     def deletes(self, resource: Resource, live: Any, propagation: str) -> None:
-        """Check that a StatefulSet is not deleted together with its pods."""
-        if resource == STATEFUL_SET and propagation != "Orphan" and self._kubernetes.pods_of(live.metadata.name):
+        """Check that a StatefulSet is deleted together with its pods only if no cluster exists and none has data."""
+        pods = self._kubernetes.pods_of(live.metadata.name) if resource == STATEFUL_SET else []
+        if propagation != "Orphan" and any(self._es.uuid or self.disk(pod.metadata.name) for pod in pods):
             raise InvariantViolation(f"{live.metadata.name} is deleted together with its pods")
 
     def applies(self, manifest: Mapping[str, Any]) -> None:

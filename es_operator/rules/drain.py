@@ -16,6 +16,7 @@ from es_operator.observation.workloads import Workload
 from es_operator.rules.remediation import (
     STARTUP_TIMEOUT_SECONDS,
     describe_unassigned_primaries,
+    is_stuck_pending,
     not_joined_reason,
     stuck_terminating_reason,
 )
@@ -254,7 +255,9 @@ def joined_twice(cluster: ClusterState, name: str) -> bool:
 def _will_not_join(observed: Observation, name: str) -> bool:
     """Whether an absent node is not worth waiting for: it cannot start, or never had a pod or a volume."""
     pod = observed.pod(name)
-    return bool(pod.trouble) if pod is not None else all(c.waits for c in observed.claims if c.node == name)
+    if pod is None:
+        return all(c.waits for c in observed.claims if c.node == name)
+    return bool(pod.trouble) or is_stuck_pending(observed, pod)
 
 
 def _blocks_restarts(observed: Observation, workload: Workload, first: str) -> bool:

@@ -337,3 +337,14 @@ def test_a_leaving_node_that_is_newer_than_the_rest_waits_for_their_upgrade() ->
     observed = asks_for(outdated(shrinking(placed=FULL), "c-es-d-0", "c-es-d-1", "c-es-d-2"), wanted)
     assert waits_for(observed) == "Draining"
     assert next_calls(on(observed, "8.19.4", "c-es-d-3"))[-1] == RestartNode("c-es-d-2", "uid-c-es-d-2")
+
+
+def test_leaving_node_that_stays_pending_without_an_error_is_removed() -> None:
+    """The kubelet reports a volume that cannot be mounted only in events, and no edit reaches a removed node set."""
+    observed = shrinking()
+    observed = with_cluster(observed, nodes=observed.cluster.nodes[:-1])
+    for age, removed in ((10, []), (3600, [LowerReplicas])):
+        pending = pod("c-es-d-3", "c-es-d", ready=False, started=False, created=NOW - age)
+        waiting = replaced(observed, pods=(*observed.pods[:-1], pending))
+        assert [type(call) for call in next_calls(waiting)] == removed
+    assert waits_for(with_cluster(waiting, health=health("red"))) == "Red"

@@ -237,7 +237,7 @@ KIND = Kind(
         without_rollout=_WITHOUT_ROLLOUT,
     ),
     doc="An Elasticsearch cluster with client, master and data nodes, in the legacy API.",
-    revision=6,
+    revision=7,
     accepted_spec="status",
     live_status=("state", "message", "health", "nodes", "ready"),
     readiness=CLUSTER_READINESS,

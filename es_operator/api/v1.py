@@ -166,6 +166,11 @@ class ElasticsearchClusterSpec(Struct, rename="camel", kw_only=True):
     ] = ""
 
 
+NewestVersion = Annotated[
+    str, doc("Highest version that a node has started on. Set while some nodes run a lower one, or none responds.")
+]
+
+
 class NodeSetStatus(Struct, rename="camel", kw_only=True):
     """Node counts of one StatefulSet."""
 
@@ -202,6 +207,7 @@ class ElasticsearchClusterStatus(Struct, rename="camel", kw_only=True):
     pending_nodes: Annotated[list[PendingNode], doc("The next 50 nodes to be restarted or removed, in order.")] = []
     last_accepted_spec: LastAcceptedSpec = ""
     conditions: Conditions = []
+    newest_version: NewestVersion = ""
 
 
 def hub_of(resource: CustomResource) -> ElasticsearchClusterSpec:
@@ -229,7 +235,7 @@ KIND = Kind(
     ),
     to_hub=hub_of,
     doc="An Elasticsearch cluster.",
-    revision=9,
+    revision=10,
     accepted_spec="status",
     live_status=("phase", "health", "nodes", "ready", "nodeSets", "pendingNodes"),
     spec_rules=(

@@ -74,6 +74,8 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
     s3: S3Observation = S3Observation()
     initial_restore_phase: str = ""
     """The phase of the ElasticsearchRestore for spec.restoreFrom; empty if there is none."""
+    reported_version: Version | None = None
+    """The newest version in the status."""
 
     def workload(self, name: str) -> Workload | None:
         """The existing workload of this name."""
@@ -89,13 +91,18 @@ class Observation(Struct, frozen=True, kw_only=True, dict=True):
 
     @cached_property
     def surviving_record(self) -> ClusterRecord | None:
-        """The record in the ConfigMap or, if that was deleted (for example with the CRD), the newest copy on a PVC."""
+        """The record in the ConfigMap or, if that was deleted, the newest copy on a PVC or in the status.
+
+        PVCs outlive the CRD, and the status outlives PVCs whose volumes are retained.
+        """
         if self.record is not None:
             return self.record
         fields = (pvc.record.split(" ") for pvc in self.claims)
         copies = [
             ClusterRecord(cluster_uuid=f[0], version=parse_version(f[1]), image=f[2]) for f in fields if len(f) == 3
         ]
+        if self.reported_uuid and self.reported_version is not None:
+            copies.append(ClusterRecord(cluster_uuid=self.reported_uuid, version=self.reported_version))
         return max(copies, key=lambda copy: copy.version or OLDEST_OPENSEARCH, default=None)
 
     @property

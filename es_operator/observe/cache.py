@@ -19,7 +19,7 @@ from common.workload.pvc import observe_pvc
 from es_operator.api import enterprises_v1, v1, v1_restore
 from es_operator.api.secret_references import pod_secrets, s3_secret_names
 from es_operator.api.v1 import ElasticsearchClusterSpec
-from es_operator.api.versions import parse_version
+from es_operator.api.versions import parse_version, parse_versions
 from es_operator.objects import names
 from es_operator.objects.keystore import KEYS_GENERATION_ANNOTATION
 from es_operator.objects.secrets import has_wrong_owner
@@ -89,6 +89,9 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
         drills=observe_drills(key, resource, world),
         now=world.now,
         initial_restore_phase=_initial_restore_phase(resource.metadata, world) if hub.restore_from else "",
+        reported_version=max(
+            parse_versions(str(resource.status.get(name, "")) for name in ("version", "newestVersion")), default=None
+        ),
     )
 
 

@@ -215,11 +215,13 @@ def _nodes_down(observed: Observation) -> Reason | None:
 
 def _common_status(observed: Observation) -> dict[str, Any]:
     """Return the status fields that both API groups share."""
+    newest = observed.newest_started_version if observed.cluster_uuid else None
     return {
         "health": cluster_health(observed),
         "nodes": len(observed.joined),
         "ready": f"{observed.ready}/{observed.layout.size}",
         **({"clusterUUID": observed.cluster_uuid} if observed.cluster_uuid else {}),
+        **({"newestVersion": str(newest)} if newest and observed.running_versions != (newest,) else {}),
         **({"certificatesExpire": timestamp(observed.tls.expires)} if observed.tls.expires else {}),
         **snapshot_status(observed.snapshots),
     }

@@ -3,6 +3,7 @@
 import msgspec
 import pytest
 
+from common.control.operator import World
 from common.control.plan import Delete
 from common.control.pvc_protection import PRUNE_PROTECTION
 from es_operator.analyze import analyze
@@ -22,6 +23,8 @@ from es_operator.observation.elasticsearch import Node
 from es_operator.observation.environment import Environment
 from es_operator.observation.state import INITIAL_MASTERS_KEY, ClusterRecord
 from es_operator.observation.workloads import Pvc
+from es_operator.observe.cache import observe_cached
+from es_operator.operator import OPERATOR
 from es_operator.rules.bootstrap import initial_masters
 from tests.support.es.observations import (
     UUID,
@@ -33,6 +36,7 @@ from tests.support.es.observations import (
     node_set,
     outdated,
     replaced,
+    resource,
     running,
     spec_of,
     with_cluster,
@@ -139,6 +143,19 @@ def test_the_version_on_the_volumes_outlives_the_config_map():
     assert applied(recreated, "StatefulSet")["c-es-all"]["spec"]["template"]["spec"]["containers"][0]["image"] == image
     assert condition(recreated, "VersionAsAsked").reason == "UpgradeRefused"
     assert analyze(recreated).status["clusterUUID"] == UUID
+
+
+@pytest.mark.parametrize("answers", [True, False])
+def test_the_version_in_the_status_outlives_the_config_map_and_the_pvcs(answers):
+    """Retained volumes bind to the next PVCs, so a refused version must not start on them."""
+    before = running(spec_of(version="9.2.0"))
+    status = analyze(before if answers else replaced(before, cluster=None)).status
+    assert ("newestVersion" in status) != answers
+    found = msgspec.structs.replace(resource(spec_of(version="7.17.29")), status=status)
+    observed = observe_cached(before.key, found, World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0))
+    (container,) = applied(observed, "StatefulSet")["c-es-all"]["spec"]["template"]["spec"]["containers"]
+    assert container["image"].endswith(":9.2.0")
+    assert condition(observed, "VersionAsAsked").reason == "DowngradeRefused"
 
 
 def test_a_node_set_of_which_only_pvcs_are_left_keeps_its_settings_and_is_named_while_the_cluster_is_red():

@@ -78,7 +78,7 @@ def observe_cached(key: Key, resource: CustomResource, world: World) -> Observat
             )
         ),
         around=_observe_environment(
-            key, resource.metadata, hub, world, _previous_cluster_objects(key, resource, layout.config_map, world)
+            key, resource.metadata, hub, world, _previous_cluster_objects(key, resource, layout, world)
         ),
         notes=observe_legacy_options(resource, layout, world.store(kinds.STORAGE_CLASS)),
         keystore=_keystore_state(world.store(kinds.SECRET).get(key.namespace, layout.keystore)),
@@ -157,13 +157,19 @@ def _outdated_s3_secret(resource: CustomResource, world: World) -> str | None:
     return None if present else name
 
 
-def _previous_cluster_objects(key: Key, resource: CustomResource, config_map: str, world: World) -> tuple[str, ...]:
-    """Return the objects of a deleted cluster with this name. Retained PVCs have no owner and are not included."""
-    record = world.store(kinds.CONFIG_MAP).get(key.namespace, config_map)
+def _previous_cluster_objects(key: Key, resource: CustomResource, layout: Layout, world: World) -> tuple[str, ...]:
+    """Return the objects of a deleted cluster with this name. Retained PVCs have no owner and are not included.
+
+    Neither are the PVCs of a cluster that this resource has already reported, or of orphaned pods, which are adopted
+    and would keep a terminating PVC forever.
+    """
+    record = world.store(kinds.CONFIG_MAP).get(key.namespace, layout.config_map)
     existing = [found.metadata for found in (*world.owned(key, kinds.STATEFUL_SET), record) if found is not None]
     terminating = [found.name for found in existing if has_previous_owner(found, resource.metadata)]
-    if not existing:
-        pvcs = [pvc.metadata for pvc in world.owned(key, kinds.PVC)]
+    if not existing and not resource.status.get("clusterUUID"):
+        pods = (pod.metadata for pod in node_pods(key, world))
+        orphaned = {f"{layout.claim}-{p.name}" for p in pods if not (p.owner_references or p.deletion_timestamp)}
+        pvcs = [pvc.metadata for pvc in world.owned(key, kinds.PVC) if pvc.metadata.name not in orphaned]
         terminating = [pvc.name for pvc in pvcs if pvc.deletion_timestamp or pvc.owner_references]
     return tuple(terminating)
 

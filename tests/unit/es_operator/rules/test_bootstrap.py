@@ -9,9 +9,11 @@ from common.control.plan import Apply
 from common.kube.objects import ObjectMeta, OwnerReference, RawObject, StatefulSet
 from common.kube.objects import PersistentVolumeClaim as KubeClaim
 from common.kube.objects import Pod as KubePod
-from common.kube.resource import CONFIG_MAP, PVC, STATEFUL_SET
+from common.kube.resource import CONFIG_MAP, POD, PVC, STATEFUL_SET
+from common.workload.names import APPLICATION as APPLICATION_LABEL
 from es_operator.analyze import analyze
 from es_operator.api.versions import Version
+from es_operator.objects.names import APPLICATION
 from es_operator.observation.calls import GiveUpMasters
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import NO_CLUSTER_UUID, ClusterState
@@ -210,7 +212,7 @@ def test_forming_cluster_is_waited_for() -> None:
 
 
 def _left(name: str, *owners: OwnerReference, going: bool = False) -> ObjectMeta:
-    labels = {"triad.dev/kind": new().key.kind, "app.kubernetes.io/instance": "c"}
+    labels = {"triad.dev/kind": new().key.kind, "app.kubernetes.io/instance": "c", APPLICATION_LABEL: APPLICATION}
     gone = "2026-01-01T00:00:00Z" if going else None
     return ObjectMeta(name=name, namespace="ns", labels=labels, owner_references=owners, deletion_timestamp=gone)
 
@@ -245,3 +247,24 @@ def test_objects_of_a_deleted_cluster_with_the_same_name_are_waited_for(
     assert ([r.code for r in plan.reasons] == ["FormerClusterGoes"]) == waits
     assert bool(plan.steps) != waits
     assert "clusterUUID" not in plan.status
+
+
+@pytest.mark.parametrize(
+    ("its_pod", "status", "waits"),
+    [
+        (_left("c-es-all-0"), {}, False),
+        (_left("c-es-all-0", going=True), {"clusterUUID": UUID}, False),
+        (_left("c-es-all-0", going=True), {}, True),
+        (_left("c-es-all-0", ITS_SET), {}, True),
+    ],
+    ids=["orphaned", "own-cluster", "terminating", "to-collect"],
+)
+def test_terminating_pvc_of_a_running_cluster_is_not_waited_for(
+    its_pod: ObjectMeta, status: dict[str, str], waits: bool
+) -> None:
+    """Its pod keeps it, so the deleted StatefulSet and ConfigMap would never be recreated."""
+    world = World(OPERATOR.kinds, OPERATOR.watches, clock=lambda: 0.0)
+    world.store(PVC).put(KubeClaim(metadata=_left("data-c-es-all-0", going=True)))
+    world.store(POD).put(KubePod(metadata=its_pod))
+    found = msgspec.structs.replace(resource(spec_of()), status=status)
+    assert ("FormerClusterGoes" in [r.code for r in analyze(observe_cached(new().key, found, world)).reasons]) == waits

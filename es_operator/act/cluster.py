@@ -23,7 +23,7 @@ from es_operator.act.auth import FileRealmWriter, set_secret_owners
 from es_operator.act.keystore import act_on_keystore
 from es_operator.act.node_shutdown import delete_own_record, register_shutdown
 from es_operator.act.preconditions import node_versions, ready_addresses, refresh_cache, require_resource
-from es_operator.act.rollout import replace_broken_pod, replace_rejected_node, restart_node
+from es_operator.act.rollout import replace_broken_pod, replace_rejected_node, restart_node, resume_bootstrap
 from es_operator.act.scaling import abandon_initial_masters, reset_retention_policy, scale_down
 from es_operator.act.security_index import load_users
 from es_operator.act.storage import delete_drained_pvc, mark_drained, write_cluster_record
@@ -77,6 +77,8 @@ async def _act_with_client(call: Call, key: Key, world: World, kubernetes: Kuber
                 await restart_node(client, kubernetes, key, world, call)
             case calls.ReplaceShutOutNode():
                 await replace_rejected_node(client, kubernetes, key, world, call)
+            case calls.ResumeBootstrap():
+                await resume_bootstrap(client, kubernetes, key, world, call)
             case calls.LowerReplicas():
                 await scale_down(client, kubernetes, key, world, call)
             case calls.DeleteDrainedClaim():

@@ -17,7 +17,7 @@ from es_operator.act.preconditions import (
     refresh_cache,
 )
 from es_operator.client.cluster import Client
-from es_operator.observation.calls import ReplaceShutOutNode, RestartNode
+from es_operator.observation.calls import ReplaceShutOutNode, RestartNode, ResumeBootstrap
 from es_operator.observation.cluster import Observation
 from es_operator.observation.workloads import Pod as ObservedPod
 from es_operator.observe.elasticsearch import observe_elasticsearch
@@ -58,6 +58,15 @@ async def replace_rejected_node(
     """Delete the pod of a node that cannot join, unless it has joined in the meantime."""
     if (await read_cluster_state(client)).node(call.pod) is not None:
         raise PreconditionFailed(f"{call.pod} has joined the cluster and is not replaced")
+    await _delete_pod(kubernetes, key, world, call.pod, call.uid)
+
+
+async def resume_bootstrap(
+    client: Client, kubernetes: Kubernetes, key: Key, world: World, call: ResumeBootstrap
+) -> None:
+    """Delete the pod of an initial master, unless the cluster has formed in the meantime."""
+    if await client.health() is not None:
+        raise PreconditionFailed(f"A master has been elected, so {call.pod} is not restarted")
     await _delete_pod(kubernetes, key, world, call.pod, call.uid)
 
 

@@ -106,7 +106,9 @@ class Projection:
                 self._delete_workload(name)
             case calls.RestartNode(pod=name):
                 self._restart(list(self._turn(name)))
-            case calls.ReplaceBrokenPod(pod=name) | calls.ReplaceShutOutNode(pod=name):
+            case (
+                calls.ReplaceBrokenPod(pod=name) | calls.ReplaceShutOutNode(pod=name) | calls.ResumeBootstrap(pod=name)
+            ):
                 self._restart([pod for pod in observed.pods if pod.name == name])
             case calls.LowerReplicas() as call:
                 self._scale_down(call)

@@ -217,6 +217,7 @@
     ReplaceShutOutNode: Deletes the pod of a node that the cluster does not admit.
     LowerReplicas: Scales a StatefulSet down after its last nodes were drained.
     GiveUpMasters: Deletes a StatefulSet of master-eligible nodes that never ran.
+    ResumeBootstrap: Restarts an initial master so that it can form the cluster.
     RenewStatefulSet: Deletes a StatefulSet in order to recreate it. Its pods keep running.
     DeleteDrainedClaim: Deletes the PVC of a node that was drained and removed.
     KeepClaim: Removes the mark that allows a PVC to be deleted.

@@ -15,7 +15,11 @@ from es_operator.observation.upgrade import Release
 
 
 def config_map(
-    observed: Observation, release: Release, initial_masters: Sequence[str], abandoned_masters: Sequence[str]
+    observed: Observation,
+    release: Release,
+    initial_masters: Sequence[str],
+    abandoned_masters: Sequence[str],
+    bootstrap: state.BootstrapState,
 ) -> dict[str, Any]:
     """Build the ConfigMap with each group's elasticsearch.yml and the cluster record."""
     data = _files_in_use(observed)
@@ -23,12 +27,16 @@ def config_map(
         effective = group_release(observed, group, release)
         old_defaults = bool(old_template_hash(observed, group, effective))
         static = node_settings(observed, group, effective.version, old_defaults=old_defaults)
-        bootstrap = bootstrap_settings(observed, group, effective.version, initial_masters)
-        data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **bootstrap})
+        startup = bootstrap_settings(observed, group, effective.version, () if bootstrap.suspended else initial_masters)
+        data[settings_file(group.name, settings_hash(static))] = render_settings({**static, **startup})
     if initial_masters:
         data[state.INITIAL_MASTERS_KEY] = ",".join(initial_masters)
     if abandoned_masters:
         data[state.ABANDONED_MASTERS_KEY] = ",".join(abandoned_masters)
+    if bootstrap.suspended:
+        data[state.SUSPENDED_KEY] = "true"
+    if bootstrap.restart:
+        data[state.RESTART_KEY] = bootstrap.restart
     data[state.UUID_KEY] = observed.cluster_uuid
     data |= state.encode_tls_config(observed.tls.config, state.TLS_KEY)
     newest = observed.newest_started_version

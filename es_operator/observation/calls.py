@@ -109,6 +109,13 @@ class GiveUpMasters(Call, frozen=True):
     resource_version: str
 
 
+class ResumeBootstrap(Call, frozen=True):
+    """Delete the pod of an initial master so that it reads the list of them, unless a master has been elected."""
+
+    pod: str
+    uid: str
+
+
 class ReplaceBrokenPod(Call, frozen=True):
     """Delete a pod that failed to start, unless it has started in the meantime."""
 

@@ -162,6 +162,8 @@ class ClusterState(Struct, frozen=True, kw_only=True, dict=True):
     """Whether each node has repository-s3. Requested only where S3 keys are needed and the version lacks it."""
     shutdowns: tuple[ShutdownRecord, ...] | None = None
     """The records of the node shutdown API; None if the cluster does not have it."""
+    unbootstrapped: tuple[str, ...] = ()
+    """The initial masters that report no cluster UUID; requested only if the first election is overdue."""
 
     @property
     def formed(self) -> bool:

@@ -15,6 +15,7 @@ TLS_KEY, TLS_ANNOTATION = "tls", "triad.dev/es-tls"
 KEYSTORE_ANNOTATION = "triad.dev/keystore"
 INITIAL_MASTERS_KEY, UUID_KEY, VERSION_KEY, IMAGE_KEY = "initial-master-nodes", "cluster-uuid", "version", "image"
 ABANDONED_MASTERS_KEY = "given-up-masters"
+SUSPENDED_KEY, RESTART_KEY = "bootstrap-suspended", "bootstrap-restart"
 
 
 class TlsConfig(Struct, frozen=True, kw_only=True, omit_defaults=True):
@@ -40,6 +41,15 @@ def decode_tls_config(annotations: Mapping[str, str], name: str) -> TlsConfig:
     return decode_or(annotations[name], TlsConfig(secured=True)) if name in annotations else TLS_OFF
 
 
+class BootstrapState(Struct, frozen=True):
+    """Whether nodes that start may bootstrap the cluster, while its UUID is unknown."""
+
+    suspended: bool = False
+    """Whether the initial masters are left out of the settings, because a cluster may already exist."""
+    restart: str = ""
+    """The UID of the pod that has to restart in order to read them again."""
+
+
 class ClusterRecord(Struct, frozen=True):
     """The state in the ConfigMap, which has to survive operator restarts and cannot be recomputed."""
 
@@ -54,6 +64,7 @@ class ClusterRecord(Struct, frozen=True):
     terms: TlsConfig = TLS_OFF
     given_up: tuple[str, ...] = ()
     """The initial masters that were abandoned, recorded while their pods still showed that none had started."""
+    bootstrap: BootstrapState = BootstrapState()
 
 
 class S3KeySource(Struct, frozen=True, rename="camel", omit_defaults=True, kw_only=True):

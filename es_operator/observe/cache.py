@@ -122,6 +122,7 @@ def _parse_record(found: kube.RawObject | None) -> state.ClusterRecord | None:
         image=data.get(state.IMAGE_KEY, ""),
         files={key: text for key, text in data.items() if key.endswith(".yml")},
         terms=state.decode_tls_config(data, state.TLS_KEY),
+        bootstrap=state.BootstrapState(state.SUSPENDED_KEY in data, data.get(state.RESTART_KEY, "")),
     )
 
 

@@ -78,7 +78,7 @@ async def with_cluster_state(observed: Observation, world: World, *, needs_s3: b
                 observed = await with_security_index(client, observed)
             observed = with_handshake_errors(observed, client.handshake_errors)
         if cluster is not None and not cluster.uuid:
-            cluster = ClusterState(uuid=await _last_known_uuid(observed, known, world))
+            cluster = await _ask_initial_masters(observed, known, world)
     except Unauthorized:
         return msgspec.structs.replace(observed, rejected=True)  # transient, so keep the last health metrics
     HEALTH_METRICS.record(key, world, cluster.health if cluster else None)
@@ -105,13 +105,15 @@ async def _with_s3_plugin(client: Client, cluster: ClusterState, observed: Obser
     return cluster
 
 
-async def _last_known_uuid(observed: Observation, known: Credentials | None, world: World) -> str:
+async def _ask_initial_masters(observed: Observation, known: Credentials | None, world: World) -> ClusterState:
+    unbootstrapped: list[str] = []
     for pod in masters_to_query_for_uuid(observed):
         with suppress(Unreachable, RequestFailed):
             async with connect([_address(observed, pod, world)], known) as client:
                 if uuid := await client.last_known_uuid():
-                    return uuid
-    return ""
+                    return ClusterState(uuid=uuid)
+                unbootstrapped.append(pod.name)
+    return ClusterState(uuid="", unbootstrapped=tuple(unbootstrapped))
 
 
 async def _legacy_operator_workload(observed: Observation, world: World) -> str:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.control.outcome import format_names, wait
+from common.control.outcome import format_names, step, wait
 from common.control.plan import Condition, Plan, Reason, Step
 from es_operator.objects.config_map import config_map
-from es_operator.observation.calls import GiveUpMasters
+from es_operator.observation.calls import GiveUpMasters, ResumeBootstrap
 from es_operator.observation.cluster import Observation
-from es_operator.observation.state import ClusterRecord
+from es_operator.observation.state import BootstrapState, ClusterRecord
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Pod, Pvc, Workload
 from es_operator.rules.remediation import is_stuck_pending
@@ -54,6 +54,33 @@ def masters_to_query_for_uuid(observed: Observation) -> tuple[Pod, ...]:
     return tuple(p for p in ready if observed.now - p.ready_since >= ELECTION_TIMEOUT_SECONDS)
 
 
+def bootstrap_state(observed: Observation) -> BootstrapState:
+    """Suspend the bootstrap while an initial master may hold a cluster that was never observed.
+
+    Once a running one does not respond, nodes that start get no list, so empty volumes cannot form a second cluster.
+    Those that are running have read it already, and one of them is enough to form the first. The bootstrap resumes when
+    every master that may have run reports no cluster. By then none of them may have the list, so one is restarted.
+    Source: Elasticsearch, ClusterBootstrapService.
+    """
+    record = observed.record
+    if record is None or observed.cluster_uuid or initial_masters(observed) != record.initial_masters:
+        return BootstrapState()
+    overdue, unknown = masters_to_query_for_uuid(observed), _unaccounted_masters(observed)
+    if any(pod.name in unknown for pod in overdue):
+        return BootstrapState(suspended=True)
+    if not record.bootstrap.suspended:
+        return record.bootstrap
+    able = [p for p in overdue if p.name in observed.layout.masters and not observed.has_terminating_pvc(p)]
+    return BootstrapState(restart=able[0].uid) if able and not unknown else record.bootstrap
+
+
+def _unaccounted_masters(observed: Observation) -> list[str]:
+    """Return the initial masters that may have run, and do not report that they hold no cluster."""
+    listed = observed.record.initial_masters if observed.record is not None else ()
+    empty = observed.cluster.unbootstrapped if observed.cluster is not None else ()
+    return [name for name in listed if name not in empty and _may_have_run(observed, name)]
+
+
 def _late_initial_masters(observed: Observation, record: ClusterRecord) -> tuple[str, ...]:
     """Return the initial masters of a cluster that was created as 6.x, without a list, and changed before it started.
 
@@ -88,16 +115,20 @@ def replace_initial_masters(observed: Observation) -> Plan | None:
 
 
 def _initial_masters_obsolete(observed: Observation) -> bool:
-    """Whether some initial masters are no longer in the spec, and none on the list ever ran.
-
-    A master with a bound volume may have formed a cluster that was never observed. However, some StorageClasses bind
-    immediately, even for pods that are never scheduled.
-    """
+    """Whether some initial masters are no longer in the spec, and none on the list ever ran."""
     names = set(observed.record.initial_masters) if observed.record is not None else set()
     if observed.cluster_uuid or names <= set(observed.layout.masters):
         return False
-    return not any(p.started for p in observed.pods if p.name in names) and not any(
-        not c.waits and not _is_unused(observed, c) for c in observed.claims if c.node in names
+    return not any(_may_have_run(observed, name) for name in names)
+
+
+def _may_have_run(observed: Observation, name: str) -> bool:
+    """Whether a master may have formed a cluster that was never observed.
+
+    Any with a bound volume may. However, some StorageClasses bind immediately, even for pods that are never scheduled.
+    """
+    return any(p.started for p in observed.pods if p.name == name) or any(
+        not c.waits and not _is_unused(observed, c) for c in observed.claims if c.node == name
     )
 
 
@@ -162,9 +193,22 @@ def await_bootstrap(observed: Observation) -> Plan | None:
             "it again.",
             BOOTSTRAP_POLL_SECONDS * 10,
         )
+    state = bootstrap_state(observed)
+    if state.suspended and (unknown := _unaccounted_masters(observed)):
+        message = (
+            f"Waiting for {format_names(unknown)} to respond: a cluster may already have formed there. Bring the pod "
+            "back or, if its volume is lost, delete the pod and its PVC."
+        )
+        return wait("Forming", message, BOOTSTRAP_POLL_SECONDS)
+    for pod in observed.pods:
+        if pod.uid == state.restart and not pod.leaving and not observed.has_terminating_pvc(pod):
+            why = f"Restarting {pod.name} so that it reads the initial masters: no cluster has formed"
+            return step(ResumeBootstrap(pod.name, pod.uid), why=why)
     return wait("Forming", "Waiting for the first master election", BOOTSTRAP_POLL_SECONDS)
 
 
 def desired_config_map(observed: Observation, release: Release) -> dict[str, Any]:
     """Return the cluster's ConfigMap, with the masters that may bootstrap it now."""
-    return config_map(observed, release, initial_masters(observed), abandoned_masters(observed))
+    return config_map(
+        observed, release, initial_masters(observed), abandoned_masters(observed), bootstrap_state(observed)
+    )

@@ -18,7 +18,7 @@ from common.control.operator import Operator, World
 from common.control.plan import Apply, Call, Delete, Plan, Step
 from common.control.planner import compute_plan
 from common.control.status import build_status, merge_patch
-from common.kube.apply import dry_run_create
+from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import ApiError, Conflict
 from common.kube.resource import Resource, resource_of
@@ -75,6 +75,7 @@ class OperatorProcess:
         self._bookkeeper = Bookkeeper(
             self._operator, self.world, cast(Client, client), lambda _: self._wake(None, None)
         )
+        self._applier = Applier(None, self._operator.name, self.world.stores)
         self._cursors: dict[Resource, int] = dict.fromkeys(definition.watched, 0)
         self.due = 0.0
         self.awake = True
@@ -162,7 +163,7 @@ class OperatorProcess:
     def _confirm_missing(self, resource, plan):
         """The loop's live read of objects that seem to have vanished since an earlier reconcile."""
         manifests = [step.action.object for step in plan.steps if isinstance(step.action, Apply)]
-        for manifest in manifests if resource.status else ():
+        for manifest in manifests if resource.status or any(map(self._applier.adopts, manifests)) else ():
             kind, name = resource_of(manifest), manifest["metadata"]["name"]
             live = self._api.get(kind, name)
             if live is not None and self._store(kind).get(NAMESPACE, name) is None:

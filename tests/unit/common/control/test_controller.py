@@ -25,7 +25,8 @@ from common.kube.informer import Watch
 from common.kube.objects import RawObject
 from common.kube.resource import CONFIG_MAP, SERVICE
 from common.resources.decode import decode
-from tests.support.kube.api_server import ApiServer, until
+from common.workload.names import MANAGED_BY
+from tests.support.kube.api_server import ApiServer, config_map, until
 from tests.toy.operator import BOX, OLD_BOX, OPERATOR, Ring, rung
 
 KEY = Key(BOX.key, "a", "x")
@@ -96,6 +97,30 @@ async def test_a_recreated_resource_replaces_the_cached_one() -> None:
         await until(lambda: config_maps(api))
         (owner,) = api.objects["configmaps"]["a", "x-contents"]["metadata"]["ownerReferences"]
         assert owner["uid"] == successor["metadata"]["uid"]
+
+
+async def test_a_resource_that_adopts_objects_does_not_overwrite_one_that_the_cache_lacks() -> None:
+    """After an import, the resource has no status, and a ConfigMap may hold state that cannot be rebuilt."""
+    api, labels = ApiServer(), {MANAGED_BY: OPERATOR.name}
+
+    def manifest(name: str, state: str, **metadata: Any) -> dict[str, Any]:
+        found = config_map(name, state=state)
+        return found | {"metadata": {**found["metadata"], "labels": labels, **metadata}}
+
+    async with running_controller(api, replace(OPERATOR, analyze=lambda _: plan())) as (controller, world):
+        store, resource = world.store(CONFIG_MAP), decode(BOX, await api.put("boxes", box()))
+        owners = [{"apiVersion": "toy.triad.dev/v1", "kind": "Box", "name": "x", "uid": resource.metadata.uid}]
+
+        def plan() -> Plan:
+            state = "lost" if store.get("a", "record") is None else "kept"
+            return Plan(tuple(Step(Apply(manifest(n, state, ownerReferences=owners)), "") for n in ("other", "record")))
+
+        store.put(store.decode(json.dumps(await api.put("configmaps", manifest("other", "kept"))).encode()))
+        await api.put("configmaps", manifest("record", "kept"))
+        world.custom[BOX.key].put(resource)
+        controller.queue.add(KEY)
+        await until(lambda: "ownerReferences" in api.objects["configmaps"]["a", "record"]["metadata"])
+        assert {found["data"]["state"] for _, plural, _, found in api.history if plural == "configmaps"} == {"kept"}
 
 
 async def test_a_reconcile_that_applied_objects_writes_no_stale_status() -> None:

@@ -11,6 +11,7 @@ from typing import Literal
 import msgspec
 from msgspec import Struct
 
+from common.kube.objects import ObjectMeta
 from etcd_operator.observation.tls import Credentials
 
 IMPORT_ANNOTATION = "triad.dev/etcd-import"
@@ -53,6 +54,17 @@ def decode_import_state(text: str) -> ImportState | None:
 def encode_import_state(state: ImportState) -> str:
     """Encode the progress for the ConfigMap and the annotation."""
     return msgspec.json.encode(state).decode()
+
+
+def annotation_prefix(meta: ObjectMeta) -> str:
+    """Return how the annotation begins, so that it says nothing about another cluster whose manifest was copied."""
+    return f"{meta.namespace}/{meta.name} "
+
+
+def annotated_import_state(meta: ObjectMeta) -> ImportState | None:
+    """Return the copy of the progress that a resource carries."""
+    text, prefix = meta.annotations.get(IMPORT_ANNOTATION, ""), annotation_prefix(meta)
+    return decode_import_state(text.removeprefix(prefix)) if text.startswith(prefix) else None
 
 
 class SourceAddress(Struct, frozen=True):

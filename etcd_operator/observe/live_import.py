@@ -17,7 +17,7 @@ from etcd_operator.api.versions import parse_version
 from etcd_operator.client.cluster import MemberStatus
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.live_import import IMPORT_ANNOTATION, ImportState, SourceObservation, decode_import_state
+from etcd_operator.observation.live_import import ImportState, SourceObservation, annotated_import_state
 from etcd_operator.observation.members import Member
 from etcd_operator.observation.state import ClusterRecord
 from etcd_operator.observe.import_setup import find_conflicts, find_manager, source_access
@@ -35,7 +35,7 @@ def current_import_state(
     requested = spec.import_from
     state = record.importing if record is not None else None
     if state is None:
-        copy = decode_import_state(meta.annotations.get(IMPORT_ANNOTATION, ""))
+        copy = annotated_import_state(meta)
         if copy is not None and copy.stage == "Completed":
             return copy
         if record is None and requested is not None:

@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
-from common.control.plan import Plan
+from common.control.plan import Plan, Reason
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.live_import import IMPORT_ANNOTATION, encode_import_state
+from etcd_operator.observation.live_import import IMPORT_ANNOTATION, annotation_prefix, encode_import_state
 
 _PHASE_BY_STAGE = {"Promoting": "CuttingOver", "Removing": "CuttingOver"}
 _PHASE_BY_REASON = {
@@ -25,14 +25,17 @@ def import_status(observed: Observation, plan: Plan) -> dict[str, Any]:
     state = observed.import_state
     if state is None or state.stage == "Unknown":
         return {}
-    status: dict[str, Any] = {"phase": _PHASE_BY_STAGE.get(state.stage, state.stage), "message": _COMPLETED}
-    if state.active:
-        status["message"] = plan.reasons[0].message if plan.reasons else ""
-        status["phase"] = next(
-            (_PHASE_BY_REASON[r.code] for r in plan.reasons if r.code in _PHASE_BY_REASON), status["phase"]
-        )
-        status["sourceMembers"] = sorted(member.label for member in observed.source_members)
-    return {"import": {**status, **({"snapshotKey": state.snapshot_key} if state.snapshot_key else {})}}
+    snapshot = {"snapshotKey": state.snapshot_key} if state.snapshot_key else {}
+    if not state.active:
+        return {"import": {"phase": "Completed", "message": _COMPLETED, **snapshot}}
+    reason = plan.reasons[0] if plan.reasons else Reason("", "")
+    phase = _PHASE_BY_REASON.get(reason.code) or _PHASE_BY_STAGE.get(state.stage, state.stage)
+    message = reason.message
+    if state.stage in ("Joining", "Aborting") and observed.own_members:
+        ids = ", ".join(f"{member.id:x}" for member in observed.own_members)
+        message += f". If you delete this resource now, run etcdctl member remove on the source for {ids}"
+    sources = sorted(member.label for member in observed.source_members)
+    return {"import": {"phase": phase, "message": message, "sourceMembers": sources, **snapshot}}
 
 
 def import_annotations(observed: Observation) -> dict[str, str | None]:
@@ -40,7 +43,7 @@ def import_annotations(observed: Observation) -> dict[str, str | None]:
     state = observed.import_state
     if state is None or state.stage in ("Checking", "Unknown"):
         return {IMPORT_ANNOTATION: None} if IMPORT_ANNOTATION in observed.meta.annotations else {}
-    return {IMPORT_ANNOTATION: encode_import_state(state)}
+    return {IMPORT_ANNOTATION: annotation_prefix(observed.meta) + encode_import_state(state)}
 
 
 def ignored_import_fields(observed: Observation) -> str:

@@ -120,12 +120,12 @@ def _await_cutover(observed: Observation, state: ImportState) -> Plan:
     service = f"Service {observed.key.name}-client"
     clients = f"Move the clients to {service}, then set spec.importFrom.cutover"
     if not observed.own_voters:
-        clients = f"{service} has no endpoint until the cutover. Set spec.importFrom.cutover, and move the clients"
+        clients = (
+            f"{service} serves only from the cutover on, because no new member may vote beside a single one. Add it to "
+            "the clients' endpoints, then set spec.importFrom.cutover"
+        )
     return wait(
-        "ReadyForCutover",
-        f"{clients}. To call the import off, set spec.importFrom.abort. If you delete this resource instead, run "
-        f"etcdctl member remove on the source for {', '.join(f'{m.id:x}' for m in observed.own_members)}",
-        BLOCKED_POLL_SECONDS,
+        "ReadyForCutover", f"{clients}. To call the import off, set spec.importFrom.abort", BLOCKED_POLL_SECONDS
     )
 
 

@@ -100,7 +100,8 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
 
 
 def _member_health(observed: Observation) -> Condition:
-    if down := [m.pod for m in observed.members if m.pod and _is_down(m)]:
+    sources = [m.label for m in observed.source_members if not m.alive] if observed.importing else []
+    if down := [*(m.pod for m in observed.own_members if _is_down(m)), *sources]:
         return Condition("Degraded", "True", "MembersDown", f"No response from {', '.join(down)}")
     if observed.was_short_of_members and not observed.importing and len(observed.voters) < observed.spec.size:
         return Condition(

@@ -51,7 +51,7 @@ def orphan_and_recreate(world):
     for kind, found in _objects(world):
         if found.metadata.owner_references:
             world.api.put_status(kind, replace(found, metadata=replace(found.metadata, owner_references=())))
-    _recreate_resource(world, {})
+    recreate_resource(world, {})
 
 
 def recreate_crd(world):
@@ -66,7 +66,7 @@ def recreate_crd(world):
             world.api.remove(kind, found.metadata.name)
     for pod in list(world.api.of(POD).values()):
         world.kubernetes.end(pod)
-    _recreate_resource(world, {})
+    recreate_resource(world, {})
 
 
 def export_and_import(world):
@@ -91,7 +91,7 @@ def export_and_import(world):
         if kind != JOB:
             at = world.api.now + world.rng.uniform(0.0, IMPORT_SECONDS)
             world.arrivals.append((at, partial(_import, world, kind, found, manifest)))
-    _recreate_resource(world, annotations)
+    recreate_resource(world, annotations)
 
 
 def _import(world, kind, exported, manifest):
@@ -114,7 +114,7 @@ def _import(world, kind, exported, manifest):
         world.api.manifests[stored.metadata.resource_version] = manifest
 
 
-def _recreate_resource(world, annotations):
+def recreate_resource(world, annotations):
     kind, before = world.definition.kind.resource, _resource(world)
     metadata = replace(
         before.metadata, uid=world.api.uid(kind), annotations=annotations, creation_timestamp=world.api.stamp()

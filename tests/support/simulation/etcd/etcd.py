@@ -187,12 +187,11 @@ class Etcd:
 
     def members(self, process: Process) -> tuple[MemberListEntry, ...]:
         """Cluster.MemberList, linearizable."""
-        config = self.leader(process).data.config
-        return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in config.values())
+        return self.local_members(self.leader(process))
 
     def local_members(self, process: Process) -> tuple[MemberListEntry, ...]:
         """Cluster.MemberList, served from this member's local state."""
-        return tuple(MemberListEntry(p.id, (p.url,), p.learner, p.started) for p in process.data.config.values())
+        return tuple(map(_list_entry, process.data.config.values()))
 
     def leader(self, process: Process) -> Process:
         """Return a member's leader. Raises EtcdError if it has none with a quorum."""
@@ -214,6 +213,17 @@ class Etcd:
         new = next(self._ids)
         self._change(leader, {**config, new: Peer(new, url, learner=True)})
         return new
+
+    def add_voter(self, process: Process, url: str) -> None:
+        """Cluster.MemberAdd without isLearner, which only the source of an import uses."""
+        leader = self.leader(process)
+        peers = voters(leader.data.config)
+        if len(peers) > 1 and sum(p.started for p in peers) < majority(len(peers) + 1):
+            raise EtcdError("etcdserver: re-configuration failed due to not enough started members")
+        if any(self._connected(leader, p) is None for p in peers):
+            raise UnhealthyClusterError("etcdserver: unhealthy cluster")
+        new = next(self._ids)
+        self._change(leader, {**leader.data.config, new: Peer(new, url)})
 
     def promote(self, process: Process, member: int) -> None:
         """Cluster.MemberPromote."""
@@ -274,6 +284,11 @@ _INITIAL_ENTRIES: dict[tuple[int, tuple[str, ...]], Entry] = {}
 def initial_member_id(url: str) -> int:
     """Return the ID of an initial member, which every member can compute from the peer URL."""
     return zlib.crc32(url.encode())
+
+
+def _list_entry(peer: Peer) -> MemberListEntry:
+    published = (peer.pod, (peer.url.replace(":2380", ":2379"),)) if peer.started else ()
+    return MemberListEntry(peer.id, (peer.url,), peer.learner, peer.started, *published)
 
 
 def _format_version(line: Line | None) -> str:

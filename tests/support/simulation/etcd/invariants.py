@@ -15,7 +15,7 @@ from etcd_operator.observation.state import ClusterRecord, decode_record
 from etcd_operator.rules.scaling import MAX_LAG_ENTRIES
 from tests.support.simulation import invariants
 from tests.support.simulation.api import Api
-from tests.support.simulation.cluster import NAME, Kubernetes, number
+from tests.support.simulation.cluster import NAME, Kubernetes, number, set_of
 from tests.support.simulation.etcd.etcd import ENTRIES, HEALTH_INTERVAL, Etcd, initial_member_id
 from tests.support.simulation.etcd.raft import Config, DataDir, Process, majority, voters
 from tests.support.simulation.invariants import InvariantViolation
@@ -273,7 +273,7 @@ class EtcdChecker(invariants.InvariantChecker):
         if self.destroyed and self.leader() is None:
             return  # a rebuild stops all members first
         for peer in self.config().values():
-            if not peer.started:
+            if not peer.started or set_of(peer.pod) != NAME:
                 continue  # it has no data yet, and the next reconcile that lists the members restores its pod
             if number(peer.pod) >= replicas and self._api.get(POD, peer.pod) is not None:
                 raise InvariantViolation(f"{peer.pod} is scaled away while it is still in the member list")

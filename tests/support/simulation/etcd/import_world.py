@@ -1,0 +1,222 @@
+"""A world in which the cluster imports a running one, whose StatefulSet `src` behaves like the Bitnami chart's."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from contextlib import contextmanager
+from unittest.mock import patch
+
+import msgspec
+
+from common.kube.objects import JobCondition, JobStatus
+from common.kube.resource import JOB, POD
+from etcd_operator.client.cluster import EtcdError
+from etcd_operator.observation.state import INITIAL_CLUSTER, INITIAL_STATE
+from etcd_operator.observe.member_metrics import MemberMetrics
+from tests.support.simulation.api import NAMESPACE
+from tests.support.simulation.cluster import NAME, set_of
+from tests.support.simulation.etcd.etcd import ENTRIES
+from tests.support.simulation.etcd.invariants import EtcdChecker
+from tests.support.simulation.etcd.jobs import Jobs
+from tests.support.simulation.etcd.raft import voters
+from tests.support.simulation.etcd.session import Network
+from tests.support.simulation.etcd.world import EtcdWorld
+from tests.support.simulation.invariants import InvariantViolation
+
+SOURCE = "src"
+DESTINATION = {"bucket": "backups"}
+
+
+def is_source(pod):
+    return set_of(pod) == SOURCE
+
+
+def source_url(pod):
+    return f"http://{pod}.{SOURCE}.{NAMESPACE}.svc:2380"
+
+
+class ImportChecker(EtcdChecker):
+    """Adds the promises of an import to the invariants of any cluster."""
+
+    cutover_requested = False
+    has_snapshot = False
+    firewalled = ""
+    """A pod of the source that no new pod can reach."""
+
+    def sources(self):
+        """Return the source's members in the member list."""
+        return [peer for peer in self.config().values() if is_source(peer.pod)]
+
+    def adds(self, url):
+        super().adds(url)
+        if not self.has_snapshot:
+            raise InvariantViolation("the source is changed before a snapshot was taken")
+
+    def promotes(self, member):
+        super().promotes(member)
+        sides = [is_source(peer.pod) for peer in voters(self.config())]
+        if not self.cutover_requested and sides.count(False) + 1 >= sides.count(True):
+            raise InvariantViolation("a promotion before the cutover costs the source its majority")
+        if any(peer.pod == self.firewalled for peer in self.sources()):
+            raise InvariantViolation(f"a member that cannot reach {self.firewalled} is promoted")
+
+    def removes(self, member):
+        super().removes(member)
+        if not self.cutover_requested and any(peer.id == member for peer in self.sources()):
+            raise InvariantViolation("a member of the source is removed without a cutover")
+
+    def applies(self, manifest):
+        _leave_alone(manifest["metadata"]["name"])
+        super().applies(manifest)
+
+    def deletes(self, resource, live, propagation):
+        _leave_alone(live.metadata.name)
+        super().deletes(resource, live, propagation)
+
+    def deletes_pod(self, pod):
+        _leave_alone(pod.metadata.name)
+        super().deletes_pod(pod)
+
+    def deletes_pvc(self, pvc):
+        _leave_alone(pvc.metadata.name)
+        super().deletes_pvc(pvc)
+
+
+def _leave_alone(name):
+    if SOURCE in name.split("-"):
+        raise InvariantViolation(f"{name} belongs to the source, and is changed")
+
+
+class SnapshotJobs(Jobs):
+    """Also runs the Job that takes a snapshot of the source."""
+
+    def run(self):
+        super().run()
+        for job in list(self._api.of(JOB).values()):
+            if job.end is None and "-import-" in job.metadata.name and self._checker.leader() is not None:
+                self._checker.has_snapshot = True
+                done = JobCondition("Complete", "True", last_transition_time=self._api.stamp())
+                self._api.put_status(JOB, msgspec.structs.replace(job, status=JobStatus(conditions=(done,))))
+
+
+class SourceNetwork(Network):
+    """Also resolves the names of the source's pods, and its Service to any ready pod."""
+
+    def process(self, address):
+        name, _, domain = address.partition(".")
+        pods = self._kubernetes.pods_of(SOURCE)
+        if (name, domain) == (SOURCE, f"{NAMESPACE}.svc"):
+            pods = [pod for pod in pods if pod.ready]
+            return super().process(self._etcd.rng.choice(pods).status.pod_ip) if pods else None
+        named = next((pod for pod in pods if pod.metadata.name == name and pod.status.pod_ip), None)
+        return super().process(address if named is None else named.status.pod_ip)
+
+    async def read_metrics(self, address, *_):
+        """Replace etcd_operator.observe.member_metrics.read_metrics."""
+        process = self.process(address)
+        if process is None:
+            return None
+        peers = frozenset(p.id for p in process.data.config.values() if self._etcd.ensemble.reach(process, p))
+        return MemberMetrics(
+            id=process.member, version=str(process.version), has_leader=bool(process.leader),
+            applied_index=process.data.commit * ENTRIES, reached=peers, sent_to=peers,
+        )  # fmt: skip
+
+    @contextmanager
+    def connected(self) -> Iterator[None]:
+        with super().connected(), patch("etcd_operator.observe.live_import.read_metrics", self.read_metrics):
+            yield
+
+
+class ImportWorld(EtcdWorld):
+    """A running source with a few writes, and a new resource that names it."""
+
+    def begin(self, spec):
+        self.may_lose_majority = False
+        self.source_size = self.rng.choice((1, 2, 3, 3, 3, 5))
+        self.checker = ImportChecker(self.api, self.kubernetes, self.etcd, self.ephemeral, self.trace)
+        self.jobs = SnapshotJobs(self.api, self.kubernetes, self.etcd, self.checker, self.trace)
+        self.network = SourceNetwork(self.api, self.kubernetes, self.etcd, self.checker, self.gate)
+        super().begin({**spec, "importFrom": {"endpoints": [f"http://{SOURCE}:2379"], "destination": DESTINATION}})
+        self._source_version = self.version
+        self._source_formed = False
+        self.api.apply(self._source_manifest())
+        while not self.source_is_healthy():
+            self.pass_time(2.0)
+        for _ in range(3):
+            self.write()
+        self._source_formed = True
+
+    def request(self, **changes):
+        """Edit `spec.importFrom`."""
+        self.trace.log("** spec.importFrom: {}", changes)
+        self.checker.cutover_requested |= bool(changes.get("cutover"))
+        self.edit_spec(importFrom={**self.spec["importFrom"], **changes})
+
+    def source_is_healthy(self):
+        """Whether every pod of the source runs a started voter that the leader reaches."""
+        leader = self.checker.leader()
+        alive = self.checker.alive(leader) if leader is not None else {}
+        return sum(peer.id in alive and peer.started for peer in self.checker.sources()) == self.source_size
+
+    def may_lose(self, volume):
+        data = self.kubernetes.volumes[volume].data
+        if data is not None and any(peer.id == data.member for peer in self.checker.sources()):
+            return self.source_size > 2 and self.source_is_healthy() and super().may_lose(volume)
+        return super().may_lose(volume)
+
+    def _source_manifest(self):
+        container = {"name": "etcd", "image": f"bitnami/etcd:{self._source_version}"}
+        claim = {"metadata": {"name": "data", "labels": {}}, "spec": {"resources": {"requests": {"storage": "8Gi"}}}}
+        return {
+            "apiVersion": "apps/v1",
+            "kind": "StatefulSet",
+            "metadata": {"name": SOURCE},
+            "spec": {
+                "replicas": self.source_size,
+                "template": {"metadata": {"labels": {"app": "etcd"}}, "spec": {"containers": [container]}},
+                "volumeClaimTemplates": [] if self.ephemeral else [claim],
+            },
+        }
+
+    def _start(self, pod, volume):
+        name = pod.metadata.name
+        if not is_source(name):
+            return super()._start(pod, volume)
+        listed = any(peer.id == volume.data.member for peer in self.checker.sources()) if volume.data else False
+        env = {}
+        if not self._source_formed:
+            pods = (f"{SOURCE}-{i}" for i in range(self.source_size))
+            env = {INITIAL_STATE: "new", INITIAL_CLUSTER: ",".join(f"{p}={source_url(p)}" for p in pods)}
+        elif not listed:
+            try:
+                env = self._add_itself(name)
+            except EtcdError as error:
+                return str(error)
+            volume.data = None
+        outcome = self.etcd.start(name, pod.metadata.uid, source_url(name), volume.data, env, self._source_version)
+        if isinstance(outcome, str):
+            return outcome
+        volume.data = outcome.data
+        return ""
+
+    def _add_itself(self, name):
+        """Join as a voter under a new ID, provided that enough of the source's pods are healthy."""
+        healthy = [p for p in self.etcd.ensemble if is_source(p.pod) and self.etcd.ensemble.leader_of(p)]
+        if len(healthy) < (self.source_size + 1) // 2:
+            raise EtcdError("too few healthy endpoints")
+        old = next((peer for peer in self.checker.sources() if peer.pod == name), None)
+        if old is not None:
+            self.etcd.remove(healthy[0], old.id)
+        self.etcd.add_voter(healthy[0], source_url(name))
+        self.trace.log("!! {} adds itself", name)
+        return {INITIAL_CLUSTER: ",".join(f"{peer.pod}={peer.url}" for peer in self.checker.config().values())}
+
+    def _linked(self, one, other):
+        pods = {one.pod, other.pod}
+        blocked = self.checker.firewalled in pods and any(set_of(pod) == NAME for pod in pods)
+        return not blocked and super()._linked(one, other)
+
+    @property
+    def own_pods(self):
+        return [pod for name, pod in self.api.of(POD).items() if not is_source(name)]

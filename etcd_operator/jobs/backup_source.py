@@ -33,7 +33,6 @@ _CHANNEL_OPTIONS = (
     *BASE_CHANNEL_OPTIONS,
     # By default gRPC grows the window to the link's capacity, and the buffer fills up when S3 is slower.
     ("grpc.http2.bdp_probe", 0),
-    ("grpc.http2.lookahead_bytes", WINDOW_BYTES),
     ("grpc.max_receive_message_length", 64 << 20),
     # Without keepalives, the stream from a dead node never ends.
     ("grpc.keepalive_time_ms", 20_000),
@@ -80,12 +79,14 @@ class SnapshotClient:
         server_name: str = "",
         user: str = ROOT,
         password_file: str = "",
+        window_bytes: int = WINDOW_BYTES,
     ) -> None:
         self._login = Login(user, Path(password_file)) if password_file else None
         self._endpoints = [e if "://" in e else f"http://{e}" for e in endpoints]
         self._tls = _tls_files(Path(tls_folder)) if tls_folder else (None, None, None)
         named = (("grpc.ssl_target_name_override", server_name),) if server_name else ()
-        self._options = (*_CHANNEL_OPTIONS, *named)
+        self._options = (*_CHANNEL_OPTIONS, ("grpc.http2.lookahead_bytes", window_bytes))
+        self._tls_options = (*self._options, *named)
         self._handshake_errors: dict[str, HandshakeError] = {}
 
     def candidates(self) -> list[Candidate]:
@@ -163,8 +164,8 @@ class SnapshotClient:
         scheme, _, address = url.partition("://")
         address = address.rstrip("/")
         if scheme == "http":
-            return grpc.insecure_channel(address, options=_CHANNEL_OPTIONS)
-        return grpc.secure_channel(address, grpc.ssl_channel_credentials(*self._tls), options=self._options)
+            return grpc.insecure_channel(address, options=self._options)
+        return grpc.secure_channel(address, grpc.ssl_channel_credentials(*self._tls), options=self._tls_options)
 
 
 def _tls_files(folder: Path) -> tuple[bytes, bytes | None, bytes | None]:

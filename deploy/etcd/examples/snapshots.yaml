@@ -1,5 +1,5 @@
-# An etcd cluster that takes a snapshot to S3 every ten minutes, retains snapshots for a day, and tests a restore of the
-# latest one every night. Replace the local cluster's S3 endpoint with your own.
+# An etcd cluster that streams every write to S3, takes a snapshot every ten minutes, retains both for a day, and tests a
+# restore every night. Replace the local cluster's S3 endpoint with your own.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -27,6 +27,7 @@ spec:
   snapshots:
     - name: often
       schedule: "*/10 * * * *"
+      continuous: true
       destination:
         bucket: triad
         endpoint: http://s3.kube-system.svc:7070

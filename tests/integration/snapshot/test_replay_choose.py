@@ -153,7 +153,9 @@ def server(tmp_path_factory: pytest.TempPathFactory) -> Iterator[S3]:
 @pytest.fixture
 def backup(server: S3, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Backup:
     monkeypatch.setenv("AWS_EC2_METADATA_DISABLED", "true")
-    return Backup(server, tmp_path)
+    backup = Backup(server, tmp_path)
+    monkeypatch.setattr(restore, "Bucket", lambda _: backup.bucket)  # creating a client takes longer than a choice
+    return backup
 
 
 def test_newest_base_at_or_below_the_target_is_selected_and_held(backup: Backup) -> None:

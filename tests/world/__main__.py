@@ -12,12 +12,13 @@ from itertools import repeat
 from typing import Any
 
 from tests.support.simulation.es.scenario import ES
+from tests.support.simulation.etcd.import_scenario import IMPORT
 from tests.support.simulation.etcd.scenario import ETCD
 from tests.support.simulation.etcd_tls import ETCD_TLS
 from tests.support.simulation.run import replay, run
 from tests.support.simulation.scenario import Scenario
 
-SCENARIOS: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ETCD_TLS, ES)}
+SCENARIOS: dict[str, Scenario[Any]] = {scenario.name: scenario for scenario in (ETCD, ETCD_TLS, IMPORT, ES)}
 
 
 def main() -> int:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec.structs import replace
 
-from common.control.outcome import REQUEUE_SOON_SECONDS, proceed, wait
+from common.control.outcome import proceed, wait
 from common.control.plan import Apply, Plan, Step
 from etcd_operator.api import v1
 from etcd_operator.objects.cluster import members_config_map
@@ -40,12 +40,10 @@ def enable_tls(observed: Observation) -> Plan | None:
     config = observed.tls.config
     if (update := next_url_update(observed)) is not None:
         return proceed(ENABLING_TLS, f"Setting the peer URLs of {update.pod} to {', '.join(update.urls)}", update)
-    reported_elsewhere = observed.tls.pending or _blocker(observed) or not all(m.alive for m in observed.members)
-    if config.switch is None or observed.record is None or reported_elsewhere:
+    if config.switch is None or observed.record is None or observed.tls.pending or _blocker(observed):
         return None
     if not _is_at_rest(observed):
-        message = f"{describe_stage(config)}; waiting for every pod to be ready{observed.pod_problems}"
-        return wait(ENABLING_TLS, message, REQUEUE_SOON_SECONDS)
+        return wait(ENABLING_TLS, f"{describe_stage(config)}; waiting for healthy members{observed.pod_problems}")
     following = next_stage(config)
     record = replace(next_record(observed), version=observed.record.version, image=observed.record.image)
     saved = members_config_map(replace(observed, tls=replace(observed.tls, config=following)), record)

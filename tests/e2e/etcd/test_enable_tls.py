@@ -14,6 +14,7 @@ from common.certificates.spec import Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import Kubectl
+from tests.e2e.etcd import test_restore
 from tests.e2e.etcd.conftest import SETTLED_WITHIN, Etcd
 from tests.e2e.etcd.test_tls import CLIENT, STORAGE, VERSION, put_secret, restarted
 from tests.support.clients.load import Load, Mix
@@ -122,4 +123,21 @@ def test_ephemeral_members_gain_peer_tls_without_accepting_plaintext_clients(etc
         revisions = etcd.cluster.list_("apps/v1", "ControllerRevision", etcd.namespace)
         assert "http://0.0.0.0:2379" not in str([workload["spec"], *revisions])
         etcd.settle(3)
+    assert (plaintext_ports(etcd), peer_schemes(etcd)) == (set(), ["https"] * 3)
+
+
+@pytest.mark.long
+def test_restore_and_upgrade_requested_during_the_switch(etcd: Etcd, bucket: Bucket) -> None:
+    etcd.create(size=3, version="3.5.35", storage=test_restore.STORAGE, snapshots=test_restore.schedules(bucket))
+    keys = test_restore.keys_of(etcd)
+    keys.put("key", "old")
+    test_restore.ask(etcd, "EtcdSnapshot", "one", clusterName=etcd.name)
+    keys.put("key", "new")
+    etcd.edit(tls={"mode": "Own", "plaintextClients": "Deny"})
+    await_message(etcd, "AtRisk", "stage Preparing")
+    test_restore.ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
+    assert "Enabling TLS" in etcd.condition("AtRisk")["message"]
+    etcd.edit(version=VERSION)
+    etcd.settle(3, lambda: etcd.read()["status"]["currentVersion"] == VERSION)
+    assert test_restore.tls_keys_of(etcd).get("key") == "old"
     assert (plaintext_ports(etcd), peer_schemes(etcd)) == (set(), ["https"] * 3)

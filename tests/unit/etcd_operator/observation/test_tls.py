@@ -1,4 +1,4 @@
-"""A cluster keeps the TLS mode that it was created with, and its pods follow from that mode."""
+"""A cluster keeps its TLS mode unless a switch is requested, and its pods follow from that mode."""
 
 from __future__ import annotations
 

@@ -140,6 +140,7 @@ def test_switch_waits_for_members_that_the_operator_cannot_restart():
 
 def test_status_names_the_stage_and_how_to_end_the_period():
     assert "stage Preparing" in condition(at("Preparing", outdated="abc"), "Progressing")
+    assert "stage Preparing" in condition(at("Preparing", down="a", leader="b"), "Progressing")
     assert "must not use https yet" in condition(at("Preparing"), "AtRisk")
     assert "plaintextClients to Deny" in condition(at(None, ("https",)), "AtRisk")
     assert reasons(at(None, ("https",))) == []

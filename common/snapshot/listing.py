@@ -42,9 +42,8 @@ class StoredSnapshot(Struct, frozen=True, rename="camel", kw_only=True, omit_def
 
 
 class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
-    """An unbroken range of a continuous backup. Any revision in it can be restored."""
+    """A range of one timeline of a continuous backup in which every revision can be restored. Times are RFC 3339."""
 
-    prefix: str
     timeline: str
     first_revision: int
     first_time: str

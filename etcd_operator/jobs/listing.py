@@ -14,7 +14,6 @@ from common.snapshot.list_program import ListRequest, described_snapshots, list_
 from common.snapshot.listing import (
     COMPLETE,
     Listing,
-    RecoverableWindow,
     RecoveryPoint,
     StoredSnapshot,
     newest_first,
@@ -71,9 +70,8 @@ def _with_continuous_backup(bucket: Bucket, options: argparse.Namespace, listing
     target = target_from(options)
     if target is None:
         timelines = () if options.select else read_timelines(StreamStore(bucket, options.prefix))
-        windows = [msgspec.structs.asdict(window) for timeline in timelines for window in timeline.windows]
-        newest = tuple(RecoverableWindow(prefix=options.prefix, **window) for window in reversed(windows))
-        return Listing(snapshots=listing.snapshots, windows=newest)
+        windows = [window for timeline in timelines for window in timeline.windows]
+        return Listing(snapshots=listing.snapshots, windows=tuple(reversed(windows)))
     base, replay, warning = ContinuousBackup(bucket, options.prefix).preview(target)
     point = RecoveryPoint(timeline=replay.timeline, revision=replay.revision, time=replay.time, warning=warning)
     if (newer := newer_snapshot(bucket, target, replay)) is not None:

@@ -8,6 +8,7 @@ from msgspec import Struct
 
 from common.control.condition import epoch
 from common.snapshot.failure import Failure
+from common.snapshot.listing import RecoverableWindow
 from etcd_operator.jobs.replay.target import Target, format_time
 from etcd_operator.jobs.stream.store import (
     Base,
@@ -18,7 +19,6 @@ from etcd_operator.jobs.stream.store import (
     sequence_number,
 )
 from etcd_operator.observation.restore_result import TARGET_NOT_RECOVERABLE, TIMELINE_AMBIGUOUS
-from etcd_operator.observation.stream_report import RecoverableWindow
 
 MAX_NAMED_WINDOWS = 8  # more would not fit a termination message
 

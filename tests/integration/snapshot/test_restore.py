@@ -19,9 +19,11 @@ from common.snapshot.failure import Failure
 from etcd_operator.jobs.restore_verify import LocalEtcd, verify_restored_data, verify_single_member
 from etcd_operator.observation.restore_result import SelectedSnapshot
 from tests.integration.snapshot.conftest import ROOT, Snapshots
+from tests.support.etcd.history import RandomHistory, running
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import versitygw_only
 from tests.support.servers import Etcd
+from tests.support.waiting import eventually
 
 ID, POD = "abc", "db-0"
 
@@ -221,3 +223,16 @@ def test_etcd_with_authentication_is_checked_without_credentials(etcd: Etcd) -> 
     assert verify_restored_data(beside, chosen) == 4
     with pytest.raises(Failure):
         verify_restored_data(beside, msgspec.structs.replace(chosen, revision=5))
+
+
+def test_drill_accepts_a_later_revision_only_after_a_lease_has_expired(tmp_path: Path) -> None:
+    """Nothing keeps the restored leases alive until the comparison starts."""
+    etcd, chosen = Etcd(tmp_path), SelectedSnapshot(bucket="b", key="k", size=1, sha256="", revision=1)
+    with running(etcd) as client:
+        beside = LocalEtcd(etcd.port)
+        client.put(b"unexplained")
+        with pytest.raises(Failure, match="restored revision 2, expected 1"):
+            verify_restored_data(beside, chosen)
+        restored = RandomHistory(client, seed=0).expire_lease() - 1
+        eventually(beside.has_revoked_leases)
+        assert verify_restored_data(beside, msgspec.structs.replace(chosen, revision=restored)) == restored

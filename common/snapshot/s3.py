@@ -11,6 +11,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from datetime import UTC, datetime
+from io import BytesIO
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -236,7 +237,7 @@ class Bucket:
         with self.translate_errors(key):
             return str(self._client.create_multipart_upload(Bucket=self.name, Key=key, **self._encryption)["UploadId"])
 
-    def put_part(self, key: str, upload: str, number: int, body: bytes | bytearray, md5: str) -> dict[str, Any]:
+    def put_part(self, key: str, upload: str, number: int, body: bytes | BytesIO, md5: str) -> dict[str, Any]:
         """Upload one part, which the server checks against its MD5. Return its entry for `complete`."""
         with self.translate_errors(key):
             response = self._client.upload_part(
@@ -292,7 +293,7 @@ def _client(bucket: BucketConfig, secret: MountedSecret) -> Any:
     )
 
 
-def _md5(body: bytes | bytearray) -> str:
+def _md5(body: bytes) -> str:
     return base64.b64encode(hashlib.md5(body, usedforsecurity=False).digest()).decode()
 
 
@@ -312,10 +313,9 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
             number = bucket.begin(key)
         parts: list[dict[str, Any]] = []
         size = 0
-        buffers = bytearray(part_bytes), bytearray(part_bytes)
         in_flight: Future[dict[str, Any]] | None = None
-        for count, body in enumerate(_split_parts(chunks, buffers), 1):
-            size += len(body)
+        for count, (body, length) in enumerate(_split_parts(chunks, part_bytes), 1):
+            size += length
             if in_flight is not None:
                 parts.append(in_flight.result())
             with defer_sigterm():  # the executor does not wait for a thread whose start was interrupted
@@ -333,25 +333,27 @@ def upload(bucket: Bucket, key: str, chunks: Iterable[bytes], part_bytes: int = 
     return size
 
 
-def _split_parts(chunks: Iterable[bytes], buffers: tuple[bytearray, bytearray]) -> Iterator[bytes | bytearray]:
-    """Fill the two buffers in turn. Each is reused only after its part was sent."""
-    turn = filled = 0
+def _split_parts(chunks: Iterable[bytes], part_bytes: int) -> Iterator[tuple[BytesIO, int]]:
+    """Fill two buffers in turn, and yield each with its size. It is reused only after its part was sent.
+
+    boto3 reads a BytesIO in place, but copies a bytearray.
+    """
+    buffer, spare = BytesIO(), BytesIO()
     for chunk in chunks:
         rest = memoryview(chunk)
         while rest:
-            buffer = buffers[turn]
-            taken = min(len(rest), len(buffer) - filled)
-            buffer[filled : filled + taken] = rest[:taken]
-            rest, filled = rest[taken:], filled + taken
-            if filled == len(buffer):
-                yield buffer
-                turn, filled = 1 - turn, 0
-    if filled:
-        yield bytes(memoryview(buffers[turn])[:filled])
+            rest = rest[buffer.write(rest[: part_bytes - buffer.tell()]) :]
+            if buffer.tell() == part_bytes:
+                yield buffer, part_bytes
+                buffer, spare = spare, buffer
+                buffer.seek(0)
+    if size := buffer.truncate():
+        yield buffer, size
 
 
-def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: bytes | bytearray) -> dict[str, Any]:
-    return bucket.put_part(key, number, count, body, _md5(body))
+def _upload_part(bucket: Bucket, key: str, number: str, count: int, body: BytesIO) -> dict[str, Any]:
+    body.seek(0)
+    return bucket.put_part(key, number, count, body, _md5(body.getvalue()))
 
 
 def _abort_upload(bucket: Bucket, key: str, number: str) -> None:

@@ -7,7 +7,10 @@ them before each request as needed and reads the token file again, so they never
 from __future__ import annotations
 
 import contextlib
+import functools
+import gzip
 import hashlib
+import json
 import os
 from pathlib import Path
 from typing import Any
@@ -72,6 +75,7 @@ def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) ->
         _require_web_identity(secret)
     secret.use_aws_files()
     core = botocore.session.get_session()
+    core.register_component("data_loader", _model_loader())
     core.set_default_client_config(config)
     if secret.ca is not None and os.environ.get("AWS_ENDPOINT_URL_STS"):  # AWS's own STS has a public CA
         core.set_config_variable("ca_bundle", secret.ca)
@@ -81,6 +85,24 @@ def create_session(secret: MountedSecret, config: Any, *, web_identity: bool) ->
     paths = {argument: secret.path(name) for name, argument in _KEY_FILES.items()}
     keys = {argument: path.read_text(encoding="utf-8").strip() for argument, path in paths.items() if path is not None}
     return boto3.session.Session(botocore_session=core, **keys)
+
+
+@functools.cache
+def _model_loader() -> Any:
+    """Return one loader of AWS's API models for all sessions. It drops their documentation, which saves 5 MB."""
+    from botocore import loaders
+
+    def undocumented(node: dict[str, Any]) -> dict[str, Any]:
+        return node | {"documentation": ""} if isinstance(node.get("documentation"), str) else node
+
+    class FileLoader(loaders.JSONFileLoader):  # type: ignore[misc]
+        def load_file(self, file_path: str) -> Any:
+            for suffix, read in ((".json", bytes), (".json.gz", gzip.decompress)):
+                if (path := Path(file_path + suffix)).is_file():
+                    return json.loads(read(path.read_bytes()), object_hook=undocumented)
+            return super().load_file(file_path)
+
+    return loaders.Loader(file_loader=FileLoader())
 
 
 def _require_web_identity(secret: MountedSecret) -> None:

@@ -29,7 +29,14 @@ from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.s3 import PART_BYTES, Bucket, StoredObject, upload
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
-from etcd_operator.jobs.backup_source import NO_QUORUM, UNREACHABLE, Candidate, SnapshotClient, select_member
+from etcd_operator.jobs.backup_source import (
+    NO_QUORUM,
+    UNREACHABLE,
+    WINDOW_BYTES,
+    Candidate,
+    SnapshotClient,
+    select_member,
+)
 from etcd_operator.jobs.login import add_login_options
 from etcd_operator.jobs.snapshot_file import STREAM_CUT, VerifiedStream, read_revision
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
@@ -85,8 +92,8 @@ def take_snapshot(
     request: SnapshotRequest, clock: Callable[[], float] = time.time, timeout: float = CONNECT_TIMEOUT_SECONDS
 ) -> tuple[SnapshotResult, list[Manifest]]:
     """Take a snapshot and apply retention. Raises Failure, in which case no usable snapshot was added."""
-    bucket = Bucket(request.place)
-    manifest = store_snapshot(request, bucket, clock, timeout)
+    etcd, bucket = snapshot_client(request), Bucket(request.place)
+    manifest = store_snapshot(request, etcd, bucket, clock, timeout)
     deleted, newest, warning = apply_retention(bucket, request, manifest.owner, clock())
     result = SnapshotResult(
         bucket=bucket.name,
@@ -99,15 +106,16 @@ def take_snapshot(
     return result, newest
 
 
-def snapshot_client(request: SnapshotRequest) -> SnapshotClient:
+def snapshot_client(request: SnapshotRequest, window_bytes: int = WINDOW_BYTES) -> SnapshotClient:
     """Return a client with the current contents of the request's TLS files."""
     return SnapshotClient(
-        request.endpoints, request.tls_folder, request.server_name, request.user, request.password_file
+        request.endpoints, request.tls_folder, request.server_name, request.user, request.password_file, window_bytes
     )
 
 
 def store_snapshot(
     request: SnapshotRequest,
+    etcd: SnapshotClient,
     bucket: Bucket,
     clock: Callable[[], float] = time.time,
     timeout: float = CONNECT_TIMEOUT_SECONDS,
@@ -116,7 +124,6 @@ def store_snapshot(
     tag: str = "",
 ) -> Manifest:
     """Upload a snapshot and its manifest. A hexadecimal `tag` makes the key unique. Raises Failure."""
-    etcd = snapshot_client(request)
     # Detect an unreadable bucket before putting load on etcd.
     existing = bucket.list_(listing_prefix(request.style, request.prefix))
     member = retry_failures(lambda: select_member(etcd.candidates()), timeout, (UNREACHABLE, NO_QUORUM))

@@ -3,6 +3,7 @@
 TLS passes through untouched, so clients still verify the server's certificate.
 """
 
+import math
 import socket
 import threading
 import time
@@ -25,6 +26,7 @@ class Relay:
         self._listener = socket.create_server(("127.0.0.1", 0))
         self.port = self._listener.getsockname()[1]
         self.cuts = 0
+        self._allowance = math.inf
         self._accepting, self._discarding = True, False
         threading.Thread(target=self._accept, daemon=True).start()
 
@@ -35,6 +37,10 @@ class Relay:
             for end in self._sockets:
                 _shut_down(end)
             self._sockets.clear()
+
+    def cut_after(self, size):
+        """Drop every open connection once, when this many more bytes have arrived."""
+        self._allowance = size
 
     def disconnect(self, *, silently=False):
         """Until `reconnect`, drop every connection; or, silently, keep them open and discard their traffic."""
@@ -87,7 +93,11 @@ class Relay:
         delivery.start()
         with suppress(OSError):
             while data := source.recv(1 << 20):
-                if not self._discarding:
+                self._allowance -= len(data)
+                if self._allowance < 0:
+                    self._allowance = math.inf
+                    self.cut()
+                elif not self._discarding:
                     in_flight.put((time.monotonic() + self._delay, data))
         in_flight.put(None)
         delivery.join()

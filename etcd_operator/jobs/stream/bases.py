@@ -12,11 +12,12 @@ import msgspec
 
 from common.snapshot.catalog import read_manifest_at
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
-from etcd_operator.jobs.backup import SnapshotRequest, store_snapshot
+from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client, store_snapshot
 from etcd_operator.jobs.backup_keys import is_scheduled_key, snapshot_key
 from etcd_operator.jobs.stream.progress import SNAPSHOTS
 from etcd_operator.jobs.stream.retention import stream_series
 from etcd_operator.jobs.stream.segment import CorruptSegment, decode_parts
+from etcd_operator.jobs.stream.source import WINDOW_BYTES
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore
 from etcd_operator.jobs.stream.streamer import Session
 
@@ -25,6 +26,8 @@ NO_BASE, AUTH_CHANGED, LONG_REPLAY = "NoBase", "AuthChanged", "LongReplay"
 MAX_REPLAY_BYTES = 1 << 30
 """Segments beyond this size, and beyond that of the snapshot, call for a new base."""
 MAX_BACKOFF_FACTOR = 64
+CALM_FACTOR = 8
+"""In shortest pauses. It spans several surveys, so that a cause that each of them finds counts as frequent."""
 PART_BYTES = 5 << 20
 """The smallest part that S3 allows, to save memory."""
 
@@ -46,7 +49,7 @@ def reaches_end(base: Base, tail: Sequence[Segment], stored: int) -> bool:
 
 
 class Backoff:
-    """Spaces out events. The pause doubles with each one, and starts over after twice its length without any."""
+    """Spaces out events. The pause doubles with each one, and starts over after a calm period."""
 
     def __init__(self, shortest: float) -> None:
         self._shortest = self._pause = shortest
@@ -58,7 +61,7 @@ class Backoff:
 
     def record(self, now: float) -> None:
         """Note an event."""
-        calm = now - self._last > 2 * self._pause
+        calm = now - self._last > max(2 * self._pause, CALM_FACTOR * self._shortest)
         self._pause = self._shortest if calm else min(2 * self._pause, MAX_BACKOFF_FACTOR * self._shortest)
         self._last = now
 
@@ -123,8 +126,9 @@ class BaseKeeper:
         log.info("Taking a full snapshot", extra={"reason": reason})
         request = msgspec.structs.replace(self._request, schedule=self._series, style="plain")
         try:
-            # Two streamers may start in the same second, and must not write the same key.
-            manifest = store_snapshot(request, self._store.bucket, part_bytes=PART_BYTES, tag=secrets.token_hex(3))
+            etcd = snapshot_client(request, WINDOW_BYTES)
+            tag = secrets.token_hex(3)  # two streamers may start in the same second, and must not write the same key
+            manifest = store_snapshot(request, etcd, self._store.bucket, part_bytes=PART_BYTES, tag=tag)
         finally:
             self._backoffs[reason].record(time.monotonic())
         SNAPSHOTS.inc()

@@ -132,11 +132,11 @@ class Maintenance:
                     timeline: merge_segments(store, timeline, self._merged_until.get(timeline, 0), now)
                 }
             if contents != self._pruned:
-                self._pruned = contents
                 prune_stream_snapshots(
                     store, Catalog(store.bucket, f"{store.prefix}/"), self._request, session.owner, now
                 )
                 prune_segments(store, now)
+                self._pruned = contents
 
     @contextmanager
     def _reporting(self, activity: Activity) -> Iterator[None]:

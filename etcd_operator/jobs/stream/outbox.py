@@ -12,7 +12,7 @@ from etcd_operator.jobs.stream.source import Connection, to_event
 BLOCK_BYTES = 256 << 10
 """Events are compressed when they reach this size."""
 EVENT_OVERHEAD_BYTES = 100  # Python's objects
-MAX_BUFFERED_BYTES = 2 << 20
+MAX_BUFFERED_BYTES = 1 << 20
 """Beyond this, the streamer stops reading, and later continues from etcd's history."""
 
 

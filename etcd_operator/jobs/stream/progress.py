@@ -71,7 +71,7 @@ class Progress:
         self._timeline = ""
         self.stored_revision = 0
         self._observed = 0.0
-        self._recoverable_until = time.time()
+        self._started, self._recoverable_until = time.time(), 0.0
         self._windows: Sequence[RecoverableWindow] = ()
         self._based = ""
         """The timeline whose last window grows with the stream."""
@@ -128,7 +128,7 @@ class Progress:
         with self._lock:
             self._advance()
             newest = max(self._etcd.revision if self._etcd else 0, self.stored_revision)
-            lag = max(0.0, time.time() - self._recoverable_until)
+            lag = max(0.0, time.time() - (self._recoverable_until or self._started))
             idle = self._based and newest == self.stored_revision and lag < IDLE_SLACK_SECONDS
             problem = self._problem()
             minor = [self._failures.get(activity) for activity in ("survey", "snapshot", "retention")]
@@ -163,7 +163,7 @@ class Progress:
     def _advance(self) -> None:
         if self._etcd is not None and self._based:
             complete, _ = self._etcd.clock.bounds(self.stored_revision + 1, 0.0)
-            self._recoverable_until = max(complete, self._observed) or self._recoverable_until
+            self._recoverable_until = max(complete, self._observed, self._recoverable_until)
 
     def _current_windows(self) -> tuple[RecoverableWindow, ...]:
         if not self._based:

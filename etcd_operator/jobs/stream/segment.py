@@ -16,6 +16,7 @@ from msgspec import Struct
 MAGIC = b"TRIADSEG"
 FORMAT_VERSION = 1
 COMPRESSION_LEVEL = 1  # higher levels cost several times the CPU for a few percent
+SAMPLE_BYTES = 8 << 10
 _HEADER = struct.Struct(">8sHI32s")  # magic, version, length of the body, SHA-256 of the body
 
 
@@ -61,8 +62,15 @@ def next_digest(digest: int, events: Iterable[Event]) -> int:
 
 def encode_block(revisions: Sequence[Revision]) -> bytes:
     """Encode revisions as one block, which is a segment unless its last revision is partial."""
-    body = zlib.compress(msgspec.msgpack.encode(revisions), COMPRESSION_LEVEL)
+    packed = msgspec.msgpack.encode(revisions)
+    body = zlib.compress(packed, COMPRESSION_LEVEL if _is_compressible(packed) else 0)
     return _HEADER.pack(MAGIC, FORMAT_VERSION, len(body), hashlib.sha256(body).digest()) + body
+
+
+def _is_compressible(data: bytes) -> bool:
+    """Try a sample of a large block, because zlib is slowest on encrypted values and gains nothing."""
+    sample = memoryview(data)[len(data) // 2 :][:SAMPLE_BYTES] if len(data) > 8 * SAMPLE_BYTES else b""
+    return not sample or len(zlib.compress(sample, COMPRESSION_LEVEL)) < 0.95 * len(sample)
 
 
 def verified_blocks(segment: bytes) -> list[memoryview]:
@@ -77,7 +85,7 @@ def verified_blocks(segment: bytes) -> list[memoryview]:
         if version != FORMAT_VERSION:
             raise CorruptSegment(f"has format version {version}, which needs a newer release of triad")
         body, rest = rest[_HEADER.size : _HEADER.size + length], rest[_HEADER.size + length :]
-        if hashlib.sha256(body).digest() != checksum:
+        if len(body) != length or hashlib.sha256(body).digest() != checksum:
             raise CorruptSegment("does not match its checksum")
         bodies.append(body)
     return bodies

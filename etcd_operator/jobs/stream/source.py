@@ -25,7 +25,9 @@ REQUIRE_LEADER = (("hasleader", "true"),)
 """Makes a member end the stream when it loses its leader, instead of falling silent."""
 LEASE_CACHE_SECONDS = 10.0
 """Short, because a client may grant a revoked ID again with another TTL."""
-MAX_LEASE_READS = 4  # concurrent requests
+WINDOW_BYTES = 1 << 20
+"""The HTTP/2 window of the streamer's watch and snapshots, which is smaller than a Job's to save memory."""
+_LEASE_READERS = ThreadPoolExecutor(4)
 _DELETE = 1  # mvccpb.Event.DELETE
 
 
@@ -71,7 +73,6 @@ class Connection:
         )
         self._ttls: dict[int, int] = {}
         self._ttls_expire = 0.0
-        self._lease_readers = ThreadPoolExecutor(MAX_LEASE_READS)
         self._closed = threading.Event()
         self._failure: Failure | None = None
         self._sentinel = self._call = self._open_watch(key=FIRST_KEY, filters=["NOPUT", "NODELETE"])
@@ -152,7 +153,7 @@ class Connection:
         if time.monotonic() > self._ttls_expire:
             self._ttls, self._ttls_expire = {}, time.monotonic() + LEASE_CACHE_SECONDS
         unknown = list({event.lease for event in events if event.lease not in self._ttls})
-        self._ttls.update(zip(unknown, self._lease_readers.map(self._granted_ttl, unknown), strict=True))
+        self._ttls.update(zip(unknown, _LEASE_READERS.map(self._granted_ttl, unknown), strict=True))
         for event in events:
             event.lease_ttl = self._ttls[event.lease]
 

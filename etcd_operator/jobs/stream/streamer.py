@@ -16,18 +16,17 @@ import msgspec
 from common.snapshot.catalog import claim_prefix
 from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
-from etcd_operator.api.versions import Version, parse_version
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
 from etcd_operator.jobs.backup_source import select_member
 from etcd_operator.jobs.stream.outbox import Assembler, Batch, Outbox, RevisionSkipped
 from etcd_operator.jobs.stream.progress import Progress
 from etcd_operator.jobs.stream.resume import Position, resume
-from etcd_operator.jobs.stream.source import Compacted, Connection, etcd_failure
+from etcd_operator.jobs.stream.source import WINDOW_BYTES, Compacted, Connection, etcd_failure
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline
 
 log = logging.getLogger(__name__)
-OLDEST_ETCD = Version(3, 4, 0)
-"""Older releases cannot fragment a watch response, which would have to fit in memory."""
+TOO_OLD = ("3.0.", "3.1.", "3.2.", "3.3.")
+"""These releases cannot fragment a watch response, which would have to fit in memory."""
 BUSY_REVISIONS_PER_SECOND = 600
 """Above this rate, etcd's history is read in batches, at a tenth of the CPU time of a message per revision."""
 BATCH_PAUSE_SECONDS = 0.2
@@ -35,7 +34,7 @@ RATE_WINDOW_SECONDS = 0.2
 STALL_SECONDS = 5.0
 """How long a watch stays open while S3 takes nothing. etcd keeps its unread responses in memory."""
 FIRST_RETRY_SECONDS = 0.1
-MAX_RETRY_SECONDS = 5.0
+MAX_RETRY_SECONDS = 2.0
 REMEMBERED_SESSIONS = 8
 
 
@@ -138,10 +137,10 @@ class Streamer:
             delay = _back_off(delay)
 
     def _run_session(self) -> None:
-        client = snapshot_client(self._request)  # reads the TLS files again
+        client = snapshot_client(self._request, WINDOW_BYTES)  # reads the TLS files again
         member = select_member(client.candidates())
-        if (version := parse_version(member.version)) is not None and version < OLDEST_ETCD:
-            raise Failure("VersionTooOld", f"Continuous backup needs etcd {OLDEST_ETCD} or later; upgrade {version}")
+        if member.version.startswith(TOO_OLD):
+            raise Failure("VersionTooOld", f"Continuous backup needs etcd 3.4 or later; upgrade from {member.version}")
         owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         claim_prefix(self._store.bucket, self._store.prefix, owner)
         try:

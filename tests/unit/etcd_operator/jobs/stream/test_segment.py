@@ -1,0 +1,44 @@
+"""The segment codec."""
+
+import os
+
+import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+
+from etcd_operator.jobs.stream.segment import CorruptSegment, Event, Revision, decode_segment, encode_block
+
+PUT, DELETE = Event(b"put", False, 7, 60), Event(b"delete", True)
+SEGMENT = encode_block([Revision(2, [PUT], 1, 1000, 900)]) + encode_block([Revision(3, [PUT, DELETE], 2, 2000)])
+VERSION_1 = (
+    "545249414453454700010000002a1de39837b3e29b4dcc7a4ee46b6af904baa1498ff809fb6d15e9f0443c010996"
+    "78019b388d79d29423cc05a52587d86da61c614b49cd492d493dccc0c07496fdc259d63b8700ec2a0e20"
+)
+
+
+def test_a_stored_segment_of_version_1_can_be_read() -> None:
+    assert list(decode_segment(bytes.fromhex(VERSION_1))) == [Revision(3, [PUT, DELETE], 2, 2000, 1500)]
+
+
+@given(st.integers(0, len(SEGMENT) - 1), st.integers(1, 255))
+def test_any_changed_byte_is_detected_before_a_revision_is_returned(at: int, flip: int) -> None:
+    with pytest.raises(CorruptSegment):
+        next(decode_segment(SEGMENT[:at] + bytes([SEGMENT[at] ^ flip]) + SEGMENT[at + 1 :]))
+
+
+def test_a_revision_in_several_blocks_is_returned_whole_or_not_at_all() -> None:
+    begun = encode_block([Revision(2, [PUT], 1, 1000, partial=True)])
+    whole = begun + encode_block([Revision(2, [DELETE], 2, 1000)])
+    assert list(decode_segment(whole)) == [Revision(2, [PUT, DELETE], 2, 1000)]
+    for broken in (begun, begun + encode_block([Revision(3, [PUT], 2, 1000)])):
+        with pytest.raises(CorruptSegment, match="only a part of revision 2"):
+            next(decode_segment(broken))
+
+
+@pytest.mark.parametrize(
+    ("value", "most"), [(b"text " * 40_000, 5000), (os.urandom(200_000), 200_200)], ids=["text", "random"]
+)
+def test_large_values_are_compressed_if_that_helps(value: bytes, most: int) -> None:
+    revisions = [Revision(2, [Event(value)], 1, 1000)]
+    assert len(encode_block(revisions)) < most
+    assert list(decode_segment(encode_block(revisions))) == revisions

@@ -4,19 +4,11 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from common.snapshot.listing import RecoverableWindow
+
 STREAM_PORT = 8080
 CHAIN_BROKEN = "ChainBroken"
 """The reason of a restore that needs a missing or corrupt segment."""
-
-
-class RecoverableWindow(Struct, frozen=True, rename="camel", kw_only=True):
-    """A range of one timeline in which every revision can be restored. Times are RFC 3339."""
-
-    timeline: str
-    first_revision: int
-    first_time: str
-    last_revision: int
-    last_time: str
 
 
 class StreamGap(Struct, frozen=True, rename="camel", kw_only=True):

@@ -14,11 +14,12 @@ from prometheus_client import CollectorRegistry, Counter, Gauge, ProcessCollecto
 from common.control.condition import epoch, timestamp
 from common.snapshot.entrypoint import MAX_MESSAGE_LENGTH
 from common.snapshot.failure import Failure
+from common.snapshot.listing import RecoverableWindow
 from common.snapshot.result import shorten
 from etcd_operator.jobs.stream.resume import COMPACTED, Position
 from etcd_operator.jobs.stream.source import Connection
 from etcd_operator.jobs.stream.store import Segment, Timeline
-from etcd_operator.observation.stream_report import RecoverableWindow, StreamGap, StreamReport
+from etcd_operator.observation.stream_report import StreamGap, StreamReport
 
 log = logging.getLogger(__name__)
 Activity = Literal["upload", "watch", "survey", "snapshot", "retention"]

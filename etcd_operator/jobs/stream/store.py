@@ -15,9 +15,9 @@ from msgspec import Struct
 from common.control.condition import timestamp
 from common.snapshot.catalog import MAX_CONCURRENT_READS
 from common.snapshot.failure import OBJECT_MISSING, Failure
+from common.snapshot.listing import RecoverableWindow
 from common.snapshot.manifest import Manifest
 from common.snapshot.s3 import STREAM_FOLDER, Bucket, StoredObject
-from etcd_operator.observation.stream_report import RecoverableWindow
 
 log = logging.getLogger(__name__)
 REVISIONS_PER_FOLDER = 100_000

@@ -66,9 +66,7 @@ class _ServiceSpec(Struct):
     selector: dict[str, str] = {}
 
 
-async def find_conflicts(
-    observed: Observation, requested: ImportFrom, world: World, lookup: Lookup | None
-) -> tuple[str, ...]:
+async def find_conflicts(observed: Observation, requested: ImportFrom, lookup: Lookup | None) -> tuple[str, ...]:
     """Return messages about objects that this cluster would adopt, and Services that would adopt its pods."""
     if lookup is None:
         return ()

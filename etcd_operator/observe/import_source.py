@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import asyncio
-import re
+import socket
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 from contextlib import suppress
+from ipaddress import ip_address
 from urllib.parse import urlsplit
 
 from msgspec import Struct
@@ -22,8 +23,9 @@ from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.members import Alarm
 from etcd_operator.observation.tls import Credentials
 
-_LOCAL_HOST = re.compile(r"localhost|0\.0\.0\.0|127\.[0-9.]+|169\.254\.[0-9.]+|::1?|fe80:.*")
-"""Hosts that mean something else in the operator's pod than in the member's."""
+DNS_TIMEOUT_SECONDS = 12.0
+"""Allows for the resolver's retries, which are 5 s apart."""
+MAX_ADDRESSES_PER_NAME = 9
 DENIED = (
     "The source has authentication enabled and does not accept the operator as root. Set "
     "spec.auth.rootPasswordSecret to a Secret with its root password"
@@ -55,14 +57,14 @@ class SourceClient:
         self._endpoints = endpoints
         self._namespace = namespace
         self._credentials = credentials
-        self._answers: dict[str, Answer] | None = None
+        self._answers: list[tuple[str, Answer]] | None = None
 
     async def query(self, *, check_auth: bool) -> SourceReport:
         """Read the member list through the endpoints. `check_auth` also verifies the password, which costs a login."""
         answers = await self._endpoint_answers()
         if problem := _endpoint_problem(self._endpoints, answers):
             return SourceReport(problem=problem)
-        led = [a for a in answers.values() if a.status.leader_id and not a.status.learner]
+        led = [a for _, a in answers if a.status.leader_id and not a.status.learner]
         problem = "The source has no quorum. Restore it before the import can continue"
         for answer in sorted(led, key=lambda a: a.status.member_id != a.status.leader_id)[:2]:
             try:
@@ -80,53 +82,72 @@ class SourceClient:
 
         async def search(member: MemberListEntry) -> Answer | None:
             own = [url for url in member.client_urls if advertised[url] == 1]
-            for address in dict.fromkeys(self._member_addresses(own, member.peer_urls)):
-                answer = await _ask(address)
-                if answer is not None and _is_member(answer, member, cluster_id):
-                    return answer
+            for host, port, server_name in self._member_hosts(own, member.peer_urls):
+                answers = await self._ask(host, port, server_name, advertised=True)
+                if found := [answer for answer in answers if _is_member(answer, member, cluster_id)]:
+                    return found[0]
             return None
 
         started = [member for member in members if member.started]
         found = dict(zip((m.id for m in started), await asyncio.gather(*map(search, started)), strict=True))
         for member in started:
             if found[member.id] is None:
-                answers = (await self._endpoint_answers()).values()
-                found[member.id] = next((a for a in answers if _is_member(a, member, cluster_id)), None)
+                answers = await self._endpoint_answers()
+                found[member.id] = next((a for _, a in answers if _is_member(a, member, cluster_id)), None)
         return {id_: answer for id_, answer in found.items() if answer is not None}
 
-    async def _endpoint_answers(self) -> dict[str, Answer]:
-        async def first(url: str) -> Answer | None:
-            for address in self._addresses(*_host_and_port(url)):
-                if (answer := await _ask(address)) is not None:
-                    return answer
-            return None
-
+    async def _endpoint_answers(self) -> list[tuple[str, Answer]]:
         if self._answers is None:
-            found = zip(self._endpoints, await asyncio.gather(*map(first, self._endpoints)), strict=True)
-            self._answers = {url: answer for url, answer in found if answer is not None}
+            targets = map(_host_and_port, self._endpoints)
+            found = await asyncio.gather(*(self._ask(host, port, host, advertised=False) for host, port in targets))
+            self._answers = [(url, a) for url, answers in zip(self._endpoints, found, strict=True) for a in answers]
         return self._answers
 
-    def _member_addresses(self, client_urls: Sequence[str], peer_urls: Sequence[str]) -> Iterator[SourceAddress]:
-        """Yield the advertised addresses, and then the peer hosts with the first endpoint's port and TLS name."""
+    def _member_hosts(self, client_urls: Sequence[str], peer_urls: Sequence[str]) -> list[tuple[str, int, str]]:
+        """Return hosts, ports and TLS names: those advertised, then the peer hosts in place of the first endpoint."""
         scheme = self._endpoints[0].partition(":")[0]
         name, default_port = _host_and_port(self._endpoints[0])
         same_scheme = [url for url in client_urls if url.startswith(f"{scheme}:")]  # never send a password in the clear
-        candidates = [(*_host_and_port(url), "") for url in same_scheme]
-        candidates += [(_host_and_port(url)[0], default_port, name) for url in peer_urls]
-        for host, port, server_name in candidates:
-            if host and not _LOCAL_HOST.fullmatch(host):
-                yield from self._addresses(host, port, server_name)
+        hosts = [(host, port, host) for host, port in map(_host_and_port, same_scheme)]
+        hosts += [
+            (host, default_port, name if scheme == "https" else host) for host, _ in map(_host_and_port, peer_urls)
+        ]
+        return list(dict.fromkeys(hosts))
 
-    def _addresses(self, host: str, port: int, server_name: str = "") -> Iterator[SourceAddress]:
-        """Complete a short name, which would otherwise be searched for in the operator's own namespace."""
+    async def _ask(self, host: str, port: int, server_name: str, *, advertised: bool) -> list[Answer]:
+        """Return the answers of the members behind a name."""
         credentials = self._credentials
         if credentials is not None and credentials.authorities:
-            credentials = replace(credentials, server_name=server_name or host)
-        labels = 0 if is_ip_address(host) or host == "localhost" else len(host.split("."))
-        if labels in (1, 2):
-            yield SourceAddress(f"{host}.{self._namespace}.svc", port, credentials)
-        if labels != 1:
-            yield SourceAddress(host, port, credentials)
+            credentials = replace(credentials, server_name=server_name)
+        addresses: list[str] = []
+        for name in search_names(host, self._namespace):
+            addresses = addresses or await resolve(name)
+        addresses = [a for a in addresses if may_dial(a, advertised=advertised)][:MAX_ADDRESSES_PER_NAME]
+        statuses = await fetch_statuses(addresses, port, credentials) if addresses else {}
+        return [Answer(SourceAddress(address, port, credentials), status) for address, status in statuses.items()]
+
+
+def search_names(host: str, namespace: str) -> list[str]:
+    """Return what a host means in a namespace. A short name would otherwise be looked up in the operator's own."""
+    labels = 0 if is_ip_address(host) or host == "localhost" else len(host.split("."))
+    return [*([f"{host}.{namespace}.svc"] if labels in (1, 2) else []), *([host] if labels != 1 else [])]
+
+
+def may_dial(address: str, *, advertised: bool) -> bool:
+    """Whether an address can lead to the source. A member's loopback address is not the operator's."""
+    ip = ip_address(address)
+    ip = getattr(ip, "ipv4_mapped", None) or ip
+    return not (ip.is_link_local or ip.is_unspecified or (advertised and ip.is_loopback))
+
+
+async def resolve(name: str) -> list[str]:
+    """Return the addresses of a name. gRPC would count a slow lookup against the short timeout of the request."""
+    try:
+        async with asyncio.timeout(DNS_TIMEOUT_SECONDS):
+            found = await asyncio.get_running_loop().getaddrinfo(name, None, type=socket.SOCK_STREAM)
+    except (OSError, UnicodeError):
+        return []
+    return list(dict.fromkeys(str(entry[4][0]) for entry in found))
 
 
 def _host_and_port(url: str) -> tuple[str, int]:
@@ -140,28 +161,23 @@ def _is_member(answer: Answer, member: MemberListEntry, cluster_id: int) -> bool
     return (answer.status.cluster_id, answer.status.member_id) == (cluster_id, member.id)
 
 
-async def _ask(address: SourceAddress) -> Answer | None:
-    status = (await fetch_statuses([address.host], address.port, address.credentials)).get(address.host)
-    return None if status is None else Answer(address, status)
-
-
-def _endpoint_problem(endpoints: Sequence[str], answers: Mapping[str, Answer]) -> str:
-    clusters = {answer.status.cluster_id: url for url, answer in answers.items() if answer.status.member_id}
+def _endpoint_problem(endpoints: Sequence[str], answers: Sequence[tuple[str, Answer]]) -> str:
+    clusters = {answer.status.cluster_id: url for url, answer in answers if answer.status.member_id}
     if len(clusters) > 1:
-        urls = format_names(list(clusters.values()))
-        return f"spec.importFrom.endpoints: {urls} belong to different clusters; list those of one cluster"
+        urls = format_names(list(dict.fromkeys(clusters.values())))
+        return f"spec.importFrom.endpoints: different clusters answer at {urls}; list the endpoints of one cluster"
     if clusters:
         return ""
-    if any(answer.status.denied for answer in answers.values()):
+    if any(answer.status.denied for _, answer in answers):
         return DENIED
-    if failed := {url: a.status.handshake_error for url, a in answers.items() if a.status.handshake_error is not None}:
+    if failed := {url: a.status.handshake_error for url, a in answers if a.status.handshake_error is not None}:
         return (
             f"{describe_handshake_errors(failed)}. Check spec.importFrom.clientSecret. A source with --auto-tls cannot "
             "be verified; restore a snapshot of it instead"
         )
     return (
         f"No response from {format_names(endpoints)}. Check that the source has a quorum, that "
-        "spec.importFrom.endpoints has the right scheme and port, and that no NetworkPolicy blocks the operator"
+        "spec.importFrom.endpoints has the right scheme, name and port, and that no NetworkPolicy blocks the operator"
     )
 
 

@@ -59,7 +59,7 @@ async def with_source(
         return observed
     credentials, source = await source_access(observed, requested, world)
     if state.stage == "Checking":
-        source = replace(source, conflicts=await find_conflicts(observed, requested, world, lookup))
+        source = replace(source, conflicts=await find_conflicts(observed, requested, lookup))
     if world.offline or world.route is not None:
         source = replace(source, problem=_NOT_QUERIED)
     if source.problem:

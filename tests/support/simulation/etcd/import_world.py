@@ -102,14 +102,13 @@ class SnapshotJobs(Jobs):
 class SourceNetwork(Network):
     """Also resolves the names of the source's pods, and its Service to any ready pod."""
 
-    def process(self, address):
-        name, _, domain = address.partition(".")
-        pods = self._kubernetes.pods_of(SOURCE)
-        if (name, domain) == (SOURCE, f"{NAMESPACE}.svc"):
-            pods = [pod for pod in pods if pod.ready]
-            return super().process(self._etcd.rng.choice(pods).status.pod_ip) if pods else None
-        named = next((pod for pod in pods if pod.metadata.name == name and pod.status.pod_ip), None)
-        return super().process(address if named is None else named.status.pod_ip)
+    async def resolve(self, name):
+        """Replace etcd_operator.observe.import_source.resolve."""
+        pods = [pod for pod in self._kubernetes.pods_of(SOURCE) if pod.status.pod_ip]
+        if name == f"{SOURCE}.{NAMESPACE}.svc":
+            ready = [pod.status.pod_ip for pod in pods if pod.ready]
+            return self._etcd.rng.sample(ready, min(1, len(ready)))
+        return [pod.status.pod_ip for pod in pods if name == f"{pod.metadata.name}.{SOURCE}.{NAMESPACE}.svc"]
 
     async def read_metrics(self, address, *_):
         """Replace etcd_operator.observe.member_metrics.read_metrics."""
@@ -124,7 +123,11 @@ class SourceNetwork(Network):
 
     @contextmanager
     def connected(self) -> Iterator[None]:
-        with super().connected(), patch("etcd_operator.observe.live_import.read_metrics", self.read_metrics):
+        with (
+            super().connected(),
+            patch("etcd_operator.observe.live_import.read_metrics", self.read_metrics),
+            patch("etcd_operator.observe.import_source.resolve", self.resolve),
+        ):
             yield
 
 

@@ -1,0 +1,63 @@
+"""A live import ends as asked wherever the operator is killed, and the simulation notices a missing safeguard."""
+
+from __future__ import annotations
+
+from contextlib import ExitStack
+from itertools import count
+
+import pytest
+
+from etcd_operator.rules import import_checks, import_start
+from tests.support.simulation.etcd.import_scenario import IMPORT, phase
+from tests.support.simulation.etcd.import_world import ImportWorld
+from tests.support.simulation.invariants import InvariantViolation
+from tests.support.simulation.mutations import patch_everywhere
+from tests.support.simulation.run import cached_builders
+from tests.support.simulation.scenario import converge
+
+pytestmark = pytest.mark.timeout(600)
+
+
+def three_into_three():
+    worlds = (ImportWorld(seed) for seed in count())
+    return next(w for w in worlds if (w.source_size, w.spec["size"], w.ephemeral) == (3, 3, False))
+
+
+@pytest.mark.parametrize(("field", "end"), [("cutover", "Completed"), ("abort", "Aborted")])
+@pytest.mark.parametrize("writes", range(1, 5))
+async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(field, end, writes):
+    world = three_into_three()
+    reconcile = world.reconcile
+
+    async def reconcile_and_die():
+        world.gate.killed_in, world.absent = writes if world.gate.killed_in is None else world.gate.killed_in, 0
+        world.write()
+        await reconcile()
+
+    world.reconcile = reconcile_and_die
+    with cached_builders(), world.connected():
+        await converge(IMPORT, world)
+        assert phase(world) == "ReadyForCutover"
+        world.request(**{field: True})
+        await converge(IMPORT, world)
+    assert phase(world) == end
+    assert len(world.etcd.acknowledged) > 20
+    world.checker.check_writes(world.checker.leader())
+
+
+@pytest.mark.parametrize(
+    ("safeguard", "result", "firewalled", "violation"),
+    [
+        (import_checks.has_spare_vote, True, "", "costs the source its majority"),
+        (import_checks.link_problem, "", "follower", "cannot reach"),
+        (import_start._snapshot_key, "", "", "before a snapshot"),
+    ],
+)
+async def test_missing_safeguard_is_detected(safeguard, result, firewalled, violation):
+    world = three_into_three()
+    if firewalled:
+        world.checker.firewalled = next(process.pod for process in world.etcd.ensemble if not process.leads)
+    with ExitStack() as stack, world.connected():
+        patch_everywhere(stack, safeguard, lambda *_: result)
+        with pytest.raises(InvariantViolation, match=violation):
+            await converge(IMPORT, world)

@@ -1,1 +1,1 @@
-"""Continuous backup: the stored format, its reader, and the streamer. See docs/etcd/stream-format.md."""
+"""The stored form of a continuous backup, and its reader and retention. See docs/etcd/stream-format.md."""

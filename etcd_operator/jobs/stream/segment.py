@@ -75,7 +75,8 @@ def _is_compressible(data: bytes) -> bool:
 
 def verified_blocks(segment: bytes) -> list[memoryview]:
     """Return the compressed body of each block. Raises CorruptSegment."""
-    bodies, rest = [], memoryview(segment)
+    bodies: list[memoryview] = []
+    rest = memoryview(segment)
     while rest or not bodies:
         if len(rest) < _HEADER.size:
             raise CorruptSegment("is truncated")

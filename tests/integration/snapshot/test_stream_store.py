@@ -12,9 +12,9 @@ from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.s3 import BucketConfig
 from etcd_operator.jobs.backup import SnapshotRequest, apply_retention
 from etcd_operator.jobs.stream.chain import ChainBroken, read_revisions
-from etcd_operator.jobs.stream.merge import merge_segments
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
 from etcd_operator.jobs.stream.store import Base, Segment, Timeline
+from etcd_operator.jobs.streamer.merge import merge_segments
 from tests.support.minio import MinIO
 from tests.support.s3_fixtures import MinIOBucket, Store, versitygw_only
 from tests.support.streamer import PREFIX, stream_store

@@ -13,8 +13,8 @@ from typing import NamedTuple
 from common.control.condition import timestamp
 from common.snapshot.failure import OBJECT_MISSING, Failure
 from etcd_operator.jobs.stream.segment import CorruptSegment, Event, decode_parts, next_digest
-from etcd_operator.jobs.stream.source import Compacted, Connection, to_event
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline, sequence_number
+from etcd_operator.jobs.streamer.source import Compacted, Connection, to_event
 
 log = logging.getLogger(__name__)
 COMPACTED = "Compacted"
@@ -73,7 +73,7 @@ def _verified_end(store: StreamStore, etcd: Connection, timeline_id: str, own: S
         raise TimelineEnded(CLUSTER_REPLACED, f"the cluster ID changed to {etcd.member.cluster_id:x}")
     start = timeline.start_revision
     newest_base = max((record.revision for record in store.base_records(timeline_id)), default=0)
-    tail = deque(store.segments(timeline_id, newest_base - 1), COMPARED_SEGMENTS)
+    tail = deque(store.segments(timeline_id, max(0, newest_base - COMPARED_REVISIONS)), COMPARED_SEGMENTS)
     while len(tail) > 1 and sum(segment.size for segment in tail) > COMPARED_BYTES:
         tail.popleft()
     end = tail[-1].last if tail else start

@@ -3,8 +3,8 @@
 import pytest
 
 from common.snapshot.manifest import Manifest, Owner
-from etcd_operator.jobs.stream.bases import Backoff, snapshot_reason
 from etcd_operator.jobs.stream.store import Base, Segment
+from etcd_operator.jobs.streamer.bases import Backoff, snapshot_reason
 
 MANIFEST = Manifest(key="k", time="2026-01-01T00:00:00Z", size=1, sha256="", owner=Owner(uid="u"), revision=10)
 BASE = Base(timeline="1-a", manifest=MANIFEST, digest=0, observed=0, auth="enabled/3")

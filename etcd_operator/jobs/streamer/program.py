@@ -17,12 +17,12 @@ from common.snapshot.entrypoint import owner_from, request_from
 from common.snapshot.s3 import Bucket
 from common.snapshot.termination import Terminated, ignore_sigterm, raise_on_sigterm
 from etcd_operator.jobs.backup import SnapshotRequest
-from etcd_operator.jobs.stream.maintenance import Maintenance
-from etcd_operator.jobs.stream.options import parser
-from etcd_operator.jobs.stream.progress import Progress
-from etcd_operator.jobs.stream.server import create_server
 from etcd_operator.jobs.stream.store import StreamStore
-from etcd_operator.jobs.stream.streamer import MAX_RETRY_SECONDS, Streamer
+from etcd_operator.jobs.streamer.maintenance import Maintenance
+from etcd_operator.jobs.streamer.options import parser
+from etcd_operator.jobs.streamer.progress import Progress
+from etcd_operator.jobs.streamer.server import create_server
+from etcd_operator.jobs.streamer.transfer import MAX_RETRY_SECONDS, Streamer
 
 log = logging.getLogger(__name__)
 FLUSH_TIMEOUT_SECONDS = 15.0

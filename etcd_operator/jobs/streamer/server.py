@@ -11,7 +11,7 @@ from typing import Any
 import msgspec
 from prometheus_client import CONTENT_TYPE_PLAIN_0_0_4, generate_latest
 
-from etcd_operator.jobs.stream.progress import REGISTRY, Progress
+from etcd_operator.jobs.streamer.progress import REGISTRY, Progress
 
 REQUEST_TIMEOUT_SECONDS = 10
 

@@ -10,13 +10,13 @@ from contextlib import contextmanager
 from common.snapshot.catalog import Catalog, claim_prefix
 from common.snapshot.failure import PREFIX_TAKEN, Failure
 from etcd_operator.jobs.backup import SnapshotRequest
-from etcd_operator.jobs.stream.bases import NO_BASE, BaseKeeper, snapshot_reason
-from etcd_operator.jobs.stream.merge import merge_segments
-from etcd_operator.jobs.stream.progress import Activity, Progress
-from etcd_operator.jobs.stream.resume import TIMELINE_CONFLICT
 from etcd_operator.jobs.stream.retention import prune_segments, prune_stream_snapshots
 from etcd_operator.jobs.stream.store import Base, StreamStore, contiguous_runs
-from etcd_operator.jobs.stream.streamer import Session, Streamer
+from etcd_operator.jobs.streamer.bases import NO_BASE, BaseKeeper, snapshot_reason
+from etcd_operator.jobs.streamer.merge import merge_segments
+from etcd_operator.jobs.streamer.progress import Activity, Progress
+from etcd_operator.jobs.streamer.resume import TIMELINE_CONFLICT
+from etcd_operator.jobs.streamer.transfer import Session, Streamer
 
 URGENT_SECONDS = 1.0
 """The pause between surveys while the timeline has no base."""

@@ -18,11 +18,11 @@ from common.snapshot.failure import Failure
 from common.snapshot.manifest import Manifest, Owner
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client
 from etcd_operator.jobs.backup_source import select_member
-from etcd_operator.jobs.stream.outbox import Assembler, Batch, Outbox, RevisionSkipped
-from etcd_operator.jobs.stream.progress import Progress
-from etcd_operator.jobs.stream.resume import Position, resume
-from etcd_operator.jobs.stream.source import WINDOW_BYTES, Compacted, Connection, etcd_failure
 from etcd_operator.jobs.stream.store import Segment, StreamStore, Timeline
+from etcd_operator.jobs.streamer.outbox import Assembler, Batch, Outbox, RevisionSkipped
+from etcd_operator.jobs.streamer.progress import Progress
+from etcd_operator.jobs.streamer.resume import Position, resume
+from etcd_operator.jobs.streamer.source import WINDOW_BYTES, Compacted, Connection, etcd_failure
 
 log = logging.getLogger(__name__)
 TOO_OLD = ("3.0.", "3.1.", "3.2.", "3.3.")

@@ -7,7 +7,7 @@ import time
 from typing import Any, NamedTuple
 
 from etcd_operator.jobs.stream.segment import Event, Revision, encode_block, next_digest
-from etcd_operator.jobs.stream.source import Connection, to_event
+from etcd_operator.jobs.streamer.source import Connection, to_event
 
 BLOCK_BYTES = 256 << 10
 """Events are compressed when they reach this size."""

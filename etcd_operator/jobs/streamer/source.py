@@ -16,8 +16,8 @@ from common.snapshot.failure import Failure
 from etcd_operator.client.channel import is_denial
 from etcd_operator.jobs.backup_source import READ_TIMEOUT_SECONDS, UNREACHABLE, Candidate
 from etcd_operator.jobs.login import ETCD_REFUSED
-from etcd_operator.jobs.stream.clock import RevisionClock
 from etcd_operator.jobs.stream.segment import Event
+from etcd_operator.jobs.streamer.clock import RevisionClock
 
 FIRST_KEY = b"\0"
 """As the end of a range, it means all keys."""

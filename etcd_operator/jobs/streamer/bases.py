@@ -14,12 +14,12 @@ from common.snapshot.catalog import read_manifest_at
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest
 from etcd_operator.jobs.backup import SnapshotRequest, snapshot_client, store_snapshot
 from etcd_operator.jobs.backup_keys import is_scheduled_key, snapshot_key
-from etcd_operator.jobs.stream.progress import SNAPSHOTS
 from etcd_operator.jobs.stream.retention import stream_series
 from etcd_operator.jobs.stream.segment import CorruptSegment, decode_parts
-from etcd_operator.jobs.stream.source import WINDOW_BYTES
 from etcd_operator.jobs.stream.store import Base, Segment, StreamStore
-from etcd_operator.jobs.stream.streamer import Session
+from etcd_operator.jobs.streamer.progress import SNAPSHOTS
+from etcd_operator.jobs.streamer.source import WINDOW_BYTES
+from etcd_operator.jobs.streamer.transfer import Session
 
 log = logging.getLogger(__name__)
 NO_BASE, AUTH_CHANGED, LONG_REPLAY = "NoBase", "AuthChanged", "LongReplay"

@@ -1,6 +1,6 @@
 """The bounds of a revision's time."""
 
-from etcd_operator.jobs.stream.clock import MAX_READINGS, RevisionClock
+from etcd_operator.jobs.streamer.clock import MAX_READINGS, RevisionClock
 
 
 def test_a_revision_lies_between_the_last_read_without_it_and_the_first_with_it() -> None:

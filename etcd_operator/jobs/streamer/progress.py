@@ -16,9 +16,9 @@ from common.snapshot.entrypoint import MAX_MESSAGE_LENGTH
 from common.snapshot.failure import Failure
 from common.snapshot.listing import RecoverableWindow
 from common.snapshot.result import shorten
-from etcd_operator.jobs.stream.resume import COMPACTED, Position
-from etcd_operator.jobs.stream.source import Connection
 from etcd_operator.jobs.stream.store import Segment, Timeline
+from etcd_operator.jobs.streamer.resume import COMPACTED, Position
+from etcd_operator.jobs.streamer.source import Connection
 from etcd_operator.observation.stream_report import StreamGap, StreamReport
 
 log = logging.getLogger(__name__)

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, command, table
+from tests.bench import baseline, command, continuous, table
 from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
@@ -104,6 +104,7 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
 async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs = {name: partial(_measure, name, *run) for name, run in _runs(options).items()}
     runs["status"] = partial(command.measure, options.listed)
+    runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
     results: dict[str, Any] = {}
     for name in options.operators or runs:
         print(f"measuring {name}", file=sys.stderr)

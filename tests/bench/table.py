@@ -15,7 +15,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parents[2]
 PAGE = ROOT / "docs" / "benchmarks.md"
 FIGURES = ROOT / ".out" / "figures"
-UNITS = {"ms": "ms", "s": "s", "kb": "KB", "mb": "MB"}
+UNITS = {"ms": "ms", "s": "s", "kb": "KB", "mb": "MB", "percent": "%"}
 CLUSTERS = ("create_p50_ms", "burst_s", "burst_cpu_s", "touch_p50_ms", "rss_end_mb", "idle_cpu_s", "idle_writes")
 MONITORS = ("all_configured_s", "burst_cpu_s", "touch_p50_ms", "touch_max_ms", "rss_end_mb", "idle_cpu_s")
 MANY = ("bare_s", "all_objects_s", "ratio", "burst_cpu_s", "rss_peak_mb", "rss_end_mb", "idle_cpu_s", "idle_writes")
@@ -32,6 +32,10 @@ RESTART = (
 )  # fmt: skip
 SHRINK = (*READY, "gone_s")
 STATUS = ("kubectl_s", "piped_s", "piped_ratio", "terminal_s", "terminal_ratio", "help_s", "help_operator_modules")
+CONTINUOUS = (
+    "lost_p50_s", "lost_max_s", "alone_writes_per_s", "streamed_writes_per_s", "cost_percent", "memory_mb",
+    "memory_tenfold_mb", "idle_uploads", "restore_s", "replay_ratio",
+)  # fmt: skip
 ASKED = ("requests_per_minute", "largest_kb")
 
 
@@ -60,6 +64,7 @@ ROWS = {
     "etcd-ready": Row("## etcd startup", "**triad: etcd**", READY),
     "etcd-upgrade": Row("## etcd under load", "**upgrade 3.5.35 to 3.6.16**", CLIENTS),
     "etcd-resize": Row("## etcd under load", "**resize 3 to 5 to 3**", CLIENTS),
+    "etcd-continuous": Row("## etcd continuous backup", "**triad: etcd**", CONTINUOUS),
     "elasticsearch-restart": Row("## Elasticsearch rolling restart", "**rolling restart of 3 nodes**", RESTART),
     "elasticsearch-shrink": Row("## Elasticsearch drain", "**triad: Elasticsearch**", SHRINK),
     "elasticsearch-asked": Row("## Elasticsearch polling", "**triad: Elasticsearch**", ASKED),

@@ -6,7 +6,7 @@ from common.control.job_commands import JobCommand, run_job_command
 
 PROGRAMS = (
     JobCommand("snapshot", "take a snapshot and upload it to S3 (run by Jobs)", "etcd_operator.jobs.backup"),
-    JobCommand("stream", "stream every revision to S3 (run by a Deployment)", "etcd_operator.jobs.stream.program"),
+    JobCommand("stream", "stream every revision to S3 (run by a Deployment)", "etcd_operator.jobs.streamer.program"),
     JobCommand("restore", "run a step of a restore (run by Jobs and init containers)", "etcd_operator.jobs.restore"),
     JobCommand("list-snapshots", "list the snapshots in S3 (run by Jobs)", "etcd_operator.jobs.listing"),
 )

@@ -54,6 +54,11 @@ class Source:
     selector: str
     size: int
 
+    @property
+    def host(self) -> str:
+        """The name with which clients reach the Service."""
+        return self.endpoint.partition("//")[2].partition(":")[0]
+
     def start(self, cluster: Cluster, namespace: str) -> str:
         """Create the objects, wait for the pods, and return the host:port of the client Service."""
         for manifest in self.manifests:
@@ -70,7 +75,14 @@ class Source:
 
 
 def bitnami_source(
-    name: str, namespace: str, version: str, *, size: int = 3, password: str = "", ca: KeyPair | None = None
+    name: str,
+    namespace: str,
+    version: str,
+    *,
+    size: int = 3,
+    password: str = "",
+    ca: KeyPair | None = None,
+    auto_peer_tls: bool = False,
 ) -> Source:
     """Return a release with the chart's default JWT tokens, and with client and peer certificates if there is a CA.
 
@@ -78,6 +90,7 @@ def bitnami_source(
     """
     labels = {"app.kubernetes.io/name": "etcd", "app.kubernetes.io/instance": name}
     scheme, domain = "https" if ca else "http", f"{name}-headless.{namespace}.svc.cluster.local"
+    peers = "https" if auto_peer_tls else scheme
     service, pods = f"{name}.{namespace}.svc.cluster.local", [f"{name}-{i}" for i in range(size)]
     key = rsa.generate_private_key(65537, 2048).private_bytes(
         Encoding.PEM, PrivateFormat.TraditionalOpenSSL, NoEncryption()
@@ -90,12 +103,13 @@ def bitnami_source(
         "ETCD_AUTH_TOKEN": JWT_SETTINGS.format(folder=f"{CERTS}/token"),
         "ETCD_ADVERTISE_CLIENT_URLS": f"{scheme}://$(MY_POD_NAME).{domain}:2379,{scheme}://{service}:2379",
         "ETCD_LISTEN_CLIENT_URLS": f"{scheme}://0.0.0.0:2379",
-        "ETCD_INITIAL_ADVERTISE_PEER_URLS": f"{scheme}://$(MY_POD_NAME).{domain}:2380",
-        "ETCD_LISTEN_PEER_URLS": f"{scheme}://0.0.0.0:2380",
+        "ETCD_INITIAL_ADVERTISE_PEER_URLS": f"{peers}://$(MY_POD_NAME).{domain}:2380",
+        "ETCD_LISTEN_PEER_URLS": f"{peers}://0.0.0.0:2380",
         "ETCD_INITIAL_CLUSTER_TOKEN": "etcd-cluster-k8s",
-        "ETCD_INITIAL_CLUSTER": ",".join(f"{pod}={scheme}://{pod}.{domain}:2380" for pod in pods),
+        "ETCD_INITIAL_CLUSTER": ",".join(f"{pod}={peers}://{pod}.{domain}:2380" for pod in pods),
         "MEMBER_URLS": " ".join(f"{scheme}://{pod}.{domain}:2379" for pod in pods),
         "ENOUGH": str((size + 1) // 2),
+        "ETCD_PEER_AUTO_TLS": str(auto_peer_tls).lower(),
         "PATH": "/usr/local/bin",
         **({"ETCDCTL_USER": "root:$(ETCD_ROOT_PASSWORD)"} if password else {}),
     }

@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 import base64
+import subprocess
+import sys
 import time
+from dataclasses import replace
 from typing import Any
 
 import grpc
@@ -13,8 +16,12 @@ from aetcd.rpc import rpc_pb2_grpc
 from common.certificates.generate import issue_certificate
 from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
+from tests.e2e.bucket import Bucket
 from tests.e2e.etcd.conftest import Etcd
+from tests.e2e.etcd.etcdctl import Etcdctl
+from tests.e2e.etcd.test_restore import ask, schedules
 from tests.e2e.etcd.test_tls import read_secret
+from tests.support.servers import program
 
 FIRST, SECOND = "open-sesame-1", "open-sesame-2"
 TIMEOUT_SECONDS = 30  # seconds: password hashing is deliberately slow, more so on a busy machine
@@ -143,6 +150,36 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
     reported = str(events) + str(etcd.read())
     assert FIRST not in reported
     assert SECOND not in reported
+
+
+def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Bucket) -> None:
+    put_password(etcd, "root", FIRST)
+    auth = {"rootPasswordSecret": {"name": "root"}}
+    etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth=auth, snapshots=schedules(bucket))
+    settled(etcd)
+    anybody = Etcdctl(f"http://{etcd.address()}:2379")
+    first, second = (replace(anybody, user=f"root:{password}") for password in (FIRST, SECOND))
+    assert "user name is empty" in anybody.attempt("put", "key", "0").text
+    first("put", "key", "1")
+    taken = ask(etcd, "EtcdSnapshot", "first", clusterName=etcd.name)
+
+    put_password(etcd, "root", SECOND)
+    second("put", "key", "2")
+    restored = ask(etcd, "EtcdRestore", "back", clusterName=etcd.name, source={"key": taken["key"]})
+    assert restored["safetySnapshotKey"] in bucket.objects()
+    assert second("get", "key", "--print-value-only") == "1", "the snapshot's password is changed again"
+    etcd.settle(3)
+
+    second("user", "passwd", "root", "--interactive=false", stdin="manual")
+    eventually(lambda: State("rejects the root password" in str(etcd.read()["status"]), "not reported"), 120)
+    put_password(etcd, "root", "manual")
+    etcd.settle(3, lambda: etcd.condition("Available")["status"] == "True")
+    connect = ["-m", "common.cli", "connect", f"etcd/{etcd.name}", "-n", etcd.namespace, "--"]
+    command = [sys.executable, *connect, str(program("etcd-3.6.16", "etcdctl")), "user", "list"]
+    assert subprocess.run(command, capture_output=True, text=True, timeout=120, check=True).stdout == "root\n"
+
+    etcd.edit(auth=None)
+    anybody("put", "key", "3")
 
 
 def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:

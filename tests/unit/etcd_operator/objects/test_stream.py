@@ -44,7 +44,7 @@ def test_the_pod_has_the_access_and_placement_of_a_snapshot_job():
     assert (spec["nodeSelector"], spec["serviceAccountName"]) == ({"pool": "db"}, "b")
     assert "runAsUser" not in spec["securityContext"]
     (theirs,), (ours,) = job["containers"], spec["containers"]
-    assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args"}
+    assert {field for field in theirs if theirs[field] != ours[field]} == {"name", "args", "resources"}
     assert ours["args"] == ["etcd_operator", "stream", *theirs["args"][2:], "--port=8080"]
 
 

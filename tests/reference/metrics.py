@@ -15,6 +15,7 @@ INTRODUCTION = """\
 Each operator serves these metrics at `/metrics` on its `--metrics-bind-address`, together with the standard `process_*`
 metrics. A metric about a cluster has samples only once the operator has observed a value for it.
 [Monitoring](../monitoring.md) covers scraping, alerts and dashboards."""
+STREAMER = "etcd_operator.jobs.stream.progress"
 
 
 class _EveryValue(dict[str, float]):
@@ -26,8 +27,9 @@ class _EveryValue(dict[str, float]):
 
 def registered(package: str) -> Iterator[tuple[str, str, str, str]]:
     """The name, type, labels and help of one operator's metrics. The registry is global, so use a new process."""
-    import_module(f"{package}.operator")
-    for collector in import_module("common.control.metrics").REGISTRY._collector_to_names:
+    import_module(STREAMER if package == STREAMER else f"{package}.operator")
+    registry = import_module(STREAMER if package == STREAMER else "common.control.metrics").REGISTRY
+    for collector in registry._collector_to_names:
         if update := getattr(collector, "update", None) or getattr(collector, "show", None):
             update(("kind", "namespace", "name"), _EveryValue(any=0.0))  # it omits families without samples
         for family in () if isinstance(collector, ProcessCollector) else collector.collect():
@@ -43,6 +45,7 @@ def page() -> Iterator[str]:
     }
     shared = [row for row in rows["etcd"] if all(row in others for others in rows.values())]
     own = {f"{name} operator": [row for row in found if row not in shared] for name, found in rows.items()}
+    own["etcd streamer, on port 8080 of its own pod"] = list(registered(STREAMER))
     yield "# Metrics reference"
     yield INTRODUCTION
     for heading, found in {"All operators": shared, **own}.items():

@@ -1,1 +1,0 @@
-from etcd_operator.jobs.streamer.program import main  # noqa: D100, F401

@@ -14,7 +14,7 @@ class Ensemble:
     """Starts with one member. `password` is what `ctl` logs in with."""
 
     def __init__(self, folder: Path, module: str) -> None:
-        self.port, self._peer_port = free_port(), free_port()
+        self.port, self.peer_port, self.metrics_port = free_port(), free_port(), free_port()
         self.members: dict[str, Process] = {}
         self.password = ""
         self.folder = folder
@@ -27,7 +27,7 @@ class Ensemble:
     def start(self) -> str:
         """Start the first member, or add and start a learner. Return its address."""
         address, state = f"127.0.0.{len(self.members) + 1}", "existing" if self.members else "new"
-        peers = {a: f"http://{a}:{self._peer_port}" for a in (*self.members, address)}
+        peers = {a: f"http://{a}:{self.peer_port}" for a in (*self.members, address)}
         if self.members:
             self.ctl("member", "add", address, "--learner", f"--peer-urls={peers[address]}")
         flags = {
@@ -37,6 +37,7 @@ class Ensemble:
             "advertise-client-urls": self.url(address),
             "listen-peer-urls": peers[address],
             "initial-advertise-peer-urls": peers[address],
+            "listen-metrics-urls": f"http://{address}:{self.metrics_port}",
             "initial-cluster": ",".join(f"{name}={url}" for name, url in peers.items()),
             "initial-cluster-state": state,
             "election-timeout": 500,

@@ -20,10 +20,10 @@ from etcd_operator.objects.names import DATA_VOLUME, OPERATOR, pod_labels
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import SourceObservation
 from etcd_operator.observation.login import password_text, with_passwords
-from etcd_operator.observation.state import decode_record
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observation.tls_keys import ACCEPTED_SECRET_KEYS, find_secret_keys
 from etcd_operator.observe.resources import cluster_keys
+from etcd_operator.observe.restore import read_record
 
 
 async def source_access(
@@ -105,10 +105,8 @@ def find_manager(observed: Observation, world: World) -> str:
     """Return another cluster resource whose record lists the source's cluster ID and one of its members."""
     urls = {member.url for member in observed.members}
     for key in cluster_keys(world) if urls else ():
-        found = world.store(CONFIG_MAP).get(key.namespace, f"{key.name}-members")
-        if key == observed.key or found is None or isinstance(found.data, UnsetType):
-            continue
-        record = decode_record(msgspec.json.decode(found.data, type=dict[str, str]))
-        if record.cluster_id in (0, observed.cluster_id) and any(url in urls for _, url in record.initial_cluster):
+        record = read_record(world.store(CONFIG_MAP).get(key.namespace, f"{key.name}-members"))
+        same = key != observed.key and record.cluster_id in (0, observed.cluster_id)
+        if same and any(url in urls for _, url in record.initial_cluster):
             return f"{key.namespace}/{key.name}"
     return ""

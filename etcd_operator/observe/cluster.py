@@ -39,6 +39,7 @@ from etcd_operator.observation.tls import TlsConfig
 from etcd_operator.observation.tls_switch import current_tls_config
 from etcd_operator.observe.auth import observe_auth, observe_credentials, root_login
 from etcd_operator.observe.backup import SNAPSHOT_FORMAT
+from etcd_operator.observe.leaderless import with_leaderless_members
 from etcd_operator.observe.live_import import current_import_state, with_source
 from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores
@@ -118,9 +119,9 @@ async def _build_observation(
         credentials = await observe_credentials(key, resource.metadata.uid, login, credentials, world)
     if running and tls.can_connect and not world.offline:
         leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
-        report = await query_cluster(
-            running, record.cluster_id if record else 0, may_authenticate=leaves_3_4, credentials=credentials
-        )
+        known = record.cluster_id if record else 0
+        report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
+        report = await with_leaderless_members(report, running, known, credentials)
         if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
             report = ClusterReport()
     observed = Observation(

@@ -26,6 +26,7 @@ class MemberMetrics(Struct, frozen=True, kw_only=True):
     version: str = ""
     has_leader: bool = False
     applied_index: int = 0
+    revision: int = 0
     reached: frozenset[int] = frozenset()
     """The peers that have answered its probes, which it sends to their peer URLs every few seconds."""
     sent_to: frozenset[int] = frozenset()
@@ -47,6 +48,7 @@ def parse_metrics(text: str) -> MemberMetrics:
         version=max(samples.get("server_version", {}), default=""),
         has_leader="server_has_leader" in samples,
         applied_index=int(samples.get("server_proposals_applied_total", {}).get("", 0)),
+        revision=int(samples.get("debugging_mvcc_current_revision", {}).get("", 0)),
         reached=ids("network_peer_round_trip_time_seconds_sum"),
         sent_to=ids("network_peer_sent_bytes_total"),
     )

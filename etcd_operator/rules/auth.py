@@ -103,7 +103,9 @@ def sync_auth(observed: Observation) -> Plan | None:
         return None
     else:
         desired = desired_auth(observed.key.name, auth)
-        found = diff_auth(desired, current.live, current.managed, current.secrets, enabled=auth.enabled)
+        adopting = current.login is not None and current.live.enabled and ROOT not in current.managed.passwords
+        secrets = {**current.secrets, ROOT: ""} if adopting else current.secrets  # a working password is kept
+        found = diff_auth(desired, current.live, current.managed, secrets, enabled=auth.enabled)
         changes = tuple(describe_change(change) for change in found) or ("only the recorded state",)
     message = f"Updating users and roles: {', '.join(changes)}"[:500]
     return proceed("Authenticating", message, calls.ChangeAuth(changes)) if changes else None
@@ -160,7 +162,8 @@ def diff_auth(
 
 def _role_changes(desired: DesiredAuth, live: LiveAuth) -> Iterator[calls.AuthChange]:
     for role, grants in sorted(desired.roles.items()):
-        if role not in live.roles:
+        # The role root works without being defined, and any change invalidates the JWTs of all clients.
+        if role not in live.roles and not (role == ROOT and ROOT in live.users.get(ROOT, ())):
             yield calls.AddRole(role)
         if role == ROOT:
             continue

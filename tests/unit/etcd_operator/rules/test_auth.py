@@ -187,3 +187,11 @@ def test_wrong_password_is_reported_although_the_members_show_their_status() -> 
     degraded = next(c for c in plan.conditions if c.type == "Degraded")
     assert (degraded.status, degraded.reason) == ("True", "OperatorDenied")
     assert "key password of Secret admin" in degraded.message
+
+
+def test_authentication_of_an_imported_cluster_is_left_as_it_is() -> None:
+    """The Bitnami image grants the role root without defining it."""
+    live = LiveAuth(enabled=True, users={"root": frozenset({"root"})})
+    there = AuthObservation(live=live, login=PasswordSource(name="admin"), secrets={"root": "uid/1"})
+    observed = with_auth({"rootPasswordSecret": {"name": "admin"}}, there, tls={"mode": "Off"})
+    assert todo(observed) == [ChangeAuth(("only the recorded state",))]

@@ -91,8 +91,10 @@ def _reported_state(report: StreamReport) -> Condition:
             return _is("False", "StreamOvertaken", f"taking a full snapshot after a gap: {gap.message}")
         doing = "starting" if report.reason == "Starting" else "taking the full snapshot that the stream builds on"
         return _is("Unknown", "StreamerStarting", f"the streamer is {doing}")
-    if not report.streaming and (stalled or not report.windows or report.reason in PERMANENT_REASONS):
+    if not report.streaming and (stalled or report.reason in PERMANENT_REASONS):
         return _is("False", report.reason or "Failed", report.message)
+    if not report.timeline or not report.windows:
+        return _is("Unknown", "StreamerStarting", f"the streamer is retrying: {report.message}")
     if stalled:
         return _is("False", "StreamStalled", f"the backup is more than {STALLED_SECONDS} seconds behind")
     if report.warning:

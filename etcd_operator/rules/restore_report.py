@@ -26,7 +26,7 @@ def describe_recovery(done: FinishedRecovery) -> str:
     if done.after != done.snapshot:
         message += f"; the cluster continues from revision {done.after}"
     if done.timeline and done.before < done.snapshot:
-        message += "; any later writes are lost"
+        message += "; later writes are not restored"
     elif done.before:
         lost = max(0, done.before - (done.snapshot or done.after))
         # A difference this large includes the bump of an earlier restore, so it does not count writes.

@@ -71,7 +71,7 @@ def read_bucket(
         raise BucketError(f"Reading the bucket needs a Job in namespace {subject.namespace}: {error.message}") from None
     try:
         pod = _await_end(api, job, defaults.image, timeout)
-        return _result(api, pod, url_of(subject, place), defaults.image)
+        return _result(api, pod, f"{'restore from' if target else 'read'} {url_of(subject, place)}", defaults.image)
     finally:
         with suppress(ApiError):
             api.delete(JOB, subject.namespace, name, job["metadata"]["uid"])
@@ -134,10 +134,10 @@ def _await_end(api: Api, job: Object, image: str, timeout: float) -> Object:
     raise BucketError(f"Job {name} did not read the bucket within {timeout:g}s. {advice}")
 
 
-def _result(api: Api, pod: Object, url: str, image: str) -> Listing:
+def _result(api: Api, pod: Object, action: str, image: str) -> Listing:
     result = read_result([_typed(pod, Pod)], BaseResult)
     if result.reason:
-        raise BucketError(f"Cannot read {url}: {result.reason}: {result.message}", checked=True)
+        raise BucketError(f"Cannot {action}: {result.reason}: {result.message}", checked=True)
     path = POD.path(pod["metadata"]["namespace"], pod["metadata"]["name"])
     log = api.request("GET", f"{path}/log", query={"container": PROGRAM})
     if (listing := from_log(log)) is not None:

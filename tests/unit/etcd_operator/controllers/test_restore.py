@@ -23,7 +23,7 @@ from etcd_operator.controllers.restore import EtcdRestoreObservation, analyze, s
 from etcd_operator.objects.restore import JobContext
 from etcd_operator.observation.recovery import ActiveRestore, FinishedRecovery, RecoveryState
 from etcd_operator.observation.restore import ObservedRestoreJob, RestoreRequest, RestoreSource
-from etcd_operator.observation.restore_result import RestoreResult, SelectedSnapshot
+from etcd_operator.observation.restore_result import Replay, RestoreResult, SelectedSnapshot
 from etcd_operator.observe.restore import pending_requests
 from tests.support.etcd.resources import CLUSTER, Cluster
 
@@ -225,3 +225,12 @@ async def test_blocker_is_reported_before_the_snapshot_is_read() -> None:
 def test_name_must_fit_a_label() -> None:
     long = msgspec.structs.replace(observation(), key=KEY._replace(name="a" * 64))
     assert analyze(long).status["message"].startswith("NameTooLong")
+
+
+def test_status_has_the_replayed_revision_and_not_that_of_the_base() -> None:
+    replay = Replay(prefix="ns/db", timeline="1-ab", revision=50, time="2026-11-25T02:00:00.250Z")
+    verified = observation(run=chosen(outcome=RestoreResult(chosen=msgspec.structs.replace(CHOSEN, replay=replay))))
+    done = msgspec.structs.replace(DONE, snapshot=50, timeline=replay.timeline, revision_time=replay.time)
+    for observed in (verified, observation(recovery_state=RecoveryState(finished=(done,)))):
+        status = analyze(observed).status
+        assert (status["revision"], status["timeline"], status["revisionTime"]) == (50, "1-ab", replay.time)

@@ -173,8 +173,8 @@ def test_result_names_the_revision_the_time_and_the_loss():
 @pytest.mark.parametrize(
     ("before", "loss"),
     [
-        (0, "any later writes are lost"),
-        (40, "any later writes are lost"),
+        (0, "later writes are not restored"),
+        (40, "later writes are not restored"),
         (BILLION + 9, "all later revisions are lost"),
     ],
 )

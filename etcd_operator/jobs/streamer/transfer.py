@@ -27,10 +27,12 @@ from etcd_operator.jobs.streamer.source import WINDOW_BYTES, Compacted, Connecti
 log = logging.getLogger(__name__)
 TOO_OLD = ("3.0.", "3.1.", "3.2.", "3.3.")
 """These releases cannot fragment a watch response, which would have to fit in memory."""
-BUSY_REVISIONS_PER_SECOND = 600
+BUSY_REVISIONS_PER_SECOND = 250
 """Above this rate, etcd's history is read in batches, at a tenth of the CPU time of a message per revision."""
 BATCH_PAUSE_SECONDS = 0.2
 RATE_WINDOW_SECONDS = 0.2
+BUSY_AFTER_SECONDS = 1.0
+"""A short burst stays on the watch, which a compaction of the current revision cannot overtake."""
 STALL_SECONDS = 5.0
 """How long a watch stays open while S3 takes nothing. etcd keeps its unread responses in memory."""
 FIRST_RETRY_SECONDS = 0.1
@@ -172,7 +174,7 @@ class Streamer:
         return session
 
     def _follow(self, session: Session, digest: int) -> None:
-        rate = _Rate(session.received)
+        rate = WriteRate(session.received, time.monotonic())
         while True:
             assembler = Assembler(session.etcd, self.outbox, session.received, digest)
             with session.etcd.watch(session.received + 1) as responses:
@@ -184,23 +186,29 @@ class Streamer:
                         raise Failure("RevisionSkipped", str(skipped)) from None
                     session.received, digest = assembler.revision, assembler.digest
                     caught_up = session.received >= response.header.revision
-                    if not self.outbox.wait_for_room(STALL_SECONDS) or (caught_up and rate.is_busy(session.received)):
+                    busy = caught_up and rate.is_busy(session.received, time.monotonic())
+                    if busy or not self.outbox.wait_for_room(STALL_SECONDS):
                         break
             time.sleep(BATCH_PAUSE_SECONDS)
             self.outbox.wait_for_room()
 
 
-class _Rate:
-    def __init__(self, revision: int) -> None:
-        self._since, self._revision = time.monotonic(), revision
+class WriteRate:
+    """Measures the rate of revisions in short windows."""
 
-    def is_busy(self, revision: int) -> bool:
-        """Whether a window has just ended in which the rate was high."""
-        elapsed, count = time.monotonic() - self._since, revision - self._revision
+    def __init__(self, revision: int, now: float) -> None:
+        self._revision = revision
+        self._window_start = self._last_calm = now
+
+    def is_busy(self, revision: int, now: float) -> bool:
+        """Whether a window has just ended, and the rate has been high for some time."""
+        elapsed = now - self._window_start
         if elapsed < RATE_WINDOW_SECONDS:
             return False
-        self._since, self._revision = self._since + elapsed, revision
-        return count > elapsed * BUSY_REVISIONS_PER_SECOND
+        if revision - self._revision <= elapsed * BUSY_REVISIONS_PER_SECOND:
+            self._last_calm = now
+        self._window_start, self._revision = now, revision
+        return now - self._last_calm >= BUSY_AFTER_SECONDS
 
 
 def _back_off(delay: float) -> float:

@@ -8,6 +8,7 @@ import time
 
 from aetcd import rpc
 
+from etcd_operator.jobs.streamer.transfer import BUSY_AFTER_SECONDS
 from tests.integration.snapshot.streaming import Rig, rig
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.s3_fixtures import versitygw_only
@@ -84,7 +85,8 @@ def test_two_streamers_share_one_timeline_under_a_high_rate_of_writes(rig: Rig) 
     rig.start_etcd()
     streamers = [rig.streamer(merge_interval=0.5), rig.streamer(merge_interval=0.7)]
     (timeline,) = {streamer.wait_until_recoverable(1).timeline for streamer in streamers}
-    for _ in range(10):
+    end = time.monotonic() + 3 * BUSY_AFTER_SECONDS
+    while time.monotonic() < end:
         puts = {b"%d" % n: rig.kv.Put.future(rpc.PutRequest(key=b"%d" % n, value=b"x")) for n in range(200)}
         rig.history |= {put.result().header.revision: [(key, b"x")] for key, put in puts.items()}
     streamers[0].stop()

@@ -85,6 +85,44 @@ spec:
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
+  name: triad.import-clusters
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+      - apiGroups: [data.triad.dev]
+        apiVersions: ["*"]
+        operations: [CREATE, UPDATE]
+        resources: [etcdclusters]
+  matchConditions:
+    - name: spec-changed
+      expression: has(object.spec) && (oldObject == null || object.?spec != oldObject.?spec)
+  variables:
+    - name: path
+      expression: "request.kind.kind.endsWith('Restore') ? 'spec.template.' : 'spec.'"
+    - name: spec
+      expression: "variables.path == 'spec.' ? dyn(object).spec : dyn(object).spec.?template.orValue(null)"
+    - name: oldSpec
+      expression: "(variables.path == 'spec.' ? dyn(oldObject).?spec : dyn(oldObject).?spec.?template).orValue(null)"
+    - name: endpoints
+      expression: variables.spec.?importFrom.?endpoints.orValue(null)
+  validations:
+    - expression: |-
+        variables.endpoints == null ||
+        variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
+        authorizer.group('').resource('secrets').check('get').allowed() ||
+        authorizer.requestResource.check('import-clusters').allowed()
+      reason: Forbidden
+      message: >-
+        spec.importFrom.endpoints: the operator would connect to these addresses for you, and change the members of
+        the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
+        triad.import-clusters.
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
   name: triad.storage-classes
   labels:
     app.kubernetes.io/part-of: triad
@@ -385,6 +423,16 @@ metadata:
     app.kubernetes.io/part-of: triad
 spec:
   policyName: triad.certificates
+  validationActions: [Deny]
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: triad.import-clusters
+  labels:
+    app.kubernetes.io/part-of: triad
+spec:
+  policyName: triad.import-clusters
   validationActions: [Deny]
 ---
 apiVersion: admissionregistration.k8s.io/v1

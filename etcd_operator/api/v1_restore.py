@@ -22,6 +22,10 @@ class EtcdRestoreSpec(Struct, rename="camel", frozen=True, kw_only=True):
     ] = RestoreFrom()
     template: Annotated[EtcdClusterSpec | None, doc("Spec of the cluster to create if it does not exist.")] = None
 
+    def __post_init__(self) -> None:
+        if self.template is not None and self.template.import_from is not None:
+            raise ValueError("template.importFrom cannot be used, because the restore provides the data; remove it")
+
 
 class EtcdRestoreStatus(Struct, rename="camel", frozen=True, kw_only=True):
     """Observed state of the restore."""

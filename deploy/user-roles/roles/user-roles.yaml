@@ -132,3 +132,14 @@ rules:
   - apiGroups: [monitoring.coreos.com]
     resources: [alertmanagerconfigs]
     verbs: [get, list, watch, create, update, patch, delete, deletecollection]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+metadata:
+  name: triad.import-clusters
+  labels:
+    app.kubernetes.io/part-of: triad
+rules:
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclusters]
+    verbs: [import-clusters]

@@ -13,7 +13,7 @@ from tests.integration.tenancy.kinds import GUARDED, KINDS, VERSIONS
 from tests.integration.tenancy.users import User, binding, rbac
 from tests.support.waiting import eventually
 
-GRANTS = ("select-namespaces", "scrape-namespaces", "use-server-credentials")
+GRANTS = ("select-namespaces", "scrape-namespaces", "use-server-credentials", "import-clusters")
 EQUIVALENT_RIGHTS = [
     {"apiGroups": [""], "resources": ["secrets"], "verbs": ["get"]},
     {"apiGroups": [""], "resources": ["pods"], "verbs": ["list"]},

@@ -67,6 +67,7 @@ ISSUER = {
     "version": "3.6.16",
     "tls": {"mode": "CertManager", "issuerRef": {"name": "company", "kind": "ClusterIssuer"}},
 }
+IMPORT = {"version": "3.6.16", "importFrom": {"endpoints": ["http://etcd.invalid:2379"]}}
 ZONE_CLASSES = {"zones": ["a", "b"], "storage": {"storage-class-provisioner": "example.invalid/disk"}}
 
 
@@ -80,6 +81,7 @@ def nested(path, value):
 def _guarded():
     yield "certificates", "EtcdCluster", "tls.issuerRef", ISSUER
     yield "certificates", "EtcdRestore", "template.tls.issuerRef", {"template": ISSUER}
+    yield "import-clusters", "EtcdCluster", "importFrom.endpoints", IMPORT
     yield "storage-classes", LEGACY_ELASTICSEARCH, "storage.storage-class-provisioner", ZONE_CLASSES
     for kind, prefixes in SELECTS.items():
         for prefix in prefixes:

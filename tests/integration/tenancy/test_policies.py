@@ -6,7 +6,7 @@ import pytest
 
 from prom_operator.api.alertmanager_config import V1ALPHA1, V1BETA1
 from tests.integration.tenancy.conftest import GRANTS
-from tests.integration.tenancy.kinds import GUARDED, ISSUER, KINDS, LEGACY_ELASTICSEARCH, ZONE_CLASSES, nested
+from tests.integration.tenancy.kinds import GUARDED, IMPORT, ISSUER, KINDS, LEGACY_ELASTICSEARCH, ZONE_CLASSES, nested
 from tests.integration.tenancy.users import binding, rbac
 from tests.support.waiting import eventually
 
@@ -67,6 +67,9 @@ def test_tenant_can_label_and_delete_what_a_privileged_author_created(user, poli
         ("EtcdCluster", ISSUER, {"size": 5}, True),
         ("EtcdCluster", ISSUER, {"tls": {"names": ["other.invalid"]}}, False),
         ("EtcdCluster", ISSUER, {"clusterDomain": "other.invalid"}, False),
+        ("EtcdCluster", IMPORT, {"importFrom": {"cutover": True}}, True),
+        ("EtcdCluster", IMPORT, {"importFrom": None}, True),
+        ("EtcdCluster", IMPORT, {"importFrom": {"endpoints": ["http://other.invalid:2379"]}}, False),
         ("EtcdRestore", {"template": ISSUER}, {"clusterName": "other"}, False),
         (LEGACY_ELASTICSEARCH, ZONE_CLASSES, {"data-node-replicas": 3}, True),
         (LEGACY_ELASTICSEARCH, ZONE_CLASSES, {"zones": ["a"]}, True),

@@ -6,6 +6,7 @@ import pytest
 
 from common.kube.resource import ROLE_BINDING, resource_of
 from tests.integration.tenancy.chart import ROOT, objects
+from tests.integration.tenancy.conftest import GRANTS
 from tests.integration.tenancy.kinds import KINDS, LEGACY_ELASTICSEARCH
 from tests.integration.tenancy.users import binding
 
@@ -46,9 +47,7 @@ def test_alertmanager_configs_need_their_own_role(user):
     assert user("tenant").create("AlertmanagerConfig").status == 201
 
 
-@pytest.mark.parametrize(
-    "grant", ["select-namespaces", "scrape-namespaces", "use-server-credentials", "edit-alertmanagerconfigs"]
-)
+@pytest.mark.parametrize("grant", [*GRANTS, "edit-alertmanagerconfigs"])
 def test_admin_cannot_bind_a_grant(user, namespace, grant):
     manifest = binding("admin", f"triad.{namespace}-operators.triad.{grant}")
     assert "not currently held" in user("admin").request("POST", ROLE_BINDING.path(namespace), manifest).message

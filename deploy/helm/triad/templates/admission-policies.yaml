@@ -47,6 +47,22 @@
       messageExpression: >-
         variables.path + 'tls.issuerRef: the operator would request certificates for you. Remove the field and use
         tls.mode Own, or ask for permission to create certificates.cert-manager.io in this namespace.'
+---
+{{ include "triad.tenancy.policy" (dict "root" . "name" "import-clusters" "resources" (dict
+  "data.triad.dev" "etcdclusters")) }}
+    - name: endpoints
+      expression: variables.spec.?importFrom.?endpoints.orValue(null)
+  validations:
+    - expression: |-
+        variables.endpoints == null ||
+        variables.endpoints == variables.oldSpec.?importFrom.?endpoints.orValue(null) ||
+        authorizer.group('').resource('secrets').check('get').allowed() ||
+        authorizer.requestResource.check('import-clusters').allowed()
+      reason: Forbidden
+      message: >-
+        spec.importFrom.endpoints: the operator would connect to these addresses for you, and change the members of
+        the cluster there. Restore a snapshot instead, or ask for a RoleBinding to ClusterRole
+        {{ $prefix }}.import-clusters.
 {{- end }}
 
 {{- if .Values.elasticsearch.enabled }}

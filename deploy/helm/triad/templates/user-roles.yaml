@@ -98,4 +98,14 @@ rules:
     resources: [alertmanagerconfigs]
     verbs: [{{ $write }}]
 {{- end }}
+{{- if .Values.etcd.enabled }}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: ClusterRole
+{{ include "triad.tenancy.metadata" (list . "import-clusters") }}
+rules:
+  - apiGroups: [data.triad.dev]
+    resources: [etcdclusters]
+    verbs: [import-clusters]
+{{- end }}
 {{- end }}

@@ -28,6 +28,7 @@ from common.snapshot.entrypoint import (
 from common.snapshot.failure import PERMANENT_REASONS, Failure
 from common.snapshot.manifest import MANIFEST_SUFFIX, Manifest, Owner
 from common.snapshot.s3 import PART_BYTES, Bucket, StoredObject, upload
+from common.snapshot.termination import defer_sigterm
 from etcd_operator.jobs.backup_keys import belongs_to_series, is_scheduled_key, listing_prefix, snapshot_key
 from etcd_operator.jobs.backup_source import (
     NO_QUORUM,
@@ -212,7 +213,9 @@ def _stream_to_bucket(
 def _blobs(stub: Any, member: Candidate, timeout: float) -> Iterator[bytes]:
     left = 1
     try:
-        for piece in stub.Snapshot(rpc.SnapshotRequest(), timeout=timeout):
+        with defer_sigterm():  # a channel never closes if gRPC is interrupted before it starts the call's thread
+            pieces = stub.Snapshot(rpc.SnapshotRequest(), timeout=timeout)
+        for piece in pieces:
             left = piece.remaining_bytes
             yield piece.blob
     except grpc.RpcError as error:

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 import hashlib
+import signal
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from types import SimpleNamespace
 from typing import Any
 
 import grpc
@@ -20,6 +22,7 @@ from common.snapshot.failure import CHECKSUM_MISMATCH, Failure
 from common.snapshot.manifest import Manifest, Owner
 from common.snapshot.result import MAX_MESSAGE_BYTES, decode_result
 from common.snapshot.s3 import BucketConfig, StoredObject
+from common.snapshot.termination import Terminated, raise_on_sigterm
 from etcd_operator.jobs import backup as program
 from etcd_operator.jobs.backup import SnapshotRequest, abort_stale_uploads, apply_retention, delete_incomplete_snapshots
 from etcd_operator.jobs.backup_keys import belongs_to_series, listing_prefix, snapshot_key
@@ -339,3 +342,17 @@ def test_long_keys_leave_room_for_fewer() -> None:
 def test_unknown_termination_message_is_ignored() -> None:
     assert decode_result("OOMKilled", SnapshotResult) is None
     assert decode_result("", SnapshotResult) is None
+
+
+def test_sigterm_does_not_interrupt_the_start_of_the_stream() -> None:
+    opened = []
+
+    def open_stream(*_: Any, **__: Any) -> list[Any]:
+        signal.raise_signal(signal.SIGTERM)
+        opened.append(True)
+        return []
+
+    member: Any = None
+    with pytest.raises(Terminated), raise_on_sigterm():
+        next(program._blobs(SimpleNamespace(Snapshot=open_stream), member, 1))
+    assert opened

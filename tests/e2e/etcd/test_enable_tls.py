@@ -52,7 +52,7 @@ def await_backups(etcd: Etcd) -> None:
     def revisions() -> tuple[int, int]:
         status = etcd.read()["status"]
         taken = max((snapshot["revision"] for snapshot in status.get("snapshots", [])), default=0)
-        return taken, (status.get("continuousBackup") or {}).get("lastRevision", 0)
+        return taken, max((stream.get("lastRevision", 0) for stream in status.get("continuousBackup", [])), default=0)
 
     before = max(revisions())
     eventually(lambda: State(min(revisions()) > before, f"{revisions()} after {before}"), SETTLED_WITHIN)

@@ -11,8 +11,8 @@ import pytest
 from common.control.key import Key
 from common.control.plan import Apply, Delete, Plan
 from common.kube.compare import APPLIED_HASH, with_applied_hash
-from common.kube.objects import ObjectMeta, Pod
-from common.kube.resource import POD
+from common.kube.objects import ObjectMeta, Pod, RawObject
+from common.kube.resource import CONFIG_MAP, POD
 from common.resources.decode import decode
 from common.resources.kind import Kind
 from common.snapshot.api import Destination
@@ -234,3 +234,13 @@ def test_status_has_the_replayed_revision_and_not_that_of_the_base() -> None:
     for observed in (verified, observation(recovery_state=RecoveryState(finished=(done,)))):
         status = analyze(observed).status
         assert (status["revision"], status["timeline"], status["revisionTime"]) == (50, "1-ab", replay.time)
+
+
+async def test_restore_waits_for_the_end_of_a_live_import() -> None:
+    there = Cluster()
+    there.add(v1.KIND, "db", CLUSTER)
+    members = {"metadata": {"name": "db-members", "namespace": "default"}, "data": {"import": '{"stage":"Joining"}'}}
+    there.world.store(CONFIG_MAP).put(msgspec.json.decode(msgspec.json.encode(members), type=RawObject))
+    plan = await there.plan(there.add(v1_restore.KIND, "back", {"clusterName": "db", "source": {}}))
+    assert (plan.steps, plan.status["phase"]) == ((), "Pending")
+    assert "is importing" in plan.status["message"]

@@ -19,6 +19,8 @@ _DENIALS = (
     EMPTY_USER_ERROR,
     PERMISSION_DENIED_ERROR,
     "auth: permission denied",
+    "user name not found",  # the common name of the client certificate is no user
+    "auth: user not found",
     "invalid auth token",
     "revision of auth store is old",
     "auth: revision in header is old",

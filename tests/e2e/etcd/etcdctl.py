@@ -10,6 +10,8 @@ from deploy.install.waiting import State, eventually
 from tests.support.servers import program
 
 SUCCEEDS_WITHIN = 90  # seconds
+_TIMEOUTS = ("--dial-timeout=15s", "--command-timeout=30s")
+"""Long, because a command that timed out may have taken effect, and then fails when it is repeated."""
 
 
 @dataclass(frozen=True)
@@ -23,8 +25,16 @@ class Etcdctl:
     def attempt(self, *words: str, stdin: str = "") -> State:
         """Run a command once. The state describes its output, or its error."""
         login = [f"--user={self.user}"] if self.user else []
-        command = [str(program("etcd-3.6.16", "etcdctl")), f"--endpoints={self.url}", *login, *self.flags, *words]
-        done = subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=60, check=False, env={})
+        command = [str(program("etcd-3.6.16", "etcdctl")), f"--endpoints={self.url}", *_TIMEOUTS, *login]
+        done = subprocess.run(
+            [*command, *self.flags, *words],
+            input=stdin,
+            capture_output=True,
+            text=True,
+            timeout=180,
+            check=False,
+            env={},
+        )
         return State(done.returncode == 0, done.stderr if done.returncode else done.stdout)
 
     def __call__(self, *words: str, stdin: str = "") -> str:

@@ -182,6 +182,24 @@ def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Buck
     anybody("put", "key", "3")
 
 
+def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd) -> None:
+    put_password(etcd, "root", FIRST)
+    etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth={"rootPasswordSecret": {"name": "root"}})
+    settled(etcd)
+    root = Etcdctl(f"http://{etcd.address()}:2379", f"root:{FIRST}")
+    root("put", "key", "kept")
+    etcd.lose_volume("db-0")
+    etcd.lose_volume("db-2")
+    eventually(
+        lambda: State(etcd.condition("QuorumLost").get("status") == "True", str(etcd.condition("Progressing"))), 300
+    )
+    etcd.kill("db-1")  # it forgets the operator's token
+    etcd.edit(recovery={"quorumLoss": "Rebuild"})
+    etcd.settle(3)
+    assert root("get", "key", "--print-value-only") == "kept"
+    assert etcd.read()["status"]["recovery"]["revisionBefore"] == 2
+
+
 def test_users_and_roles_are_rejected_without_tls(etcd: Etcd) -> None:
     spec = {"size": 1, "version": "3.6.16", "tls": {"mode": "Off"}, "auth": {}}
     etcd.cluster.apply(

@@ -17,8 +17,12 @@ from etcd_operator.client.cluster import EtcdError, PermissionDeniedError, sessi
 from etcd_operator.client.members import ClusterReport, query_cluster
 from etcd_operator.jobs.backup_source import SnapshotClient
 from etcd_operator.observation.login import PasswordCredentials, with_passwords
+from etcd_operator.observation.tls import Credentials
+from etcd_operator.observe.leaderless import read_leaderless
 from tests.integration.snapshot.conftest import Run
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
 from tests.support.etcd.ensemble import Ensemble
+from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
 
 FIRST, PASSWORD = "127.0.0.1", "pä ss:word"
@@ -92,6 +96,12 @@ async def test_learner_is_observed_and_lost_quorum_is_not_taken_for_a_denial(clu
     restarted = await query_cluster({FIRST: FIRST}, 0, cluster.port, root(cluster, PASSWORD, scope="restarted"))
     assert (restarted.listed, restarted.denying) == ((), ())
 
+    found = await read_leaderless(FIRST, cluster.metrics_port, cluster.peer_port)
+    assert found is not None
+    for name in ("member_id", "cluster_id", "raft_index", "revision", "version", "learner"):
+        assert getattr(found[0], name) == getattr(report.answers[FIRST], name), name
+    assert {(m.id, m.learner) for m in found[1]} == {(m.id, m.learner) for m in report.local_lists[FIRST]}
+
 
 @pytest.mark.parametrize("cluster", ["etcd-3.5.21", "etcd-3.7.3"], indirect=True)
 async def test_token_from_before_a_restore_is_replaced(cluster: Ensemble) -> None:
@@ -111,6 +121,30 @@ async def test_token_from_before_a_restore_is_replaced(cluster: Ensemble) -> Non
         with suppress(EtcdError):
             await is_enabled(cluster, credentials)
     assert await is_enabled(cluster, credentials)
+
+
+async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble) -> None:
+    """The Bitnami chart uses its server certificate for clients too."""
+    authority, port = ca("corp"), free_port()
+    files = secret_data(certificate("etcd", authority, names=["etcd"], usages=(SERVER, CLIENT)), authority)
+    for name, content in files.items():
+        (cluster.folder / name).write_bytes(content)
+    cluster.stop()
+    cluster.members[FIRST].start(
+        f"--listen-client-urls={cluster.url(FIRST)},https://{FIRST}:{port}",
+        f"--cert-file={cluster.folder}/tls.crt",
+        f"--key-file={cluster.folder}/tls.key",
+        f"--trusted-ca-file={cluster.folder}/ca.crt",
+        "--client-cert-auth",
+    )
+    cluster.ctl("get", "a")
+    tls = Credentials(
+        authorities=files["ca.crt"], server_name="etcd", certificate=files["tls.crt"], key=files["tls.key"]
+    )
+    async with session(FIRST, port, with_passwords(tls, f"{cluster.folder}/hash", [PASSWORD])) as member:
+        assert (await member.hash_kv(0))[0]
+    async with session(FIRST, port, with_passwords(tls, f"{cluster.folder}/add", [PASSWORD])) as member:
+        assert await member.add_learner(f"http://127.0.0.2:{cluster.peer_port}")
 
 
 @pytest.mark.parametrize("cluster", ["etcd-3.5.35"], indirect=True)

@@ -132,7 +132,7 @@ class EtcdSteps:
     def _settled(self) -> State:
         """After a restore the members restart one at a time, which would interrupt a request that is not retried."""
         conditions = self.etcd.resource().get("status", {}).get("conditions", [])
-        progress = next((c for c in conditions if c["type"] == "Progressing"), {})
+        progress: dict[str, str] = next((c for c in conditions if c["type"] == "Progressing"), {})
         return State(progress.get("reason") == "Settled", progress.get("message", ""))
 
     def _upgraded(self) -> State:

@@ -106,7 +106,10 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
     unresponsive = quorum.unresponsive_voters(observed)
     if not answering:
         who = join_names(unresponsive) or "another member"
-        return wait("QuorumLost", f"{message}; waiting for {who} to respond{observed.pod_problems}")
+        waiting = f"{message}; waiting for {who} to respond{observed.pod_problems}"
+        # A member that restarts without a quorum never serves clients, so nothing shows that the backup is ahead of it.
+        advice = ". To restore the continuous backup instead, create an EtcdRestore with source.toLatest"
+        return wait("QuorumLost", waiting + advice * bool(streaming_schedules(observed.spec.snapshots)))
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
         who = join_names(unresponsive)
         return wait("QuorumLost", f"{message}; waiting for {who}, which may have newer data{observed.pod_problems}")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from datetime import datetime, timedelta, timezone
-from functools import partial
 
 import pytest
 
@@ -137,40 +136,3 @@ def test_rebuild_and_restore_after_deletion_keep_every_streamed_write(etcd: Etcd
     assert keys.get("key") == "before the deletion"
     await_streamed(etcd, keys.put("key", "streamed by the successor"))
     ask(etcd, "EtcdSnapshot", "successor", clusterName=etcd.name)
-
-
-@pytest.mark.long
-def test_rebuild_prefers_the_stream_to_a_survivor_that_lags(etcd: Etcd, bucket: Bucket) -> None:
-    """A finalizer keeps the survivor from being recreated while the others accept a write."""
-    etcd.create(
-        size=3, version=VERSION, storage=STORAGE, snapshots=schedules(bucket, continuous=True),
-        recovery={"quorumLoss": "Rebuild"},
-    )  # fmt: skip
-    await_streamed(etcd)
-
-    def set_finalizers(finalizers: list[str] | None) -> None:
-        etcd.cluster.patch("v1", "Pod", etcd.namespace, "db-0", {"metadata": {"finalizers": finalizers}})
-
-    def stopped(pod: str, uid: str) -> State:
-        found = etcd.pods().get(pod)
-        gone = found is None or found["metadata"]["uid"] != uid or found["status"]["phase"] != "Running"
-        return State(gone, f"{pod} is running")
-
-    uids = {name: pod["metadata"]["uid"] for name, pod in etcd.pods().items()}
-    set_finalizers(["example.com/not-recreated"])
-    try:
-        etcd.cluster.delete("v1", "Pod", etcd.namespace, "db-0")
-        eventually(lambda: stopped("db-0", uids["db-0"]), WITHIN)
-        keys = keys_of(etcd)
-        last = keys.put("key", "unknown to the survivor")
-        await_streamed(etcd, last)
-        for pod in ("db-1", "db-2"):
-            etcd.cluster.delete("v1", "PersistentVolumeClaim", etcd.namespace, f"data-{pod}")
-            etcd.cluster.delete("v1", "Pod", etcd.namespace, pod)
-        for pod in ("db-1", "db-2"):
-            eventually(partial(stopped, pod, uids[pod]), WITHIN)
-    finally:
-        set_finalizers(None)
-    await_rebuild(etcd)
-    assert keys.get("key") == "unknown to the survivor"
-    assert f"up to revision {last} " in recovery(etcd)["message"]

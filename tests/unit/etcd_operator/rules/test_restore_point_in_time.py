@@ -243,3 +243,9 @@ def test_revisions_that_an_earlier_rebuild_discarded_do_not_replace_the_survivor
     earlier = FinishedRecovery(id="r0", time="2026-11-25T04:00:00Z", source="db-0", after=3)
     observed = with_state(lost("bc", A, since=900.0, **REBUILD), finished=(earlier,))
     assert written_by(analyze(with_job(observed, selected(AUTOMATIC)))).rebuild is not None
+
+
+def test_survivor_that_does_not_respond_is_not_replaced_by_the_stream():
+    plan = analyze(with_job(lost("bc", since=900.0, now=9000.0, **REBUILD), selected(AUTOMATIC)))
+    assert (plan.reasons[0].code, confirmations(plan)) == ("QuorumLost", [])
+    assert plan.reasons[0].message.endswith("create an EtcdRestore with source.toLatest")

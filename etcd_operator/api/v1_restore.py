@@ -64,7 +64,7 @@ KIND = Kind(
         AGE,
     ),
     family="restore",
-    revision=5,
+    revision=6,
     one_shot=OneShot(overwrites=lambda resource: str(resource.spec.cluster_name)),
     doc="A one-time restore of an etcd cluster from a snapshot or a continuous backup.",
     readiness=Readiness(),

@@ -161,6 +161,9 @@
     BackupGap: Some revisions cannot be restored, because etcd compacted them before they were stored (event).
     StreamCleanupFailed: Revisions are being stored, but retention, merging or an additional snapshot failed. | Check
       that the credentials may list, read, write and delete objects.
+    TimelineConflict: Another streamer has started a newer timeline, which this one joins. | If it lasts, check that no
+      other cluster streams to the prefix.
+    RevisionSkipped: etcd's watch left out a revision. The streamer starts a new timeline with a full snapshot.
     PermissionMissing: The operator may not list Deployments, so it cannot run the streamer. | Apply the RBAC objects of
       this release, from its manifest or the Helm chart.
 - title: etcd steps
@@ -168,6 +171,8 @@
   entries:
     AddLearner: Adds a member as a non-voting learner.
     PromoteMember: Promotes a learner that has caught up.
+    UpdatePeerUrls: Changes the peer URLs of a member while TLS is being turned on.
+    RecordPeerTls: Annotates a PVC whose member now uses peer TLS.
     RemoveMember: Removes a member from the cluster.
     MoveLeader: Transfers leadership to another member.
     RestartMember: Deletes the pod of a member so that it starts from the current template.

@@ -142,7 +142,9 @@ class Streamer:
         client = snapshot_client(self._request, WINDOW_BYTES)  # reads the TLS files again
         member = select_member(client.candidates())
         if member.version.startswith(TOO_OLD):
-            raise Failure("VersionTooOld", f"Continuous backup needs etcd 3.4 or later; upgrade from {member.version}")
+            raise Failure(
+                "UnsupportedVersion", f"Continuous backup needs etcd 3.4 or later; upgrade from {member.version}"
+            )
         owner = msgspec.structs.replace(self._request.owner, cluster_id=f"{member.cluster_id:x}")
         claim_prefix(self._store.bucket, self._store.prefix, owner)
         try:

@@ -9,10 +9,16 @@ Kubernetes: [
   ContainerCannotRun, Foreground, IfNotPresent, In, Never, Opaque, Orphan, Parallel, ResizeError, StartError,
 ]
 states of listed snapshots: [Complete, Corrupt, Partial]
+stages of an etcd import and TLS switch: [
+  Aborted, Aborting, Checking, Completed, Promoting, Removing, Advertising, Issuing, Preparing,
+]
+why a streamer takes a snapshot or ends a timeline: [
+  AuthChanged, LongReplay, NoBase, TakingSnapshot, ClusterReplaced, Compacted, Diverged, StreamDamaged,
+]
 cert-manager: [Issuer]
 schemas and HTTP: [Items, Length, Properties, ClusterDomain, DNSTimeoutInSecond, Accept, Bearer, OAuth]
 etcd: [
-  AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,
+  Authenticate, AuthDisable, AuthEnable, AuthStatus, Disable, RoleAdd, RoleDelete, RoleGet, RoleGrantPermission, RoleList,
   RoleRevokePermission, UserAdd, UserChangePassword, UserDelete, UserGet, UserGrantRole, UserList, UserRevokeRole,
 ]
 Elasticsearch: [

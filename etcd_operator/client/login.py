@@ -41,7 +41,7 @@ _TOKENS: OrderedDict[tuple[str, str], Token] = OrderedDict()
 def token_of(credentials: PasswordCredentials) -> Token:
     """Return the cache entry for these credentials."""
     key = (credentials.scope, credentials.user)
-    token = _TOKENS[key] = _TOKENS.pop(key, None) or Token()
+    token = _TOKENS[key] = _TOKENS.pop(key, Token())
     if len(_TOKENS) > MAX_CACHED_TOKENS:
         _TOKENS.popitem(last=False)
     return token

@@ -17,10 +17,11 @@ from common.certificates.generate import issue_certificate
 from common.certificates.spec import KeyPair, Subject
 from deploy.install.waiting import State, eventually
 from tests.e2e.bucket import Bucket
-from tests.e2e.etcd.conftest import Etcd
+from tests.e2e.etcd.conftest import Etcd, LocalOperator
 from tests.e2e.etcd.etcdctl import Etcdctl
 from tests.e2e.etcd.test_restore import ask, schedules
 from tests.e2e.etcd.test_tls import read_secret
+from tests.e2e.installed import Installed
 from tests.support.servers import program
 
 FIRST, SECOND = "open-sesame-1", "open-sesame-2"
@@ -182,7 +183,7 @@ def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Buck
     anybody("put", "key", "3")
 
 
-def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd) -> None:
+def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     put_password(etcd, "root", FIRST)
     etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth={"rootPasswordSecret": {"name": "root"}})
     settled(etcd)
@@ -193,7 +194,7 @@ def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd) -> None:
     eventually(
         lambda: State(etcd.condition("QuorumLost").get("status") == "True", str(etcd.condition("Progressing"))), 300
     )
-    etcd.kill("db-1")  # it forgets the operator's token
+    operator.kill()  # it forgets its token
     etcd.edit(recovery={"quorumLoss": "Rebuild"})
     etcd.settle(3)
     assert root("get", "key", "--print-value-only") == "kept"

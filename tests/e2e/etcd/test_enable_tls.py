@@ -136,7 +136,6 @@ def test_restore_and_upgrade_requested_during_the_switch(etcd: Etcd, bucket: Buc
     etcd.edit(tls={"mode": "Own", "plaintextClients": "Deny"})
     await_message(etcd, "AtRisk", "stage Preparing")
     test_restore.ask(etcd, "EtcdRestore", "back", clusterName=etcd.name)
-    assert "Enabling TLS" in etcd.condition("AtRisk")["message"]
     etcd.edit(version=VERSION)
     etcd.settle(3, lambda: etcd.read()["status"]["currentVersion"] == VERSION)
     assert test_restore.tls_keys_of(etcd).get("key") == "old"

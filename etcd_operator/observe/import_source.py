@@ -16,6 +16,7 @@ from msgspec.structs import replace
 from common.certificates.handshake_error import describe_handshake_errors
 from common.certificates.spec import is_ip_address
 from common.control.outcome import format_names
+from etcd_operator.api.ports import CLIENT_PORT
 from etcd_operator.client.cluster import EtcdError, MemberListEntry, MemberStatus, fetch_statuses, session
 from etcd_operator.client.login import token_of
 from etcd_operator.observation.live_import import SourceAddress
@@ -59,13 +60,20 @@ class SourceClient:
         self._credentials = credentials
         self._answers: list[tuple[str, Answer]] | None = None
 
-    async def query(self, *, check_auth: bool) -> SourceReport:
-        """Read the member list through the endpoints. `check_auth` also verifies the password, which costs a login."""
+    async def query(self, *, check_auth: bool, peer_urls: Sequence[str] = (), cluster_id: int = 0) -> SourceReport:
+        """Read the member list. `check_auth` also verifies the password, which costs a login.
+
+        Users point the source's Service at the new pods to move their clients, so the hosts of the known `peer_urls`
+        are asked if the endpoints lead to no voter.
+        """
         answers = await self._endpoint_answers()
-        if problem := _endpoint_problem(self._endpoints, answers):
-            return SourceReport(problem=problem)
-        led = [a for _, a in answers if a.status.leader_id and not a.status.learner]
-        problem = "The source has no quorum. Restore it before the import can continue"
+        problem = _endpoint_problem(self._endpoints, answers)
+        led = [] if problem else [a for _, a in answers if _has_list(a)]
+        if not led:
+            hosts = self._member_hosts((), peer_urls[-MAX_ADDRESSES_PER_NAME:])
+            found = await asyncio.gather(*(self._ask(*host, advertised=True) for host in hosts))
+            led = [a for each in found for a in each if _has_list(a) and a.status.cluster_id == cluster_id]
+        problem = problem or "The source has no quorum. Restore it before the import can continue"
         for answer in sorted(led, key=lambda a: a.status.member_id != a.status.leader_id)[:2]:
             try:
                 return await _read_cluster(answer, check_auth=check_auth)
@@ -109,9 +117,8 @@ class SourceClient:
         name, default_port = _host_and_port(self._endpoints[0])
         same_scheme = [url for url in client_urls if url.startswith(f"{scheme}:")]  # never send a password in the clear
         hosts = [(host, port, host) for host, port in map(_host_and_port, same_scheme)]
-        hosts += [
-            (host, default_port, name if scheme == "https" else host) for host, _ in map(_host_and_port, peer_urls)
-        ]
+        for host, _ in map(_host_and_port, peer_urls):
+            hosts += [(host, port, name if scheme == "https" else host) for port in (default_port, CLIENT_PORT)]
         return list(dict.fromkeys(hosts))
 
     async def _ask(self, host: str, port: int, server_name: str, *, advertised: bool) -> list[Answer]:
@@ -155,6 +162,10 @@ def _host_and_port(url: str) -> tuple[str, int]:
         parts = urlsplit(url)
         return parts.hostname or "", parts.port or 0
     return "", 0
+
+
+def _has_list(answer: Answer) -> bool:
+    return bool(answer.status.leader_id) and not answer.status.learner
 
 
 def _is_member(answer: Answer, member: MemberListEntry, cluster_id: int) -> bool:

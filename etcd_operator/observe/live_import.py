@@ -67,7 +67,9 @@ async def with_source(
     client = SourceClient(requested.endpoints, observed.key.namespace, credentials)
     # Once members are being removed, the source's pods may have formed a new cluster that has the same ID.
     if not report.listed and state.stage != "Removing":
-        found = await client.query(check_auth=state.stage == "Checking")
+        found = await client.query(
+            check_auth=state.stage == "Checking", peer_urls=state.sources, cluster_id=state.cluster_id
+        )
         problem = found.problem or _identity_problem(state, found, requested)
         source = replace(source, problem=problem, tokens=found.tokens)
         listing = replace(report, listed=found.listed, alarms=found.alarms, cluster_id=found.cluster_id)

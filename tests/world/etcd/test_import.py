@@ -45,6 +45,18 @@ async def test_operator_that_is_killed_after_every_few_writes_reaches_the_end(fi
     world.checker.check_writes(world.checker.leader())
 
 
+@pytest.mark.parametrize(("field", "end"), [("cutover", "Completed"), ("abort", "Aborted")])
+async def test_import_ends_although_its_endpoint_no_longer_leads_to_the_source(field, end):
+    """Next to a single member, the new cluster has only a learner, which gives no member list."""
+    world = next(w for w in map(ImportWorld, count()) if w.source_size == 1)
+    with cached_builders(), world.connected():
+        await converge(IMPORT, world)
+        world.network.service_moved = True
+        world.request(**{field: True})
+        await converge(IMPORT, world)
+    assert phase(world) == end
+
+
 @pytest.mark.parametrize(
     ("safeguard", "result", "firewalled", "violation"),
     [

@@ -102,11 +102,14 @@ class SnapshotJobs(Jobs):
 class SourceNetwork(Network):
     """Also resolves the names of the source's pods, and its Service to any ready pod."""
 
+    service_moved = False
+    """Whether the source's Service has stopped selecting its pods."""
+
     async def resolve(self, name):
         """Replace etcd_operator.observe.import_source.resolve."""
         pods = [pod for pod in self._kubernetes.pods_of(SOURCE) if pod.status.pod_ip]
         if name == f"{SOURCE}.{NAMESPACE}.svc":
-            ready = [pod.status.pod_ip for pod in pods if pod.ready]
+            ready = [pod.status.pod_ip for pod in pods if pod.ready and not self.service_moved]
             return self._etcd.rng.sample(ready, min(1, len(ready)))
         return [pod.status.pod_ip for pod in pods if name == f"{pod.metadata.name}.{SOURCE}.{NAMESPACE}.svc"]
 

@@ -141,6 +141,9 @@ def await_import(etcd: Etcd, phase: str) -> dict[str, Any]:
 def cut_over(etcd: Etcd, source: Source, client: Etcdctl) -> None:
     """Point the source's Service at the new members, as the manual does, and cut over."""
     await_import(etcd, "ReadyForCutover")
+    if source.size == 1:  # no new member serves clients before the cutover
+        etcd.edit(importFrom={"cutover": True})
+        eventually(lambda: State(etcd.ready() > 0, "no new member is ready"), WITHIN)
     old, new = (etcd.cluster.get("v1", "Service", etcd.namespace, n) for n in (source.service, f"{etcd.name}-client"))
     assert old is not None and new is not None
     selector = dict.fromkeys(old["spec"]["selector"]) | new["spec"]["selector"]

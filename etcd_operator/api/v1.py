@@ -211,7 +211,7 @@ class RestoreFrom(Struct, rename="camel", frozen=True, kw_only=True):
     timeline: Annotated[
         Annotated[
             str,
-            matching(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", "a timeline that `triad backups` lists"),
+            matching(r"[A-Za-z0-9][A-Za-z0-9._-]{0,63}", "a timeline such as 2-9f2c1a"),
             Meta(max_length=64),
         ]
         | None,

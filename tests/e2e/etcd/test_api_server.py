@@ -64,7 +64,8 @@ def test_api_server_loses_nothing_in_an_import_and_recovers_deleted_objects(
         "storage": STORAGE,
         "tls": PLAIN,
         "snapshots": schedules(bucket, continuous=True),
-        "importFrom": {"endpoints": [source.endpoint]},
+        # With the right port, the checks pass before the phase Checking is ever reported.
+        "importFrom": {"endpoints": [source.endpoint.replace(":2379", ":2380")]},
     }
     killed: list[str] = []
     with ExitStack() as servers:
@@ -73,6 +74,8 @@ def test_api_server_loses_nothing_in_an_import_and_recovers_deleted_objects(
             writer.await_write()
             manifest = {"apiVersion": V1, "kind": "EtcdCluster", "metadata": {"name": etcd.name}, "spec": spec}
             etcd.cluster.apply(manifest, etcd.namespace)
+            kill_in_each_phase(etcd, operator, killed, until="Checking")
+            etcd.edit(importFrom={"endpoints": [source.endpoint]})
             kill_in_each_phase(etcd, operator, killed, until="ReadyForCutover")
 
             # As with any control plane, a server with the new address starts before the old one stops.

@@ -96,10 +96,10 @@ class Auth(Struct, rename="camel", frozen=True, kw_only=True):
     enabled: Annotated[bool, doc("Enable authentication, which also creates the root user. Defaults to true.")] = True
     root_password_secret: Annotated[
         PasswordSource | None,
-        doc(
-            "Secret key with root's password. Required unless the operator's client certificate makes it root. If unset, "
-            "one is generated in Secret <name>-root."
-        ),
+        doc("Secret key with root's password. If unset, one is generated in Secret <name>-root."),
     ] = None
     users: Annotated[list[EtcdUser], doc("Users that the operator manages."), keyed("name"), Meta(max_length=128)] = []
     roles: Annotated[list[EtcdRole], doc("Roles that the operator manages."), keyed("name"), Meta(max_length=128)] = []
+    password_login: Annotated[
+        bool, doc("Log in with rootPasswordSecret if no certificate makes the operator root. importFrom implies it.")
+    ] = False

@@ -91,7 +91,7 @@
     ForeignMember: The member list contains a member that the operator does not manage. | If it is not needed, remove it
       with `etcdctl member remove`.
     OperatorDenied: etcd does not accept the operator as root. | Put root's current password in the Secret that
-      `spec.auth.rootPasswordSecret` names. See [Authentication](../etcd/authentication.md).
+      `spec.auth.rootPasswordSecret` names, and set `passwordLogin`. See [Authentication](../etcd/authentication.md).
     PasswordMissing: A password Secret lacks the key that `spec.auth` refers to. | Add the key.
     InvalidPermission: A role has a permission without a valid key range. | Set `key`, and a `rangeEnd` that sorts after
       it.

@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 
 import msgspec
 
+from etcd_operator.api.v1 import EtcdClusterSpec
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.tls import Credentials, TlsConfig, TlsObservation
 
@@ -45,6 +46,11 @@ def certificate_is_root(tls: TlsObservation) -> bool:
     leaf = tls.leaves.get("client")
     named_root = tls.config.mode == "Own" or leaf is None or leaf.common_name == ROOT
     return verifies_client_certificate(tls.config) and named_root
+
+
+def requests_password_login(spec: EtcdClusterSpec) -> bool:
+    """Whether the spec asks for it. Release 0.1.0 ignored a password alone, so an upgrade must not act on one."""
+    return spec.auth is not None and (spec.auth.password_login or spec.import_from is not None)
 
 
 def password_text(value: bytes) -> str:

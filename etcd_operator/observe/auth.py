@@ -23,6 +23,7 @@ from etcd_operator.observation.login import (
     certificate_is_root,
     decode_password_history,
     password_text,
+    requests_password_login,
     with_passwords,
 )
 from etcd_operator.observation.tls import Credentials, TlsObservation
@@ -35,7 +36,8 @@ def root_login(key: Key, spec: EtcdClusterSpec, tls: TlsObservation, world: Worl
     """
     if spec.auth is None or spec.auth.root_password_secret is None:
         return None
-    return None if certificate_is_root(tls) and _history(key, world) is None else spec.auth.root_password_secret
+    needed = requests_password_login(spec) and not certificate_is_root(tls)
+    return spec.auth.root_password_secret if needed or _history(key, world) is not None else None
 
 
 async def observe_credentials(

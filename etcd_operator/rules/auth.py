@@ -20,7 +20,12 @@ from etcd_operator.observation.auth import (
     to_grant,
 )
 from etcd_operator.observation.cluster import Observation
-from etcd_operator.observation.login import PasswordCredentials, certificate_is_root, verifies_client_certificate
+from etcd_operator.observation.login import (
+    PasswordCredentials,
+    certificate_is_root,
+    requests_password_login,
+    verifies_client_certificate,
+)
 
 AUTH_STATUS_SINCE = Version(3, 5, 0)
 """The first release that reports whether authentication is on. Older ones also mishandle passwordless users."""
@@ -60,16 +65,14 @@ def validate_auth(observed: Observation) -> None:
 def auth_blocker(observed: Observation) -> str:
     """Return why this cluster cannot use authentication, or "" if it can.
 
-    The operator is root through its client certificate, or else logs in. It logs in only with a password that the spec
-    names, because that sends the password over connections that may not be encrypted.
+    The operator is root through its client certificate, or else logs in. It logs in only if the spec asks for it,
+    because that sends the password over connections that may not be encrypted.
     """
     if observed.spec.auth is None:
         return ""
-    if observed.spec.auth.root_password_secret is None and not certificate_is_root(observed.tls):
-        config, otherwise = (
-            observed.tls.config,
-            "unless spec.auth.rootPasswordSecret gives it a password to log in with",
-        )
+    logs_in = observed.auth.login is not None or requests_password_login(observed.spec)
+    if not (logs_in and observed.spec.auth.root_password_secret) and not certificate_is_root(observed.tls):
+        config, otherwise = observed.tls.config, "unless spec.auth has rootPasswordSecret and passwordLogin: true"
         if verifies_client_certificate(config):
             return f"the operator's certificate in Secret {config.client} must have the common name root, {otherwise}"
         return f"requires TLS with client certificates (spec.tls) to make the operator root, {otherwise}"
@@ -130,7 +133,7 @@ def warn_operator_denied(observed: Observation) -> Reason | None:
         "OperatorDenied",
         f"Authentication was enabled manually, and {join_names(observed.denying) or 'etcd'} denies the operator "
         "access. The cluster may be serving but is not managed. Disable authentication (etcdctl --user root auth "
-        f"disable), or name root's password in spec.auth.rootPasswordSecret{advice}",
+        f"disable), or set spec.auth.passwordLogin and name root's password in rootPasswordSecret{advice}",
     )
 
 

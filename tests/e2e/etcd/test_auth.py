@@ -155,7 +155,7 @@ def test_users_roles_and_passwords_follow_the_spec(etcd: Etcd) -> None:
 
 def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Bucket) -> None:
     put_password(etcd, "root", FIRST)
-    auth = {"rootPasswordSecret": {"name": "root"}}
+    auth = {"rootPasswordSecret": {"name": "root"}, "passwordLogin": True}
     etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth=auth, snapshots=schedules(bucket))
     settled(etcd)
     anybody = Etcdctl(f"http://{etcd.address()}:2379")
@@ -185,7 +185,12 @@ def test_operator_logs_in_and_follows_the_root_password(etcd: Etcd, bucket: Buck
 
 def test_quorum_is_rebuilt_although_nobody_can_log_in(etcd: Etcd, operator: Installed | LocalOperator) -> None:
     put_password(etcd, "root", FIRST)
-    etcd.create(size=3, version="3.6.16", storage={"size": "256Mi"}, auth={"rootPasswordSecret": {"name": "root"}})
+    etcd.create(
+        size=3,
+        version="3.6.16",
+        storage={"size": "256Mi"},
+        auth={"rootPasswordSecret": {"name": "root"}, "passwordLogin": True},
+    )
     settled(etcd)
     root = Etcdctl(f"http://{etcd.address()}:2379", f"root:{FIRST}")
     root("put", "key", "kept")

@@ -88,7 +88,9 @@ def test_clients_move_to_tls_without_losing_a_write(etcd: Etcd, bucket: Bucket, 
 @pytest.mark.long
 def test_switch_survives_losses_with_authentication(etcd: Etcd, kubectl: Kubectl) -> None:
     put_secret(etcd, "root", {"password": b"secret"})
-    etcd.create(size=3, version="3.5.35", storage=STORAGE, auth={"rootPasswordSecret": {"name": "root"}})
+    etcd.create(
+        size=3, version="3.5.35", storage=STORAGE, auth={"rootPasswordSecret": {"name": "root"}, "passwordLogin": True}
+    )
     login: dict[str, Any] = {"login": ("root", "secret")}
     with Load(replace(etcd.dial(), **login), LIGHT):
         etcd.edit(tls={"mode": "Own", "clientAuthentication": False, "plaintextClients": "Allow"})

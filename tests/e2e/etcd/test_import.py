@@ -114,7 +114,9 @@ def test_snapshot_file_with_users_is_imported(etcd: Etcd, bucket: Bucket, tmp_pa
     bucket.write("import/etcd.db", (tmp_path / "etcd.db").read_bytes())
 
     restore_from = {"destination": bucket.destination(), "key": "import/etcd.db"}
-    etcd.create(size=3, version="3.5.35", storage=STORAGE, auth=LOGIN, restoreFrom=restore_from)
+    etcd.create(
+        size=3, version="3.5.35", storage=STORAGE, auth={**LOGIN, "passwordLogin": True}, restoreFrom=restore_from
+    )
     new = replace(old, url=f"http://{etcd.address()}:2379")
     assert new("get", "/clients/kept", "--print-value-only") == "yes"
     assert_users_work(new)

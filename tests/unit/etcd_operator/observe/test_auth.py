@@ -22,7 +22,7 @@ from tests.support.etcd.observations import KEY, cluster
 from tests.support.etcd.tls import TlsHarness, tls_harness
 
 ROOT_SECRET = PasswordSource(name="admin", key="pass")
-AUTH = {"rootPasswordSecret": {"name": "admin", "key": "pass"}}
+AUTH = {"rootPasswordSecret": {"name": "admin", "key": "pass"}, "passwordLogin": True}
 PROVIDED = {"mode": "Secrets", "serverSecret": "s", "clientSecret": "c"}
 
 
@@ -52,6 +52,7 @@ async def passwords(play: TlsHarness, source: PasswordSource | None) -> tuple[st
         (AUTH, PROVIDED, "root", None),
         (AUTH, {"mode": "Own"}, "root", None),
         ({}, {"mode": "Off"}, "root", None),
+        ({**AUTH, "passwordLogin": False}, {"mode": "Off"}, "root", None),
     ],
 )
 async def test_password_is_used_only_if_named_and_needed(auth, tls, common_name, expected) -> None:

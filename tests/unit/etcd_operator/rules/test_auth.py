@@ -169,9 +169,15 @@ def test_members_that_deny_access_are_not_considered_lost() -> None:
 
 
 def test_named_root_password_replaces_the_certificate() -> None:
-    auth = {"rootPasswordSecret": {"name": "admin"}}
+    auth = {"rootPasswordSecret": {"name": "admin"}, "passwordLogin": True}
     validate_auth(new(auth=auth, tls={"mode": "Off"}))
     assert "Enable" in todo(with_auth(auth, tls={"mode": "Off"}))[0].differences
+
+
+def test_operator_upgrade_does_not_enable_authentication_that_was_ignored() -> None:
+    observed = with_auth({"rootPasswordSecret": {"name": "admin"}}, tls={"mode": "Off"})
+    assert todo(observed) == []
+    assert "passwordLogin" in auth_blocker(observed)
 
 
 def test_removing_the_password_that_the_jobs_need_is_rejected() -> None:

@@ -106,6 +106,7 @@ RELEASE = (
     Stage("parity", "make parity", ("tests/parity",), ("configurations: 0 differ",), UPSTREAM_BUILDS),
     Stage("faults", "make faults", _files("integration/faults", "etcd elasticsearch jobs")),
     _simulations("etcd-simulations", 5000, "etcd"),
+    _simulations("etcd-migration-simulations", 500, "etcd-import", "etcd-tls"),
     _simulations("es-simulations", 5000, "es"),
     *(Stage(f"storm-{number}", "make storms RUNS=1", output=('after each fault": "held"',)) for number in (1, 2, 3)),
 )

@@ -13,7 +13,15 @@ from common.kube.apply import Applier, dry_run_create
 from common.kube.client import Client
 from common.kube.errors import Conflict, Invalid, NameTaken
 from common.kube.objects import StatefulSet
-from common.kube.resource import CRON_JOB, DEPLOYMENT, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE, STATEFUL_SET, resource_of
+from common.kube.resource import (
+    CRON_JOB,
+    DEPLOYMENT,
+    DISRUPTION_BUDGET,
+    NETWORK_POLICY,
+    SERVICE,
+    STATEFUL_SET,
+    resource_of,
+)
 from common.workload.names import MANAGED_BY
 
 OPTIONAL_KINDS = frozenset(r.kind for r in (CRON_JOB, DEPLOYMENT, DISRUPTION_BUDGET, NETWORK_POLICY, SERVICE))

@@ -8,17 +8,18 @@ from __future__ import annotations
 import asyncio
 from collections.abc import Mapping
 
-import aiohttp
 import msgspec
 from msgspec import Struct, field
 
-from common.kube.address import endpoint, timeout_for
 from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT, PEER_PORT
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberListEntry, MemberStatus, fetch_statuses
+from etcd_operator.client.http import http_get
 from etcd_operator.client.members import ClusterReport
 from etcd_operator.observation.login import PasswordCredentials
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.member_metrics import read_metrics
+
+MAX_LIST_BYTES = 1 << 20
 
 
 class _Peer(Struct):
@@ -56,17 +57,13 @@ async def read_leaderless(
     metrics = await read_metrics(address, metrics_port)
     if metrics is None or metrics.has_leader:
         return None
-    host, port = endpoint(address, peer_port)
-    url = f"http://{f'[{host}]' if ':' in host else host}:{port}/members"
-    timeout = aiohttp.ClientTimeout(total=timeout_for(address, READ_TIMEOUT_SECONDS))
+    response = await http_get(address, peer_port, "/members", seconds=READ_TIMEOUT_SECONDS, max_bytes=MAX_LIST_BYTES)
+    if response is None:
+        return None
     try:
-        async with (
-            aiohttp.ClientSession(timeout=timeout, raise_for_status=True) as http,
-            http.get(url, allow_redirects=False) as response,
-        ):
-            cluster_id = int(response.headers.get("X-Etcd-Cluster-ID", ""), 16)
-            peers = msgspec.json.decode(await response.read(), type=list[_Peer])
-    except (aiohttp.ClientError, OSError, ValueError, msgspec.DecodeError):
+        cluster_id = int(response.headers.get("X-Etcd-Cluster-ID", ""), 16)
+        peers = msgspec.json.decode(response.body, type=list[_Peer])
+    except (ValueError, msgspec.DecodeError):
         return None
     status = MemberStatus(
         address=address,

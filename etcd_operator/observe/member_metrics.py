@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 import re
-import ssl
 
-import aiohttp
 from msgspec import Struct
 
-from common.certificates.handshake import load_key_pair
-from common.certificates.spec import KeyPair
-from common.kube.address import endpoint, timeout_for
 from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS
+from etcd_operator.client.http import http_get
 from etcd_operator.observation.tls import Credentials
 
 MAX_METRICS_BYTES = 8 << 20
@@ -56,30 +52,10 @@ def parse_metrics(text: str) -> MemberMetrics:
 
 async def read_metrics(address: str, port: int, credentials: Credentials | None = None) -> MemberMetrics | None:
     """Return the metrics that are served on a port, or None if there are none."""
-    host, port = endpoint(address, port)
-    secured = credentials if credentials is not None and credentials.authorities else None
-    url = f"{'https' if secured else 'http'}://{f'[{host}]' if ':' in host else host}:{port}/metrics"
-    timeout = aiohttp.ClientTimeout(total=timeout_for(address, READ_TIMEOUT_SECONDS))
-    body = bytearray()
-    try:
-        tls, name = (_context(secured), secured.server_name) if secured else (True, None)
-        async with (
-            aiohttp.ClientSession(timeout=timeout, raise_for_status=True) as http,
-            http.get(url, ssl=tls, server_hostname=name, allow_redirects=False) as response,
-        ):
-            async for chunk in response.content.iter_any():
-                body += chunk
-                if len(body) > MAX_METRICS_BYTES:
-                    return None
-    except (aiohttp.ClientError, OSError, ValueError):
+    response = await http_get(
+        address, port, "/metrics", seconds=READ_TIMEOUT_SECONDS, max_bytes=MAX_METRICS_BYTES, credentials=credentials
+    )
+    if response is None:
         return None
-    metrics = parse_metrics(body.decode(errors="replace"))
+    metrics = parse_metrics(response.body.decode(errors="replace"))
     return metrics if metrics.id else None
-
-
-def _context(credentials: Credentials) -> ssl.SSLContext:
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.load_verify_locations(cadata=credentials.authorities.decode(errors="ignore"))
-    if credentials.certificate:
-        load_key_pair(context, KeyPair(credentials.certificate, credentials.key))
-    return context

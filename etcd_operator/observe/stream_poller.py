@@ -6,11 +6,10 @@ import asyncio
 import time
 from dataclasses import dataclass
 
-import aiohttp
 import msgspec
-from yarl import URL
 
 from common.control.condition import epoch
+from etcd_operator.client.http import http_get
 from etcd_operator.observation.stream_report import STREAM_PORT, StreamReport
 
 REQUEST_TIMEOUT_SECONDS = 5.0
@@ -55,18 +54,10 @@ class StreamerPoller:
 
 async def fetch_report(address: str, port: int) -> StreamReport | None:
     """Return a streamer's report, or None if it does not answer with a valid one."""
-    url, body = URL.build(scheme="http", host=address, port=port, path="/status"), bytearray()
+    response = await http_get(address, port, "/status", seconds=REQUEST_TIMEOUT_SECONDS, max_bytes=MAX_REPORT_BYTES)
     try:
-        async with (
-            aiohttp.ClientSession(timeout=aiohttp.ClientTimeout(REQUEST_TIMEOUT_SECONDS)) as session,
-            session.get(url, allow_redirects=False) as response,
-        ):
-            async for chunk in response.content.iter_any():
-                body += chunk
-                if len(body) > MAX_REPORT_BYTES:
-                    return None
-        return _checked(msgspec.json.decode(body, type=StreamReport)) if response.status == 200 else None
-    except (aiohttp.ClientError, OSError, ValueError, msgspec.MsgspecError):
+        return None if response is None else _checked(msgspec.json.decode(response.body, type=StreamReport))
+    except (ValueError, msgspec.MsgspecError):
         return None
 
 

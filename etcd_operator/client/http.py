@@ -1,0 +1,55 @@
+"""Reads from the HTTP endpoints of members and streamers."""
+
+from __future__ import annotations
+
+import ssl
+from collections.abc import Mapping
+from typing import NamedTuple
+
+import aiohttp
+from yarl import URL
+
+from common.certificates.handshake import load_key_pair
+from common.certificates.spec import KeyPair
+from common.kube.address import endpoint, timeout_for
+from etcd_operator.observation.tls import Credentials
+
+
+class Response(NamedTuple):
+    """A complete response with status 200."""
+
+    headers: Mapping[str, str]
+    body: bytes
+
+
+async def http_get(
+    address: str, port: int, path: str, *, seconds: float, max_bytes: int, credentials: Credentials | None = None
+) -> Response | None:
+    """Return None if the request fails, is redirected or exceeds a limit. Credentials with a CA select HTTPS."""
+    host, port = endpoint(address, port)
+    secured = credentials if credentials is not None and credentials.authorities else None
+    timeout, body = aiohttp.ClientTimeout(total=timeout_for(address, seconds)), bytearray()
+    try:
+        url = URL.build(scheme="https" if secured else "http", host=host, port=port, path=path)
+        tls, name = (_context(secured), secured.server_name) if secured else (True, None)
+        async with (
+            aiohttp.ClientSession(timeout=timeout) as session,
+            session.get(url, ssl=tls, server_hostname=name, allow_redirects=False) as response,
+        ):
+            if response.status != 200:
+                return None
+            async for chunk in response.content.iter_any():
+                body += chunk
+                if len(body) > max_bytes:
+                    return None
+    except (aiohttp.ClientError, OSError, ValueError):
+        return None
+    return Response(response.headers, bytes(body))
+
+
+def _context(credentials: Credentials) -> ssl.SSLContext:
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.load_verify_locations(cadata=credentials.authorities.decode(errors="ignore"))
+    if credentials.certificate:
+        load_key_pair(context, KeyPair(credentials.certificate, credentials.key))
+    return context

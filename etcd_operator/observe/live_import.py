@@ -89,7 +89,8 @@ async def with_source(
     observed = replace(
         observed, members=members, alarms=report.alarms, cluster_id=report.cluster_id, denying=report.denying
     )
-    manager = find_manager(observed, world) if state.stage == "Checking" else ""
+    # Two imports that start together both pass the first check, because neither has a record yet.
+    manager = find_manager(observed, world) if state.stage in ("Checking", "Joining") else ""
     source = replace(source, addresses={id_: a.address for id_, a in answers.items()}, managed_by=manager)
     return _with_known_stage(replace(observed, source=source))
 

@@ -61,8 +61,6 @@ def source_problem(observed: Observation) -> str:
 
 def _ownership_problem(observed: Observation) -> str:
     """An unstarted learner with one of our URLs is left from an earlier attempt, and has no data."""
-    if observed.source.managed_by:
-        return f"The source is managed or being imported by EtcdCluster {observed.source.managed_by}"
     for member in observed.members:
         if member.pod and (member.started or not member.learner):
             return (
@@ -74,6 +72,8 @@ def _ownership_problem(observed: Observation) -> str:
 
 def health_problem(observed: Observation) -> str:
     """Return what is wrong with the source's members. The operator repairs none of it."""
+    if observed.source.managed_by:
+        return f"The source is managed or being imported by EtcdCluster {observed.source.managed_by}"
     if observed.alarms:
         return f"The cluster has the alarm {observed.alarms[0].name}. Fix its cause, then run etcdctl alarm disarm"
     for member in observed.source_members:

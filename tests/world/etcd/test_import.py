@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from contextlib import ExitStack
 from itertools import count
+from unittest.mock import patch
 
 import pytest
 
@@ -55,6 +56,20 @@ async def test_import_ends_although_its_endpoint_no_longer_leads_to_the_source(f
         world.request(**{field: True})
         await converge(IMPORT, world)
     assert phase(world) == end
+
+
+async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_but_not_the_abort():
+    world = three_into_three()
+    with cached_builders(), world.connected():
+        await converge(IMPORT, world)
+        world.request(cutover=True)
+        with patch("etcd_operator.observe.live_import.find_manager", return_value="other/db"):
+            for _ in range(20):
+                await world.reconcile()
+            assert phase(world) == "Joining"
+            world.request(cutover=False, abort=True)
+            await converge(IMPORT, world)
+    assert phase(world) == "Aborted"
 
 
 @pytest.mark.parametrize(

@@ -16,7 +16,7 @@ from common.certificates.handshake_error import HandshakeError, describe_handsha
 from common.snapshot.failure import Failure
 from etcd_operator.client.channel import BASE_CHANNEL_OPTIONS, is_denial
 from etcd_operator.client.handshake import diagnose
-from etcd_operator.jobs.login import ETCD_REFUSED, Login, LoginChannel
+from etcd_operator.jobs.login import ETCD_REFUSED, BlockingLoginChannel, Login
 from etcd_operator.observation.auth import ROOT
 from etcd_operator.observation.tls_keys import ACCEPTED_SECRET_KEYS, describe_missing_keys, find_secret_keys
 
@@ -109,7 +109,7 @@ class SnapshotClient:
     def channel(self, url: str) -> Iterator[Any]:
         """Connect to one member, for any stub. With a password, a call raises Failure if etcd rejects it."""
         with self._connect(url) as channel:
-            yield channel if self._login is None else LoginChannel(channel, self._login)
+            yield channel if self._login is None else BlockingLoginChannel(channel, self._login)
 
     @contextmanager
     def maintenance(self, url: str) -> Iterator[Any]:

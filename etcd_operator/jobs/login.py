@@ -64,7 +64,7 @@ class Login:
         self.worked_at = time.monotonic()
 
 
-class LoginChannel:
+class BlockingLoginChannel:
     """A gRPC channel whose calls carry a token.
 
     A unary call that is denied is repeated once after logging in. A stream cannot be repeated, so it logs in first,

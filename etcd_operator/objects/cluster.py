@@ -85,6 +85,8 @@ def pvc_size(pvc: Mapping[str, Any]) -> int | None:
 class ClusterObjects:
     """Builds the manifests of one cluster on demand."""
 
+    _any_peer = False
+
     def __init__(
         self, observed: Observation, record: ClusterRecord, replicas: int, version: Version, image: str
     ) -> None:
@@ -173,7 +175,7 @@ class ClusterObjects:
 
     def _pvc_annotations(self) -> dict[str, str]:
         if (live := self._observed.stateful_set) is not None:
-            return live.prune_protection  # the PVC template is immutable
+            return live.pvc_annotations  # the PVC template is immutable
         return {
             **template_annotations(None),
             **({TLS_ANNOTATION: PVC_PEER_TLS} if self._observed.tls.config.peer else {}),
@@ -218,7 +220,7 @@ class ClusterObjects:
             token=self._token(),
             flags=[
                 *flags.etcd_flags(self._version, options, frozenset(etcd_env(user))),
-                *tls_objects.tls_flags(tls, self._version, observed.key, observed.spec),
+                *tls_objects.tls_flags(tls, self._version, observed.key, observed.spec, any_peer=self._any_peer),
             ],
             peer_scheme=observed.tls.config.peer_scheme,
             listen_client_urls=tls_objects.client_urls(tls, "0.0.0.0"),  # noqa: S104 - the pod's own addresses

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from copy import deepcopy
-
 from msgspec.structs import replace
 
 from common.snapshot.api import Destination
@@ -14,7 +12,7 @@ from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.api.versions import Version
 from etcd_operator.objects.backup import observed_source, snapshot_options, snapshot_task
 from etcd_operator.objects.cluster import ClusterObjects
-from etcd_operator.objects.names import CONTAINER, Manifest
+from etcd_operator.objects.names import Manifest
 from etcd_operator.observation.cluster import Observation
 
 UNREADY_LEARNERS_SINCE = Version(3, 5, 19)
@@ -25,13 +23,7 @@ POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 class ImportObjects(ClusterObjects):
     """The objects of a cluster that may have a learner for a long time."""
 
-    def stateful_set(self) -> Manifest:
-        """Return the StatefulSet, whose members accept peers by their CA alone: the source's have other names."""
-        manifest = deepcopy(super().stateful_set())
-        for container in manifest["spec"]["template"]["spec"]["containers"]:
-            if container["name"] == CONTAINER:
-                container["args"] = [a for a in container["args"] if not a.startswith("--peer-cert-allowed-hostname=")]
-        return manifest
+    _any_peer = True  # the source's certificates have other names
 
     def client_service(self) -> Manifest:
         """Return the client Service. Where a learner counts as ready, it selects one voter, since it cannot exclude."""

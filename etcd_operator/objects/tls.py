@@ -101,8 +101,10 @@ def tls_path(role: CertRole, file: str) -> str:
     return f"{TLS_MOUNT_DIR}/{role}/{file}"
 
 
-def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClusterSpec) -> list[str]:
-    """Return a member's TLS flags."""
+def tls_flags(
+    tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClusterSpec, *, any_peer: bool = False
+) -> list[str]:
+    """Return a member's TLS flags. With `any_peer`, it admits peers by their CA alone."""
     flags: dict[str, str] = {}
     if tls_config.server:
         flags |= {"cert-file": tls_path("server", CERTIFICATE), "key-file": tls_path("server", KEY)}
@@ -116,7 +118,7 @@ def tls_flags(tls_config: TlsConfig, version: Version, key: Key, spec: EtcdClust
             "peer-trusted-ca-file": tls_path("peer", CA_BUNDLE),
             "peer-client-cert-auth": "true",
         }
-        flags |= _peer_verification_flags(version, first_member_host(key, spec))
+        flags |= _peer_verification_flags(version, "" if any_peer else first_member_host(key, spec))
     return [f"--{name}={value}" for name, value in flags.items()]
 
 
@@ -135,7 +137,8 @@ def _peer_verification_flags(version: Version, name: str) -> dict[str, str]:
     if version < ALLOWED_HOSTNAME_SINCE:
         return {}
     prefix = "" if version >= _STABLE_FLAG_NAMES_SINCE else "experimental-"
-    return {"peer-cert-allowed-hostname": name, f"{prefix}peer-skip-client-san-verification": "true"}
+    allowed = {"peer-cert-allowed-hostname": name} if name else {}
+    return {**allowed, f"{prefix}peer-skip-client-san-verification": "true"}
 
 
 def member_volumes(observed: TlsObservation) -> list[dict[str, Any]]:

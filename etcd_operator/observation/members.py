@@ -153,8 +153,8 @@ class ObservedStatefulSet(Struct, frozen=True, kw_only=True):
     """The spec of its PVC template; None if the members use an emptyDir."""
     asked: dict[str, Any] | None = None
     """The PVC spec that it was created for, before defaulting and webhooks; None if that was not recorded."""
-    prune_protection: dict[str, str] = {}
-    """The annotations on its PVC template that prevent pruning."""
+    pvc_annotations: dict[str, str] = {}
+    """The annotations on its PVC template."""
     token: str = ""
     """The initial cluster token in its pod template."""
     service_name: str = ""

@@ -38,7 +38,7 @@ def observe_stateful_set(found: StatefulSet | None) -> ObservedStatefulSet | Non
         restore_security=restore_security(spec.get("template", {})),
         claim_spec=templates[0].get("spec") if templates else None,
         asked=_requested_pvc_spec(annotations.get(PVC_SPEC_ANNOTATION, "")),
-        prune_protection=template_annotations(found),
+        pvc_annotations=template_annotations(found),
         token=_cluster_token(spec.get("template", {})),
         settled=_has_observed_template(found),
         service_name=spec.get("serviceName", ""),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from itertools import count
 
 import msgspec
@@ -64,7 +65,7 @@ def drill_steps(observed: Observation) -> tuple[Step, ...]:
 
 def safety_snapshot(observed: Observation, restore_id: str, restored_from: Destination) -> SafetySnapshot | Plan:
     """Return the outcome, or the plan that waits for it. A failure never blocks the restore, which may be urgent."""
-    name, run = _safety_attempt(observed, restore_id)
+    name, run = current_attempt(observed, lambda attempt: f"safety-{attempt}-{restore_id}", SAFETY_MAX_AGE_SECONDS)
     if run is not None:
         return _safety_outcome(run, observed.now) or _await_safety_snapshot(name, run.complaint)
     if not observed.has_quorum and not any(pod.ready for pod in observed.pods):
@@ -90,14 +91,14 @@ def undo_advice(safety: SafetySnapshot | None) -> str:
     return f". To undo it, create an EtcdRestore with source.key {safety.key} ({details})"
 
 
-def _safety_attempt(observed: Observation, restore_id: str) -> tuple[str, ObservedSnapshotJob | None]:
-    """Return the name of the first Job that is not outdated, and that Job if it exists."""
-    names = (job_name(observed.key.name, f"safety-{attempt}-{restore_id}") for attempt in count(1))
+def current_attempt(
+    observed: Observation, suffix: Callable[[int], str], max_age_seconds: float
+) -> tuple[str, ObservedSnapshotJob | None]:
+    """Return the name of the first numbered Job that is not outdated, and that Job if it exists. Jobs are immutable."""
+    names = (job_name(observed.key.name, suffix(attempt)) for attempt in count(1))
     runs = ((name, observed.snapshots.run(name)) for name in names)
     return next(
-        (name, run)
-        for name, run in runs
-        if run is None or run.running or observed.now - run.ended < SAFETY_MAX_AGE_SECONDS
+        (name, run) for name, run in runs if run is None or run.running or observed.now - run.ended < max_age_seconds
     )
 
 

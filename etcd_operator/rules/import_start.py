@@ -2,23 +2,20 @@
 
 from __future__ import annotations
 
-from itertools import count
-
 from msgspec.structs import replace
 
 from common.control.outcome import REQUEUE_SOON_SECONDS, REQUEUE_WAIT_SECONDS, proceed, wait
 from common.control.plan import Apply, Plan, Step
-from common.snapshot.jobs import job_name
 from etcd_operator.api.v1_import import ImportFrom
 from etcd_operator.objects.cluster import members_config_map
 from etcd_operator.objects.live_import import source_snapshot_job
-from etcd_operator.observation.backup import ObservedSnapshotJob
 from etcd_operator.observation.calls import ConfirmNothingLeft
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.live_import import ImportState
 from etcd_operator.observation.state import ClusterRecord
+from etcd_operator.rules.backup import current_attempt
 from etcd_operator.rules.import_checks import source_problem
-from etcd_operator.rules.state import next_record
+from etcd_operator.rules.state import next_record_with_release
 
 BLOCKED_POLL_SECONDS = 10.0
 SNAPSHOT_MAX_AGE_SECONDS = 600.0
@@ -48,6 +45,8 @@ def start_import(observed: Observation, requested: ImportFrom) -> Plan:
         tokens=observed.source.tokens,
     )
     message = f"Importing cluster {observed.cluster_id:x} at revision {revision}"
+    if not key and not requested.skip_snapshot:
+        message += ". The snapshot is stored, but its Job's pod is gone; list the bucket to find its key"
     plan = save_import_state(observed, state, "Importing", message)
     confirm = (Step(ConfirmNothingLeft(), message, quiet=True),) if observed.record is None else ()
     return replace(plan, steps=(*confirm, *plan.steps))
@@ -55,9 +54,7 @@ def start_import(observed: Observation, requested: ImportFrom) -> Plan:
 
 def save_import_state(observed: Observation, state: ImportState, code: str, message: str) -> Plan:
     """Record the next stage. Only a later reconcile acts on it."""
-    record = next_record(replace(observed, import_state=state))
-    if observed.record is not None:
-        record = replace(record, version=observed.record.version, image=observed.record.image)
+    record = next_record_with_release(replace(observed, import_state=state))
     if state.stage == "Aborted":  # the next attempt may have another source and other TLS settings
         record = ClusterRecord((), True, importing=state)
     return proceed(code, message, Apply(members_config_map(observed, record)))
@@ -65,7 +62,8 @@ def save_import_state(observed: Observation, state: ImportState, code: str, mess
 
 def _snapshot_key(observed: Observation, requested: ImportFrom) -> str | Plan:
     """Return the key of a verified snapshot of the source, or the plan that takes one."""
-    name, run = _attempt(observed)
+    prefix = f"import-{observed.meta.uid[:5]}-{observed.meta.generation}"
+    name, run = current_attempt(observed, lambda attempt: f"{prefix}-{attempt}", SNAPSHOT_MAX_AGE_SECONDS)
     message = f"Job {name} is taking a snapshot of the source"
     if run is None:
         job = source_snapshot_job(observed, requested, name)
@@ -81,15 +79,3 @@ def _snapshot_key(observed: Observation, requested: ImportFrom) -> str | Plan:
     if run.taken is None and observed.now - run.ended < RESULT_TIMEOUT_SECONDS:
         return wait("ImportSnapshot", message, REQUEUE_SOON_SECONDS)
     return "" if run.taken is None else run.taken.key
-
-
-def _attempt(observed: Observation) -> tuple[str, ObservedSnapshotJob | None]:
-    """Return the first Job for this generation of the spec that is not outdated, with its name. Jobs are immutable."""
-    prefix = f"import-{observed.meta.uid[:5]}-{observed.meta.generation}"
-    names = (job_name(observed.key.name, f"{prefix}-{attempt}") for attempt in count(1))
-    runs = ((name, observed.snapshots.run(name)) for name in names)
-    return next(
-        (name, run)
-        for name, run in runs
-        if run is None or run.running or observed.now - run.ended < SNAPSHOT_MAX_AGE_SECONDS
-    )

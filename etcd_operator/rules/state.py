@@ -33,6 +33,12 @@ def next_record(observed: Observation) -> ClusterRecord:
     return msgspec.structs.replace(_membership_record(observed), recovery=recovery, importing=observed.import_state)
 
 
+def next_record_with_release(observed: Observation) -> ClusterRecord:
+    """Return the next record with the recorded version and image, for a step that does not select a release."""
+    recorded = observed.record or ClusterRecord(())
+    return msgspec.structs.replace(next_record(observed), version=recorded.version, image=recorded.image)
+
+
 def with_pending_promotions(record: ClusterRecord, pods: Iterable[str]) -> ClusterRecord:
     """Record these learners as uncertain voters before they are promoted.
 

@@ -21,7 +21,7 @@ from etcd_operator.observation.tls import (
 from etcd_operator.observation.tls_calls import RecordPeerTls, UpdatePeerUrls
 from etcd_operator.observation.tls_switch import next_stage
 from etcd_operator.rules.scaling import is_caught_up
-from etcd_operator.rules.state import next_record
+from etcd_operator.rules.state import next_record_with_release
 
 ENABLING_TLS = "EnablingTLS"
 _STAGES: dict[SwitchStage | None, str] = {
@@ -45,7 +45,7 @@ def enable_tls(observed: Observation) -> Plan | None:
     if not _is_at_rest(observed):
         return wait(ENABLING_TLS, f"{describe_stage(config)}; waiting for healthy members{observed.pod_problems}")
     following = next_stage(config)
-    record = replace(next_record(observed), version=observed.record.version, image=observed.record.image)
+    record = next_record_with_release(observed)
     saved = members_config_map(replace(observed, tls=replace(observed.tls, config=following)), record)
     return proceed(ENABLING_TLS, describe_stage(following) or "TLS is enabled", Apply(saved))
 
@@ -89,7 +89,7 @@ def record_peer_tls(observed: Observation) -> Plan | None:
     stateful_set = observed.stateful_set
     if stateful_set is None or not stateful_set.terms.peer:
         return None
-    if observed.tls.config.switch is None and TLS_ANNOTATION in stateful_set.prune_protection:
+    if observed.tls.config.switch is None and TLS_ANNOTATION in stateful_set.pvc_annotations:
         return None
     steps = tuple(
         Step(RecordPeerTls(pvc.name, pvc.uid), f"Recording peer TLS on PVC {pvc.name}", quiet=True)

@@ -124,4 +124,6 @@ def test_members_join_only_after_a_recent_snapshot_has_succeeded():
     assert (failed.steps, failed.reasons[0].code) == ((), "ImportSnapshotFailed")
     done = {"succeeded": True, "taken": SnapshotTaken(key="default/db/1.db")}
     assert recorded(after(ended=990.0, **done)).snapshot_key == "default/db/1.db"
+    assert not analyze(after(ended=990.0, succeeded=True)).steps
+    assert "list the bucket" in analyze(after(ended=900.0, succeeded=True)).reasons[0].message
     assert applied(after(ended=1.0, **done), "Job")["metadata"]["name"] != name

@@ -65,15 +65,16 @@ async def with_source(
     if source.problem:
         return _with_known_stage(replace(observed, source=source))
     client = SourceClient(requested.endpoints, observed.key.namespace, credentials)
-    # Once members are being removed, the source's pods may have formed a new cluster that has the same ID.
-    if not report.listed and state.stage != "Removing":
+    if not report.listed:
         found = await client.query(
             check_auth=state.stage == "Checking", peer_urls=state.sources, cluster_id=state.cluster_id
         )
         problem = found.problem or _identity_problem(state, found, requested)
-        source = replace(source, problem=problem, tokens=found.tokens)
+        if state.stage != "Removing":  # from then on, the source is expected to go away
+            source = replace(source, problem=problem, tokens=found.tokens)
         listing = replace(report, listed=found.listed, alarms=found.alarms, cluster_id=found.cluster_id)
-        if not problem and (state.stage != "Unknown" or any(m.pod for m in to_members(listing))):
+        # Removed members may have formed a new cluster with the same ID, but it would not list a member of ours.
+        if not problem and (state.stage not in ("Unknown", "Removing") or any(m.pod for m in to_members(listing))):
             report = listing
     ours = {m.id for m in to_members(report) if m.pod}
     theirs = [m for m in report.listed if m.id not in ours]

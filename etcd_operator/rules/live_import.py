@@ -6,7 +6,7 @@ source only through etcd's membership API, and never touch its Kubernetes object
 Checking   Nothing but a snapshot Job exists.
 Joining    The new members join, and stay a minority.
 Promoting  The cutover has begun, and the remaining members are promoted.
-Removing   The leadership moves, and the source's members are removed.
+Removing   The leadership moves, and the source's members are removed. If all new members fail, Promoting resumes.
 Aborting   The new members are removed, and then their pods and volumes.
 """
 
@@ -74,6 +74,12 @@ def _next_stage(observed: Observation, state: ImportState, requested: ImportFrom
     if not left:
         done = ImportState(stage="Completed", snapshot_key=state.snapshot_key)
         return save_import_state(observed, done, "CuttingOver", "No member of the source is left")
+    if state.stage == "Removing" and not any(m.alive for m in observed.own_voters):
+        # In this stage, the source's member list counts only while it has a member of ours, which may need replacing.
+        revision = min((m.revision for m in left if m.alive), default=state.revision)
+        return enter(
+            "CuttingOver", "Pausing the removals: no new member responds", stage="Promoting", revision=revision
+        )
     if state.stage == "Joining" and requested.cutover and (outvotes_source(observed) or _is_ready(observed, state)):
         return enter("CuttingOver", "Beginning the cutover, which cannot be called off", stage="Promoting")
     if state.stage == "Promoting" and is_complete(observed) and not observed.alarms:

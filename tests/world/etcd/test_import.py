@@ -8,9 +8,11 @@ from unittest.mock import patch
 
 import pytest
 
+from common.kube.resource import CONFIG_MAP, PVC
 from etcd_operator.rules import import_checks, import_start
-from tests.support.simulation.etcd.import_scenario import IMPORT, phase
+from tests.support.simulation.etcd.import_scenario import IMPORT, phase, stage
 from tests.support.simulation.etcd.import_world import ImportWorld
+from tests.support.simulation.faults import destroy
 from tests.support.simulation.invariants import InvariantViolation
 from tests.support.simulation.mutations import patch_everywhere
 from tests.support.simulation.run import cached_builders
@@ -56,6 +58,21 @@ async def test_import_ends_although_its_endpoint_no_longer_leads_to_the_source(f
         world.request(**{field: True})
         await converge(IMPORT, world)
     assert phase(world) == end
+
+
+async def test_only_new_member_is_replaced_if_it_loses_its_volume_during_the_cutover():
+    world = next(w for w in map(ImportWorld, count()) if (w.source_size, w.spec["size"], w.ephemeral) == (3, 1, False))
+    with cached_builders(), world.connected():
+        await converge(IMPORT, world)
+        world.request(cutover=True)
+        while stage(world) != "Removing":
+            world.operator.catch_up(CONFIG_MAP)
+            await world.reconcile()
+            world.pass_time(1.0)
+        destroy(world, world.api.get(PVC, "data-db-0"))
+        await converge(IMPORT, world)
+    assert phase(world) == "Completed"
+    world.checker.check_writes(world.checker.leader())
 
 
 async def test_second_import_that_started_at_the_same_time_blocks_the_cutover_but_not_the_abort():

@@ -28,7 +28,7 @@ class ImportState(Struct, frozen=True, kw_only=True, omit_defaults=True, rename=
     stage: ImportStage
     cluster_id: int = 0
     revision: int = 0
-    """The source's revision when the first member was about to join."""
+    """A revision that the source has reached. A lower one means that it was recreated."""
     snapshot_key: str = ""
     tokens: str = ""
     sources: tuple[str, ...] = ()

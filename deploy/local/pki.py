@@ -49,9 +49,10 @@ def issue_kubelet(host: Host) -> None:
 
 
 def kubeconfig(instance: Instance, user: str, path: Path) -> None:
-    """Write a kubeconfig. It refers to credentials by path, since some clients cannot read embedded ones."""
+    """Write a kubeconfig atomically. It refers to credentials by path, since some clients cannot read embedded ones."""
     folder = instance.folder / "pki"
-    path.write_text(
+    temporary = path.with_name(f"{path.name}.new")
+    temporary.write_text(
         f"""\
 apiVersion: v1
 kind: Config
@@ -74,7 +75,8 @@ contexts:
     namespace: default
 """
     )
-    path.chmod(0o600)
+    temporary.chmod(0o600)
+    temporary.rename(path)
 
 
 def _generate_key(path: Path) -> None:

@@ -60,6 +60,16 @@ def test_kubeconfig_refers_to_credentials_by_path(instance: Instance) -> None:
     assert config["current-context"] == config["contexts"][0]["name"]
 
 
+def test_kubeconfig_is_replaced_atomically(instance: Instance) -> None:
+    """Parallel test workers each run `up` while the others read the file."""
+    instance.kubeconfig.write_text("previous")
+    with instance.kubeconfig.open() as reader:
+        pki.kubeconfig(instance, "admin", instance.kubeconfig)
+        assert reader.read() == "previous"
+    assert yaml.safe_load(instance.kubeconfig.read_text())["kind"] == "Config"
+    assert instance.kubeconfig.stat().st_mode & 0o777 == 0o600
+
+
 def test_certificates_are_issued_once_and_cover_all_addresses(instance: Instance) -> None:
     pki.make(instance)
     made = {path.name: path.read_bytes() for path in (instance.folder / "pki").iterdir()}

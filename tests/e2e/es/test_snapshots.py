@@ -18,6 +18,7 @@ TAKEN_WITHIN = 300  # seconds: a schedule of a minute, and a busy machine
 def index_documents(search: Search) -> None:
     with search.client() as client:
         for name in ("books", "films"):
+            client.options(request_timeout=120).indices.create(index=name, settings={"number_of_replicas": 0})
             lines = [line for n in range(DOCUMENTS) for line in ({"index": {"_id": str(n)}}, {"n": n})]
             client.options(request_timeout=120).bulk(index=name, operations=lines, refresh=True)
 

@@ -125,7 +125,7 @@
     DeprecationsCritical: Critical deprecations block the major upgrade. | Resolve what `GET _migration/deprecations`
       lists.
     IndicesTooOld: Old indices block the major upgrade. | Reindex or delete them. For an upgrade to 9, a write block is
-      also enough.
+      also enough. Roll a data stream over before you change its write index.
     FeatureMigrationFailed: The migration of system indices failed. | Check `GET _migration/system_features`, and retry
       with `POST`.
     OlderThanTested: The version is older than the oldest tested one. | Upgrade when you can.

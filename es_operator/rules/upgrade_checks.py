@@ -16,6 +16,7 @@ from es_operator.observation.upgrade import UpgradePrerequisite
 from es_operator.rules.backup import pre_upgrade_snapshot
 
 UPGRADE_WAITS, MIGRATION_CHECKS = "UpgradeWaits", "MigrationChecks"
+BACKING_INDEX_PREFIX = ".ds-"
 REALM_DEPRECATION = "Security realm settings structure changed"
 """What 6.8 reports for any realm, including the two that the operator declares and rewrites for 7."""
 REALMS_PREFIX = "xpack.security.authc.realms."
@@ -104,11 +105,13 @@ def check_index_versions(observed: Observation, desired: Version) -> UpgradeBloc
     if survey is None or not survey.incompatible_indices:
         return None
     or_kept = "" if desired.major < 9 else ", or made read-only (PUT <index>/_block/write)"
-    return UpgradeBlocker(
-        "IndicesTooOld",
+    message = (
         f"these indices from Elasticsearch {desired.major - 2} or older must be reindexed or deleted{or_kept}: "
-        f"{format_names(survey.incompatible_indices, 20)}",
+        f"{format_names(survey.incompatible_indices, 20)}"
     )
+    if any(name.startswith(BACKING_INDEX_PREFIX) for name in survey.incompatible_indices):
+        message += ". If one is a data stream's write index, roll the stream over first (POST <data stream>/_rollover)."
+    return UpgradeBlocker("IndicesTooOld", message)
 
 
 def check_deprecations(observed: Observation, desired: Version) -> UpgradeBlocker | None:

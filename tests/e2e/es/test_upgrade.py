@@ -12,6 +12,7 @@ from tests.e2e.bucket import Bucket
 from tests.e2e.es.conftest import KIND, V1, Search
 
 UPGRADE_PATH = ("6.8.23", "7.17.29", "8.19.0", "9.2.0")
+DATA_STREAMS_OF_7 = ("ilm-history-5", ".logs-deprecation.elasticsearch-default")
 
 
 def images(kubeconfig: str, *versions: str) -> None:
@@ -109,8 +110,13 @@ def test_full_upgrade_path_while_a_client_indexes(search: Search, kubeconfig: st
 
     kept = search.rest().documents("made-by-7")
     search.edit(version=last)
-    assert "made-by-7" in await_blocked(search, "IndicesTooOld")
-    search.rest().ask("PUT", "/made-by-7/_block/write")
+    message = await_blocked(search, "IndicesTooOld")
+    assert all(part in message for part in ("made-by-7", "_rollover", *DATA_STREAMS_OF_7))
+    for stream in DATA_STREAMS_OF_7:
+        previous = search.rest().ask("POST", f"/{stream}/_rollover", timeout=60)["old_index"]
+        search.rest().ask("PUT", f"/{previous}/_block/write", timeout=60)
+    search.rest().ask("DELETE", "/.geoip_databases", timeout=60)  # the test image cannot migrate system indices
+    search.rest().ask("PUT", "/made-by-7/_block/write", timeout=60)
     with search.watched("made-by-8"):
         search.settle(lambda: versions(search) == {last})
     assert search.rest().documents("made-by-7") == kept

@@ -176,6 +176,14 @@ def test_major_upgrade_blockers_are_reported(survey: dict[str, Any], reason: str
     assert expected in analyze(observed).reasons[-1].message
 
 
+@pytest.mark.parametrize(("index", "rollover"), [(".ds-ilm-history-5-2024.01.01-000001", True), ("logs-2019", False)])
+def test_old_backing_index_needs_a_rollover_first(index: str, rollover: bool) -> None:
+    """A data stream's write index cannot be deleted, and a write block on it stops the stream."""
+    message = analyze(upgrade("8.19.0", "9.2.0", incompatible_indices=(index,))).reasons[-1].message
+    assert index in message
+    assert ("POST <data stream>/_rollover" in message) == rollover
+
+
 def test_system_indices_are_migrated_first() -> None:
     assert next_calls(upgrade("7.17.29", "8.19.0", features="MIGRATION_NEEDED")) == [MigrateFeatures()]
 

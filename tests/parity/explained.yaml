@@ -90,3 +90,11 @@
 - case: 'prometheus: tracing above one'
   where: configuration
   why: *worked
+- case: 'remote: write with an assumed role'
+  prometheus: v2-54-0
+  where: .sigv4.use_fips_sts_endpoint
+  why: &fips Prometheus has this field since 3.1, and rejects the file before
+- case: 'alerting: assumed role'
+  prometheus: v2-54-0
+  where: .sigv4.use_fips_sts_endpoint
+  why: *fips

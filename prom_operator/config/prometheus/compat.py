@@ -45,7 +45,8 @@ REMOTE_WRITE: MinVersions = {
 }  # fmt: skip
 REMOTE_READ: MinVersions = {"name": (2, 15), "headers": (2, 26), "filter_external_labels": (2, 34)}
 QUEUE: MinVersions = {"min_shards": (2, 6), "retry_on_http_429": (2, 26), "sample_age_limit": (2, 50)}
-SIGV4: MinVersions = {"use_fips_sts_endpoint": (2, 54), "external_id": (3, 11)}
+SIGV4: MinVersions = {"use_fips_sts_endpoint": (3, 1), "external_id": (3, 11)}
+"""Prometheus's manual says 2.54 for the first, but releases before 3.1 link common/sigv4 v0.1.0, which lacks it."""
 AZURE: MinVersions = {"oauth": (2, 48), "sdk": (2, 52), "workload_identity": (3, 7), "scope": (3, 9)}
 OTLP: MinVersions = {
     "translation_strategy": (3, 0), "keep_identifying_resource_attributes": (3, 1),

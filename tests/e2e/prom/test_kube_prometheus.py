@@ -101,8 +101,9 @@ def test_every_rule_is_evaluated(stack: Server) -> None:
         return State(len(rules) >= RULES and not wrong, f"{len(rules)} rules; {wrong[:5]}")
 
     eventually(healthy, 240, "every rule")
-    assert stack.query("instance:node_cpu_utilisation:rate5m")
-    assert stack.query("namespace_workload_pod:kube_pod_owner:relabel")
+    # A rule is also healthy if it last ran before its target's first scrape.
+    for series in ("instance:node_cpu_utilisation:rate5m", "namespace_workload_pod:kube_pod_owner:relabel"):
+        eventually(lambda series=series: State(bool(stack.query(series)), "no samples"), 60, series)
 
 
 def test_operator_skips_no_resource(stack: Server) -> None:

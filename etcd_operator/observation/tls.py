@@ -218,3 +218,7 @@ class Credentials(Struct, frozen=True, kw_only=True):
 
     def __repr__(self) -> str:
         return f"Credentials({self.server_name})"
+
+
+PeerCredentials = tuple[Credentials | None, ...]
+"""The credentials to try on a member's peer port, in order. None stands for plaintext."""

@@ -45,7 +45,7 @@ from etcd_operator.observe.resources import effective_spec, find_cluster
 from etcd_operator.observe.restore import observe_restores
 from etcd_operator.observe.storage import allows_expansion, find_stranded_pods
 from etcd_operator.observe.stream import observe_streams
-from etcd_operator.observe.tls import observe_tls, with_stale_members
+from etcd_operator.observe.tls import observe_tls, peer_credentials, with_stale_members
 from etcd_operator.observe.workload import observe_pod, observe_pvc, observe_stateful_set, pod_ordinal
 from etcd_operator.rules.state import volume_state
 
@@ -121,7 +121,8 @@ async def _build_observation(
         leaves_3_4 = version is not None and version.line >= AUTH_LOG_CHANGED_IN
         known = record.cluster_id if record else 0
         report = await query_cluster(running, known, may_authenticate=leaves_3_4, credentials=credentials)
-        report = await with_leaderless_members(report, running, known, credentials)
+        as_peer = partial(peer_credentials, key, hub.spec, tls.certificates, world)
+        report = await with_leaderless_members(report, running, known, as_peer)
         if record is not None and _is_pre_restore_cluster(record.recovery.restoring, report.cluster_id):
             report = ClusterReport()
     observed = Observation(

@@ -1,25 +1,28 @@
-"""Observes a member that asks for a token while there is no quorum to issue one.
+"""Observes members that have no leader and do not answer on their client port.
 
-A rebuild has to know how much data each survivor has. The metrics and the peer API tell without a login.
+etcd serves clients only once it has seen a quorum since it started, and it needs a quorum to issue a token. A rebuild
+still has to know how much data each survivor has, which the metrics and the peer API report.
 """
 
 from __future__ import annotations
 
 import asyncio
-from collections.abc import Mapping
+from collections.abc import Awaitable, Callable, Mapping
+from contextlib import suppress
 
 import msgspec
 from msgspec import Struct, field
 
-from etcd_operator.api.ports import CLIENT_PORT, METRICS_PORT, PEER_PORT
-from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberListEntry, MemberStatus, fetch_statuses
+from etcd_operator.api.ports import METRICS_PORT, PEER_PORT
+from etcd_operator.client.cluster import READ_TIMEOUT_SECONDS, MemberListEntry, MemberStatus
 from etcd_operator.client.http import http_get
 from etcd_operator.client.members import ClusterReport
-from etcd_operator.observation.login import PasswordCredentials
-from etcd_operator.observation.tls import Credentials
+from etcd_operator.observation.tls import PeerCredentials
 from etcd_operator.observe.member_metrics import read_metrics
 
 MAX_LIST_BYTES = 1 << 20
+REPLAY_CHECK_SECONDS = 1.0
+"""How long a member's applied index must stay the same for its log to count as replayed."""
 
 
 class _Peer(Struct):
@@ -30,19 +33,19 @@ class _Peer(Struct):
 
 
 async def with_leaderless_members(
-    report: ClusterReport, running: Mapping[str, str], known_cluster: int, credentials: Credentials | None
+    report: ClusterReport,
+    running: Mapping[str, str],
+    known_cluster: int,
+    peer_credentials: Callable[[], Awaitable[PeerCredentials]],
 ) -> ClusterReport:
-    """Add the members of the known cluster that only lack a token. `running` has the addresses by pod.
-
-    A member that does not even ask for a token may still be replaying its log, and would understate its data.
-    """
-    if not isinstance(credentials, PasswordCredentials) or not known_cluster or report.listed or report.denying:
+    """Without a quorum, add the members of the known cluster that did not answer. `running` has addresses by pod."""
+    silent = [pod for pod in running if pod not in report.answers and pod not in report.foreign]
+    if not silent or not known_cluster or report.listed or report.denying:
         return report
-    silent = {pod: address for pod, address in running.items() if pod not in report.answers}
-    anonymous = await fetch_statuses(silent.values(), CLIENT_PORT, credentials.without_login())
-    asking = [pod for pod, address in silent.items() if address in anonymous and anonymous[address].denied]
+    credentials = await peer_credentials()
+    results = await asyncio.gather(*(read_leaderless(running[pod], credentials) for pod in silent))
     answers, lists = dict(report.answers), dict(report.local_lists)
-    for pod, found in zip(asking, await asyncio.gather(*(read_leaderless(silent[p]) for p in asking)), strict=True):
+    for pod, found in zip(silent, results, strict=True):
         if found is not None and found[0].cluster_id == known_cluster:
             answers[pod], lists[pod] = found
     return msgspec.structs.replace(
@@ -51,20 +54,24 @@ async def with_leaderless_members(
 
 
 async def read_leaderless(
-    address: str, metrics_port: int = METRICS_PORT, peer_port: int = PEER_PORT
+    address: str, credentials: PeerCredentials, metrics_port: int = METRICS_PORT, peer_port: int = PEER_PORT
 ) -> tuple[MemberStatus, tuple[MemberListEntry, ...]] | None:
-    """Return the member's status and its own member list. None if it has a leader, or its peer port uses TLS."""
+    """Return the member's status and its own member list, or None if it has a leader or does not respond.
+
+    A member counts as not responding if it would understate its data: while it replays its log, or if it is too old to
+    report its revision.
+    """
+    first = await read_metrics(address, metrics_port)
+    if first is None or first.has_leader or not (first.applied_index and first.revision):
+        return None
+    listed = await _read_member_list(address, peer_port, credentials)
+    if listed is None:
+        return None
+    await asyncio.sleep(REPLAY_CHECK_SECONDS)
     metrics = await read_metrics(address, metrics_port)
-    if metrics is None or metrics.has_leader:
+    if metrics is None or metrics.has_leader or (metrics.id, metrics.applied_index) != (first.id, first.applied_index):
         return None
-    response = await http_get(address, peer_port, "/members", seconds=READ_TIMEOUT_SECONDS, max_bytes=MAX_LIST_BYTES)
-    if response is None:
-        return None
-    try:
-        cluster_id = int(response.headers.get("X-Etcd-Cluster-ID", ""), 16)
-        peers = msgspec.json.decode(response.body, type=list[_Peer])
-    except (ValueError, msgspec.DecodeError):
-        return None
+    cluster_id, peers = listed
     status = MemberStatus(
         address=address,
         member_id=metrics.id,
@@ -76,3 +83,16 @@ async def read_leaderless(
         learner=any(peer.learner for peer in peers if peer.id == metrics.id),
     )
     return status, tuple(MemberListEntry(p.id, p.peer_urls, p.learner, bool(p.client_urls)) for p in peers)
+
+
+async def _read_member_list(address: str, port: int, credentials: PeerCredentials) -> tuple[int, list[_Peer]] | None:
+    """Return the cluster ID and the members from the peer API."""
+    for each in credentials:
+        response = await http_get(
+            address, port, "/members", seconds=READ_TIMEOUT_SECONDS, max_bytes=MAX_LIST_BYTES, credentials=each
+        )
+        if response is not None:
+            with suppress(ValueError, msgspec.DecodeError):
+                cluster_id = int(response.headers.get("X-Etcd-Cluster-ID", ""), 16)
+                return cluster_id, msgspec.json.decode(response.body, type=list[_Peer])
+    return None

@@ -32,7 +32,7 @@ from etcd_operator.objects.tls import (
     first_member_host,
     headless_service_host,
 )
-from etcd_operator.observation.tls import Credentials, TlsConfig, TlsObservation
+from etcd_operator.observation.tls import Credentials, PeerCredentials, TlsConfig, TlsObservation
 from etcd_operator.observation.tls_keys import (
     ACCEPTED_SECRET_KEYS,
     CERT_ROLES,
@@ -80,6 +80,25 @@ async def with_stale_members(observed: TlsObservation, addresses: Mapping[str, s
         return observed
     stale = await pods_with_stale_certificates(addresses, observed.leaves, PORTS)
     return msgspec.structs.replace(observed, stale=stale)
+
+
+async def peer_credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation, world: World) -> PeerCredentials:
+    """Return how to reach the peer ports, which admit only the members' certificate.
+
+    While TLS is being turned on, a member may listen with either protocol.
+    """
+    config, keys = observed.config, observed.keys_of("peer")
+    plaintext = (None,) if not config.peer or config.switch is not None else ()
+    secret = await world.secret(key.namespace, config.target.peer) if config.target.peer else None
+    if secret is None or not all(k in secret.data for k in keys.all):
+        return plaintext
+    secured = Credentials(
+        authorities=secret.data[keys.authorities],
+        server_name=first_member_host(key, spec),
+        certificate=secret.data[keys.certificate],
+        key=secret.data[keys.key],
+    )
+    return (secured, *plaintext)
 
 
 def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_trust: str) -> TlsObservation:

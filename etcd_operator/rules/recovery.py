@@ -107,7 +107,7 @@ def _rebuild_from_survivor(observed: Observation, gone: tuple[str, ...], message
     if not answering:
         who = join_names(unresponsive) or "another member"
         waiting = f"{message}; waiting for {who} to respond{observed.pod_problems}"
-        # A member that restarts without a quorum never serves clients, so nothing shows that the backup is ahead of it.
+        # Nothing shows that the backup is ahead of a member that does not respond.
         advice = ". To restore the continuous backup instead, create an EtcdRestore with source.toLatest"
         return wait("QuorumLost", waiting + advice * bool(streaming_schedules(observed.spec.snapshots)))
     if unresponsive and observed.now - observed.recovery_state.doubted_since < SURVIVOR_TIMEOUT_SECONDS:
@@ -271,5 +271,8 @@ def _save_state(observed: Observation, state: RecoveryState, reason: Reason, *co
 
 
 def _log_position(survivor: Survivor) -> tuple[int, int]:
-    """Rank a survivor. Committed entries form one history, so the longest log contains all the others."""
-    return survivor.raft_index, survivor.revision
+    """Rank a survivor. Committed entries form one history, so the one that got furthest has the others' data.
+
+    The revision comes first: after a crash, a member's database can be ahead of the commit index in its log.
+    """
+    return survivor.revision, survivor.raft_index

@@ -239,10 +239,8 @@ def _drilled(etcd: Etcd, status: str, reason: str) -> State:
     return State((found.get("status"), found.get("reason")) == (status, reason), str(found))
 
 
-def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None:
-    etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN)
-    keys, first = keys_of(etcd), etcd.member_ids()
-    keys.put("kept", "yes")
+def lose_quorum(etcd: Etcd) -> None:
+    """Leave only the data of db-1, and wait until the loss is reported."""
     etcd.lose_volume("db-0")
     etcd.lose_volume("db-2")
 
@@ -251,6 +249,13 @@ def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None
         return State(found.get("status") == "True", str(etcd.condition("Progressing")))
 
     eventually(reported, WITHIN, "a lost quorum")
+
+
+def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None:
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls=PLAIN)
+    keys, first = keys_of(etcd), etcd.member_ids()
+    keys.put("kept", "yes")
+    lose_quorum(etcd)
     time.sleep(15)
     survivor = etcd.pods()["db-1"]["metadata"]["uid"]
     assert etcd.read()["status"]["phase"] == "Failed"
@@ -265,6 +270,22 @@ def test_lost_quorum_is_reported_and_rebuilt_only_if_allowed(etcd: Etcd) -> None
     now = etcd.member_ids()
     assert now["db-1"] == first["db-1"]
     assert now["db-0"] != first["db-0"]
+
+
+def test_cluster_is_rebuilt_from_a_survivor_that_restarted_without_a_quorum(etcd: Etcd) -> None:
+    etcd.create(size=3, version=VERSION, storage=STORAGE, tls={"mode": "Own"})
+    keys = tls_keys_of(etcd)
+    written = keys.put("kept", "yes")
+    lose_quorum(etcd)
+    stopped = etcd.pods()["db-1"]["metadata"]["uid"]
+    etcd.cluster.delete("v1", "Pod", etcd.namespace, "db-1")
+    eventually(lambda: State(stopped not in {p["metadata"]["uid"] for p in etcd.pods().values()}, "running"), WITHIN)
+
+    etcd.edit(recovery={"quorumLoss": "Rebuild"})
+    eventually(lambda: State(recovery(etcd).get("source") == "db-1", str(etcd.condition("Progressing"))), WITHIN)
+    etcd.settle(3)
+    assert keys.get("kept") == "yes"
+    assert recovery(etcd)["revisionBefore"] == recovery(etcd)["revisionAfter"] == written
 
 
 def test_cluster_without_survivors_recovers_from_the_last_snapshot(etcd: Etcd, bucket: Bucket) -> None:

@@ -96,7 +96,7 @@ async def test_learner_is_observed_and_lost_quorum_is_not_taken_for_a_denial(clu
     restarted = await query_cluster({FIRST: FIRST}, 0, cluster.port, root(cluster, PASSWORD, scope="restarted"))
     assert (restarted.listed, restarted.denying) == ((), ())
 
-    found = await read_leaderless(FIRST, cluster.metrics_port, cluster.peer_port)
+    found = await read_leaderless(FIRST, (None,), cluster.metrics_port, cluster.peer_port)
     assert found is not None
     for name in ("member_id", "cluster_id", "raft_index", "revision", "version", "learner"):
         assert getattr(found[0], name) == getattr(report.answers[FIRST], name), name

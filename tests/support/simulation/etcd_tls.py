@@ -125,7 +125,8 @@ class TlsNetwork(Network):
 
     def _responds(self, address: str, credentials: Credentials | None) -> bool:
         process = self.process(address)
-        return process is not None and ("https" if credentials else "http") in self._world.listens(process, "client")
+        serves = process is not None and process.serves
+        return serves and ("https" if credentials else "http") in self._world.listens(process, "client")
 
     async def fetch_statuses(
         self, addresses: Iterable[str], port: int = 0, credentials: Credentials | None = None

@@ -136,6 +136,8 @@ class Process:
     """Whether it is slow until it has caught up for the first time."""
     ended: str = ""
     """The termination message, if it exited by itself."""
+    serves: bool = False
+    """Whether it answers clients, which it does only once it has had a leader."""
 
     @property
     def member(self) -> int:
@@ -231,7 +233,7 @@ class Ensemble:
         """Install a leader with these votes."""
         for process in granting:
             process.data.term, process.data.vote = term, leader.member
-        leader.leads, leader.leader, leader.match = True, leader.member, {}
+        leader.leads, leader.leader, leader.match, leader.serves = True, leader.member, {}, True
         leader.data.log.append(Entry(term))
         self._elected(leader)
         self.replicate(leader)
@@ -263,7 +265,7 @@ class Ensemble:
             return
         if theirs.term < mine.term:
             theirs.term, theirs.vote, other.leads = mine.term, 0, False
-        other.leader = leader.member
+        other.leader, other.serves = leader.member, True
         known = leader.match.get(other.member, 0)
         if len(theirs.log) < min(known, mine.commit):
             other.ended = f"tocommit({known}) is out of range [lastIndex({len(theirs.log)})]"

@@ -6,6 +6,7 @@ import sys
 from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from typing import Any
+from unittest.mock import patch
 
 from common.kube.errors import ApiError
 from common.kube.resource import POD
@@ -125,13 +126,20 @@ class Network:
     async def fetch_statuses(self, addresses: Iterable[str], *_: Any) -> dict[str, MemberStatus]:
         """Replace etcd_operator.client.cluster.fetch_statuses."""
         found = {a: self.process(a) for a in addresses}
-        return {a: self._etcd.status(p, a) for a, p in found.items() if p is not None}
+        return {a: self._etcd.status(p, a) for a, p in found.items() if p is not None and p.serves}
+
+    async def read_leaderless(self, address: str, *_: Any) -> tuple[MemberStatus, Any] | None:
+        """Replace etcd_operator.observe.leaderless.read_leaderless."""
+        process = self.process(address)
+        if process is None or process.leader or not process.data.commit:
+            return None
+        return self._etcd.status(process, address), self._etcd.local_members(process)
 
     @asynccontextmanager
     async def session(self, address: str, *_: Any, **__: Any) -> AsyncIterator[FakeSession]:
         """Replace etcd_operator.client.cluster.session."""
         process = self.process(address)
-        if process is None:
+        if process is None or not process.serves:
             raise EtcdError(f"{address}: UNAVAILABLE")
         yield self._session(process, address)
 
@@ -150,7 +158,8 @@ class Network:
         for module, name in places:
             setattr(module, name, new[name])
         try:
-            yield
+            with patch("etcd_operator.observe.leaderless.read_leaderless", self.read_leaderless):
+                yield
         finally:
             for module, name in places:
                 setattr(module, name, old[name])

@@ -15,8 +15,10 @@ from etcd_operator.analyze import analyze
 from etcd_operator.jobs.backup_source import SnapshotClient
 from etcd_operator.objects.backup import observed_source
 from etcd_operator.objects.tls import member_volumes
+from etcd_operator.observation.tls import TLS_OFF, TlsConfig, TlsSwitch
+from etcd_operator.observe.tls import peer_credentials
 from etcd_operator.rules.tls import await_certificates, validate_certificates
-from tests.support.etcd.observations import applied, new
+from tests.support.etcd.observations import KEY, applied, new
 from tests.support.etcd.tls import DAY, TlsHarness, tls_harness
 
 SECRETS = {"mode": "Secrets", "peerSecret": "peers", "serverSecret": "servers", "clientSecret": "mine"}
@@ -76,6 +78,25 @@ async def test_each_generation_of_file_names_is_understood() -> None:
         job = observed_source(observed)
         assert (job.tls_secret, job.tls_keys) == ("mine", ()), "the Job mounts every key under its own name"
         assert job.endpoints == ("https://db-client.default.svc:2379",)
+
+
+async def test_peer_port_is_read_with_the_peer_certificate_and_in_plaintext_only_without_peer_tls() -> None:
+    async with tls_harness(**SECRETS) as play:
+        authority = generate_ca("corp", play.now)
+        peers = made(authority, play, under=("peer.crt", "peer.key", "peer-ca.crt"))
+        await given(play, authority, peers=peers)
+        observed = (await play.see()).tls
+
+        async def with_config(config):
+            found = msgspec.structs.replace(observed, config=config)
+            return await peer_credentials(KEY, play.resource.spec, found, play.world)
+
+        (secured,) = await with_config(play.config)
+        assert (secured.certificate, secured.server_name) == (peers["peer.crt"], "db-0.db.default.svc")
+        assert await with_config(TLS_OFF) == (None,)
+        assert await with_config(TlsConfig(switch=TlsSwitch("Advertising", play.config))) == (secured, None)
+        await play.lose("peers")
+        assert await with_config(play.config) == ()
 
 
 async def test_missing_secret_or_key_is_named() -> None:

@@ -162,6 +162,13 @@ def test_most_up_to_date_survivor_is_selected() -> None:
     assert (one.survivor, one.member, one.volume, one.before) == ("db-1", 0x101, "claim-b", 7)
 
 
+def test_survivor_whose_database_is_ahead_of_its_commit_index_is_selected() -> None:
+    crashed = Survivor(pod="db-0", id=0x100, raft_index=B.raft_index - 1, revision=B.revision + 1)
+    one = written_by(analyze(lost("cde", crashed, B, since=900.0, members="abcde", **ALLOWED))).rebuild
+    assert one is not None
+    assert one.survivor == "db-0"
+
+
 def test_unresponsive_survivor_is_awaited_until_a_timeout() -> None:
     assert confirmations(analyze(lost("cde", A, since=950.0, members="abcde", **ALLOWED))) == []
     assert confirmations(analyze(lost("cde", A, since=800.0, members="abcde", **ALLOWED)))

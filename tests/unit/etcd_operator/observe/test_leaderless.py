@@ -1,0 +1,46 @@
+"""Members without a leader. The server stands in for one that is replaying its log, which is too brief to catch."""
+
+from contextlib import asynccontextmanager
+
+import pytest
+from aiohttp import web
+from aiohttp.test_utils import RawTestServer
+
+from etcd_operator.observe import leaderless
+from etcd_operator.observe.leaderless import read_leaderless
+
+HOST = "127.0.0.1"
+
+
+@asynccontextmanager
+async def member(*applied_indexes, members='[{"id": 10}]', revision="etcd_debugging_mvcc_current_revision 7"):
+    """Yield a port that serves the peer API, and metrics with the next applied index on each request."""
+    indexes = iter(applied_indexes)
+
+    async def handle(request):
+        if request.path == "/members":
+            return web.Response(text=members, headers={"X-Etcd-Cluster-ID": "c1"})
+        applied = f"etcd_server_proposals_applied_total {next(indexes)}"
+        return web.Response(text=f'etcd_server_id{{server_id="a"}} 1\n{applied}\n{revision}\n')
+
+    async with RawTestServer(handle, host=HOST) as server:
+        yield server.port
+
+
+@pytest.fixture(autouse=True)
+def _no_delay(monkeypatch):
+    monkeypatch.setattr(leaderless, "REPLAY_CHECK_SECONDS", 0)
+
+
+async def test_member_is_reported_only_after_it_has_replayed_its_log():
+    async with member(0, 4000, 8000, 9000, 9000) as port:
+        assert await read_leaderless(HOST, (None,), port, port) is None
+        assert await read_leaderless(HOST, (None,), port, port) is None
+        status, _ = await read_leaderless(HOST, (None,), port, port)
+    assert (status.member_id, status.cluster_id, status.raft_index) == (0xA, 0xC1, 9000)
+
+
+@pytest.mark.parametrize("fault", [{"members": "<html>"}, {"revision": ""}])
+async def test_member_without_a_member_list_or_a_revision_is_not_reported(fault):
+    async with member(9000, 9000, **fault) as port:
+        assert await read_leaderless(HOST, (None,), port, port) is None

@@ -10,7 +10,9 @@ from aetcd import rpc
 
 from etcd_operator.jobs.streamer.transfer import BUSY_AFTER_SECONDS
 from tests.integration.snapshot.streaming import Rig, rig
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
 from tests.support.etcd.ensemble import Ensemble
+from tests.support.ports import free_port
 from tests.support.s3_fixtures import versitygw_only
 from tests.support.waiting import eventually
 
@@ -144,3 +146,34 @@ def test_changed_credentials_are_picked_up_and_a_change_of_users_gets_a_snapshot
         assert streamer.wait_until_recoverable(2).timeline == timeline
     finally:
         cluster.stop()
+
+
+def test_stream_continues_with_renewed_certificates_without_a_restart(rig: Rig) -> None:
+    """The members restart with a new CA, so the streamer's earlier files no longer work in either direction."""
+    tls, url = rig.folder / "tls", f"https://127.0.0.1:{free_port()}"
+    tls.mkdir()
+
+    def restart_with_new_certificates() -> None:
+        rig.etcd.stop(signal.SIGTERM)
+        authority = ca("etcd")
+        leaf = certificate("root", authority, names=["etcd"], usages=(SERVER, CLIENT))
+        for name, content in secret_data(leaf, authority).items():
+            (tls / name).write_bytes(content)
+        rig.etcd.start(
+            f"--listen-client-urls={rig.url},{url}",
+            f"--advertise-client-urls={url}",
+            f"--cert-file={tls}/tls.crt",
+            f"--key-file={tls}/tls.key",
+            f"--trusted-ca-file={tls}/ca.crt",
+            "--client-cert-auth",
+        )
+
+    rig.start_etcd()
+    restart_with_new_certificates()
+    streamer = rig.streamer(url, tls=tls, tls_server_name="etcd")
+    timeline = streamer.wait_until_recoverable(1).timeline
+    streamer.wait_until_recoverable(rig.fill(3))
+
+    restart_with_new_certificates()
+    assert streamer.wait_until_recoverable(rig.fill(3)).timeline == timeline
+    rig.assert_stored(timeline, 1)

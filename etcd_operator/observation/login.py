@@ -23,10 +23,6 @@ class PasswordCredentials(Credentials, frozen=True, kw_only=True):
     passwords: tuple[str, ...] = ()
     """Tried in this order."""
 
-    def without_login(self) -> Credentials:
-        """Return only the TLS settings."""
-        return Credentials(**{name: getattr(self, name) for name in Credentials.__struct_fields__})
-
 
 def with_passwords(
     tls: Credentials | None, scope: str, passwords: Iterable[str], user: str = ROOT

@@ -87,18 +87,11 @@ async def peer_credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObserva
 
     While TLS is being turned on, a member may listen with either protocol.
     """
-    config, keys = observed.config, observed.keys_of("peer")
+    config = observed.config
     plaintext = (None,) if not config.peer or config.switch is not None else ()
     secret = await world.secret(key.namespace, config.target.peer) if config.target.peer else None
-    if secret is None or not all(k in secret.data for k in keys.all):
-        return plaintext
-    secured = Credentials(
-        authorities=secret.data[keys.authorities],
-        server_name=first_member_host(key, spec),
-        certificate=secret.data[keys.certificate],
-        key=secret.data[keys.key],
-    )
-    return (secured, *plaintext)
+    secured = _read_credentials(secret, observed.keys_of("peer"), first_member_host(key, spec))
+    return plaintext if secured is None else (secured, *plaintext)
 
 
 def _observe_offline(resource: CustomResource, tls_config: TlsConfig, deployed_trust: str) -> TlsObservation:
@@ -213,15 +206,23 @@ async def _credentials(key: Key, spec: EtcdClusterSpec, observed: TlsObservation
     name = tls_config.client or tls_config.server
     if not tls_config.server or observed.problems or role not in observed.leaves:
         return None
-    secret = await world.secret(key.namespace, name)
-    keys = observed.keys_of(role)
-    if secret is None or not all(k in secret.data for k in keys.all):
-        return None
-    own = (secret.data[keys.certificate], secret.data[keys.key]) if tls_config.client else (b"", b"")
     server = (
         client_service_host(key) if tls_config.mode != "Secrets" else _server_name(key, spec, observed.leaves["server"])
     )
-    return Credentials(authorities=secret.data[keys.authorities], server_name=server, certificate=own[0], key=own[1])
+    secret = await world.secret(key.namespace, name)
+    return _read_credentials(secret, observed.keys_of(role), server, with_certificate=bool(tls_config.client))
+
+
+def _read_credentials(
+    secret: Secret | None, keys: SecretKeys, server_name: str, *, with_certificate: bool = True
+) -> Credentials | None:
+    """Return the credentials in a Secret, or None if it is missing or incomplete."""
+    if secret is None or not all(k in secret.data for k in keys.all):
+        return None
+    certificate, key = (secret.data[keys.certificate], secret.data[keys.key]) if with_certificate else (b"", b"")
+    return Credentials(
+        authorities=secret.data[keys.authorities], server_name=server_name, certificate=certificate, key=key
+    )
 
 
 def _secrets_by_role(tls_config: TlsConfig) -> Iterable[tuple[CertRole, str]]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Sequence
 from datetime import UTC, datetime
+from pathlib import Path
 from typing import Any
 
 from cryptography import x509
@@ -58,3 +59,9 @@ def secret_data(leaf: KeyPair, trusted: KeyPair, *intermediates: KeyPair) -> dic
     """Return the data of a TLS Secret, with the intermediate CAs after the certificate."""
     chain = b"".join(pair.certificate for pair in (leaf, *intermediates))
     return {"tls.crt": chain, "tls.key": leaf.key, "ca.crt": trusted.certificate}
+
+
+def write_secret(folder: Path, data: dict[str, bytes]) -> None:
+    """Write a Secret's data as a volume mount would show it."""
+    for name, content in data.items():
+        (folder / name).write_bytes(content)

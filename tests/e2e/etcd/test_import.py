@@ -17,7 +17,7 @@ from tests.e2e.etcd.etcdctl import Etcdctl
 from tests.e2e.etcd.import_sources import PASSWORD_KEY, Source, bitnami_source, coreos_source, same_tokens_as, secret
 from tests.e2e.etcd.test_restore import PLAIN, STORAGE, WITHIN, ask, schedules
 from tests.e2e.etcd.test_tls import read_secret
-from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.clients.connection import Dial
 from tests.support.clients.load import Load, Mix
 
@@ -210,7 +210,6 @@ def tls_dial(target: str, source: Source, files: dict[str, bytes]) -> Dial:
 
 def with_tls(client: Etcdctl, files: dict[str, bytes], folder: Path) -> Etcdctl:
     """Add a client certificate. etcdctl dials an IP address, which the server's certificate does not name."""
-    for name, content in files.items():
-        (folder / name).write_bytes(content)
+    write_secret(folder, files)
     flags = (f"--cert={folder}/tls.crt", f"--key={folder}/tls.key", "--insecure-skip-tls-verify")
     return replace(client, url=client.url.replace("http:", "https:"), flags=flags)

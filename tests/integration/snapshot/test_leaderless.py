@@ -8,7 +8,7 @@ import pytest
 from etcd_operator.client.cluster import fetch_statuses
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.leaderless import read_leaderless
-from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 
@@ -68,8 +68,7 @@ async def test_restarted_survivor_reports_the_data_that_a_rebuild_keeps(cluster)
 async def test_peer_port_with_tls_is_read_only_with_a_member_certificate(cluster):
     authority, port = ca("etcd"), free_port()
     peer = certificate("etcd-peer", authority, names=["*.db.default.svc"], usages=(SERVER, CLIENT))
-    for name, content in secret_data(peer, authority).items():
-        (cluster.folder / name).write_bytes(content)
+    write_secret(cluster.folder, secret_data(peer, authority))
     cluster.stop()
     cluster.members[SURVIVOR].start(
         f"--listen-peer-urls=https://{SURVIVOR}:{port}",

@@ -20,7 +20,7 @@ from etcd_operator.observation.login import PasswordCredentials, with_passwords
 from etcd_operator.observation.tls import Credentials
 from etcd_operator.observe.leaderless import read_leaderless
 from tests.integration.snapshot.conftest import Run
-from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import Store
@@ -127,8 +127,7 @@ async def test_certificate_that_names_no_user_leads_to_a_login(cluster: Ensemble
     """The Bitnami chart uses its server certificate for clients too."""
     authority, port = ca("corp"), free_port()
     files = secret_data(certificate("etcd", authority, names=["etcd"], usages=(SERVER, CLIENT)), authority)
-    for name, content in files.items():
-        (cluster.folder / name).write_bytes(content)
+    write_secret(cluster.folder, files)
     cluster.stop()
     cluster.members[FIRST].start(
         f"--listen-client-urls={cluster.url(FIRST)},https://{FIRST}:{port}",

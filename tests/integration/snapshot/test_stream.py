@@ -10,7 +10,7 @@ from aetcd import rpc
 
 from etcd_operator.jobs.streamer.transfer import BUSY_AFTER_SECONDS
 from tests.integration.snapshot.streaming import Rig, rig
-from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data
+from tests.support.certificates import CLIENT, SERVER, ca, certificate, secret_data, write_secret
 from tests.support.etcd.ensemble import Ensemble
 from tests.support.ports import free_port
 from tests.support.s3_fixtures import versitygw_only
@@ -157,8 +157,7 @@ def test_stream_continues_with_renewed_certificates_without_a_restart(rig: Rig) 
         rig.etcd.stop(signal.SIGTERM)
         authority = ca("etcd")
         leaf = certificate("root", authority, names=["etcd"], usages=(SERVER, CLIENT))
-        for name, content in secret_data(leaf, authority).items():
-            (tls / name).write_bytes(content)
+        write_secret(tls, secret_data(leaf, authority))
         rig.etcd.start(
             f"--listen-client-urls={rig.url},{url}",
             f"--advertise-client-urls={url}",

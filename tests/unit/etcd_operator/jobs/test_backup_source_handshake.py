@@ -6,7 +6,7 @@ import pytest
 
 from common.snapshot.failure import Failure
 from etcd_operator.jobs.backup_source import UNREACHABLE, SnapshotClient, select_member
-from tests.support.certificates import ca, certificate, secret_data
+from tests.support.certificates import ca, certificate, secret_data, write_secret
 from tests.support.tls_server import tls_server
 
 ROOT, OTHER = ca("root"), ca("other")
@@ -17,8 +17,7 @@ ROOT, OTHER = ca("root"), ca("other")
     [(ROOT, OTHER, "its certificate was not accepted"), (OTHER, ROOT, "it rejected the client certificate")],
 )
 def test_failure_names_the_endpoint_and_the_error(tmp_path, signer, trusted, expected):
-    for name, content in secret_data(certificate("operator", signer), trusted).items():
-        (tmp_path / name).write_bytes(content)
+    write_secret(tmp_path, secret_data(certificate("operator", signer), trusted))
     with tls_server(certificate("etcd", ROOT, names=["db"]), client_ca=ROOT) as port, pytest.raises(Failure) as raised:
         select_member(SnapshotClient([f"https://127.0.0.1:{port}"], str(tmp_path), "db").candidates())
     assert raised.value.reason == UNREACHABLE

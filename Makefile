@@ -86,6 +86,10 @@ format: venv ## Format the code and apply ruff's fixes
 docs: venv ## Regenerate the pages under docs/reference
 	$(BIN)/python -m tests.reference
 
+.PHONY: version
+version: ## Copy the version in common/version.py into the chart, the manifests and the docs
+	@$(PYTHON3) -m deploy.version
+
 .PHONY: unit
 unit: venv ## Run the unit tests, which need no cluster or network
 	$(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)

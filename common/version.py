@@ -1,3 +1,6 @@
-"""The version of triad. It is a constant because a checkout and the image have no package metadata."""
+"""The version of triad. It is a constant because a checkout and the image have no package metadata.
 
-VERSION = "0.1.0"
+After changing it, run `make version` to update the manifests and pages that repeat it.
+"""
+
+VERSION = "0.2.0"

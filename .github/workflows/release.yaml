@@ -24,9 +24,9 @@ jobs:
           persist-credentials: false
       - name: Check the tag against the project's version
         run: |
-          version=$(python3 -c 'import tomllib; print(tomllib.load(open("pyproject.toml", "rb"))["project"]["version"])')
+          version=$(python3 -c 'from common.version import VERSION; print(VERSION)')
           if [ "$GITHUB_REF_NAME" != "v$version" ]; then
-            echo "Tag $GITHUB_REF_NAME does not match version $version in pyproject.toml" >&2
+            echo "Tag $GITHUB_REF_NAME does not match version $version in common/version.py" >&2
             exit 1
           fi
           echo "VERSION=$version" >>"$GITHUB_ENV"

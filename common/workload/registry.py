@@ -9,6 +9,7 @@ from typing import Any
 from msgspec import Struct
 
 from common.resources.fields import SUBDOMAIN_PATTERN
+from common.version import VERSION
 
 MIRROR_VARIABLE = "TRIAD_REGISTRY_MIRROR"
 PULL_SECRETS_VARIABLE = "TRIAD_IMAGE_PULL_SECRETS"
@@ -108,4 +109,4 @@ def _has_image(container: object) -> bool:
 
 IMAGE_VARIABLE = "TRIAD_IMAGE"
 """Set in each operator's Deployment to the image of that Deployment."""
-DEFAULT_OPERATOR_IMAGE = "ghcr.io/triad-dev/triad:0.1.0"
+DEFAULT_OPERATOR_IMAGE = f"ghcr.io/triad-dev/triad:{VERSION}"

@@ -6,6 +6,7 @@ import subprocess
 import pytest
 import yaml
 
+from common.version import VERSION
 from deploy.demo.tour import tours
 from deploy.install.images import make_images
 from deploy.install.kubeconfig import ROOT
@@ -70,7 +71,7 @@ def test_installation_guide(cluster, bucket, cluster_admin, namespace_admin):
         print(f"\n## {section}", flush=True)
         shell(remaining.pop(section), environment)
 
-    image = f"{cluster_admin['REGISTRY']}/triad:0.1.0"
+    image = f"{cluster_admin['REGISTRY']}/triad:{VERSION}"
     applications = tours(cluster, TEAM)
     make_images(cluster.kubeconfig, *(name for tour in applications for name in tour.images))
 
@@ -115,5 +116,5 @@ def test_make_install_uses_the_image_which_runs_under_any_uid(cluster, instance,
         tour.snapshot(bucket.destination() | {"secretName": "backup-keys"}, "second")
     for operator in operators():
         (pod,) = operator.pods(cluster)
-        assert pod["spec"]["containers"][0]["image"] == f"{cluster_admin['REGISTRY']}/triad:0.1.0"
+        assert pod["spec"]["containers"][0]["image"] == f"{cluster_admin['REGISTRY']}/triad:{VERSION}"
         assert "kopf exited" not in cluster.logs(operator.namespace, pod["metadata"]["name"])

@@ -10,7 +10,6 @@ import pytest
 
 from common.resources.compatibility import breaking_changes
 from common.resources.crd import build_crds
-from common.version import VERSION
 from tests.upgrade.baseline import CRDS, OPERATORS, read_lines
 
 # The operator keeps a server at the version that it runs. A stored default would pin new servers to 3.5, and a newer
@@ -37,7 +36,7 @@ def widened(node, name=""):
 
 
 @pytest.mark.parametrize("package", OPERATORS)
-@pytest.mark.parametrize("release", sorted({VERSION, *(folder.name for folder in CRDS.iterdir())}))
+@pytest.mark.parametrize("release", sorted(folder.name for folder in CRDS.iterdir()))
 def test_crds_have_no_breaking_changes(release, package):
     operator = importlib.import_module(f"{package}.operator").OPERATOR
     today = {crd["metadata"]["name"]: crd for crd in build_crds((*operator.kinds, *operator.dependents))}

@@ -15,6 +15,8 @@ import tarfile
 from collections.abc import Iterator
 from pathlib import Path
 
+from common.version import VERSION
+
 from .. import debian
 from ..progress import say
 from ..settings import TREE
@@ -23,7 +25,7 @@ from .base import account_entries, certificate_entries
 from .oci import Entry, Image, Layer, folder_entries
 from .recipe import Recipe, cached_layer
 
-DEFAULT_REFERENCE = "ghcr.io/triad-dev/triad:0.1.0"
+DEFAULT_REFERENCE = f"ghcr.io/triad-dev/triad:{VERSION}"
 REFERENCE = os.environ.get("TRIAD_IMAGE") or DEFAULT_REFERENCE
 """The operators read the same variable. It lets several checkouts share a cluster, each with its own image."""
 PACKAGES = ("common", "etcd_operator", "es_operator", "prom_operator")

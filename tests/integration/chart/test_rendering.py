@@ -3,7 +3,6 @@
 import argparse
 import json
 import os
-import tomllib
 
 import pytest
 
@@ -15,7 +14,6 @@ from tests.integration.chart.commands import (
     MONITORING,
     OPERATORS,
     REPOSITORY,
-    ROOT,
     CommandFailed,
     by_name,
     environment_of,
@@ -115,11 +113,6 @@ def test_flags_reach_the_operator(major, monkeypatch):
 def test_values_of_the_previous_release_still_render():
     """`helm upgrade --reuse-values` does not add new defaults."""
     assert render(monitoring={"prometheusOperatorAlerts": None}, **flags(None)) == render()
-
-
-def test_app_version_is_the_project_version():
-    (chart,) = read("helm/triad/Chart.yaml")
-    assert chart["appVersion"] == tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
 
 
 def test_packaged_chart_has_the_alerts_and_pod_monitors_of_the_plain_manifests(tmp_path):

@@ -5,13 +5,13 @@
 
 {{- with .Values.image }}
 {{- if not .repository }}
-{{- fail "image.repository is empty, and no image is published. Run `make push IMAGE=registry.example.com/triad:0.1.0`, then pass --set image.repository=registry.example.com/triad --set image.tag=0.1.0" }}
+{{- fail (printf "image.repository is empty, and no image is published. Run `make push IMAGE=registry.example.com/triad:%[1]s`, then pass --set image.repository=registry.example.com/triad --set image.tag=%[1]s" $.Chart.AppVersion) }}
 {{- end }}
 {{- if not (regexMatch (printf "^(%s/)?%s(/%s)*$" $host $path $path) .repository) }}
 {{- fail (printf "image.repository is %q. Use a name such as registry.example.com/triad, and put the version in image.tag or image.digest" .repository) }}
 {{- end }}
 {{- if not (regexMatch "^(\\w[-.\\w]{0,127})?$" .tag) }}
-{{- fail (printf "image.tag is %q. Use a tag such as 0.1.0; a digest belongs in image.digest" .tag) }}
+{{- fail (printf "image.tag is %q. Use a tag such as %s; a digest belongs in image.digest" .tag $.Chart.AppVersion) }}
 {{- end }}
 {{- if not (regexMatch "^(sha256:[0-9a-f]{64})?$" .digest) }}
 {{- fail (printf "image.digest is %q. Use sha256: followed by 64 hexadecimal digits" .digest) }}

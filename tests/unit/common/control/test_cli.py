@@ -3,11 +3,11 @@
 import asyncio
 import subprocess
 import sys
-import tomllib
 from pathlib import Path
 
 import pytest
 
+from common.version import VERSION
 from tests.support.kube.authentication import SecureApi
 from tests.support.kube.kubeconfig import kubeconfig
 from tests.unit.common.control.test_controller import box
@@ -39,10 +39,9 @@ def python(*arguments):
 
 
 @pytest.mark.parametrize("package", ["etcd_operator", "es_operator", "prom_operator"])
-def test_version_matches_pyproject(package):
-    version = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]["version"]
+def test_version_is_printed(package):
     result = python("-m", package, "--version")
-    assert (result.returncode, result.stdout.split()[1:]) == (0, [version])
+    assert (result.returncode, result.stdout.split()[1:]) == (0, [VERSION])
 
 
 @pytest.mark.parametrize("command", ["run", "why"])

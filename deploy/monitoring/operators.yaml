@@ -1,4 +1,5 @@
 # Alerts for the operators and for the cluster state that they report.
+# Other controllers export the same metrics, and the job label depends on the installation, so names select the operators.
 # docs/monitoring.md has a runbook for each alert.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
@@ -14,7 +15,7 @@ spec:
         # Only a warning, because the applications keep serving without their operator.
         - alert: OperatorGone
           expr: |
-            group by (controller, namespace) (last_over_time(controller_runtime_reconcile_total[1h]))
+            group by (controller, namespace) (last_over_time(controller_runtime_reconcile_total{controller=~"(etcd|es|prometheus)-operator"}[1h]))
             unless
             group by (controller, namespace) (controller_runtime_reconcile_total)
           for: 10m
@@ -24,7 +25,7 @@ spec:
             summary: "Operator {{ $labels.controller }} in namespace {{ $labels.namespace }} is down or cannot be scraped"
             description: Its clusters keep running, but are not repaired, scaled or upgraded. Check its Deployment and logs.
         - alert: OperatorWithoutLeader
-          expr: max by (name, namespace) (leader_election_master_status) == 0
+          expr: max by (name, namespace) (leader_election_master_status{name=~"(etcd|es|prometheus)-operator"}) == 0
           for: 5m
           labels:
             severity: warning
@@ -33,7 +34,7 @@ spec:
             description: No replica holds the Lease, so nothing is reconciled. Check the logs and the RBAC rule for Leases.
         # The window exceeds the longest backoff: a failing resource is requeued within 17 minutes.
         - alert: OperatorKeepsFailing
-          expr: increase(controller_runtime_reconcile_errors_total[40m]) > 0
+          expr: increase(controller_runtime_reconcile_errors_total{controller=~"(etcd|es|prometheus)-operator"}[40m]) > 0
           for: 2h
           labels:
             severity: warning
@@ -41,7 +42,7 @@ spec:
             summary: "Reconciliation keeps failing in {{ $labels.controller }}"
             description: The operator's log names the resource and the error. Check RBAC and API server connectivity.
         - alert: OperatorLagsBehind
-          expr: min_over_time(workqueue_depth[10m]) > 20
+          expr: min_over_time(workqueue_depth{name=~"(etcd|es|prometheus)-operator"}[10m]) > 20
           for: 10m
           labels:
             severity: warning

@@ -11,6 +11,20 @@ spec:
   groups:
     - name: triad-prometheus
       rules:
+        # No label of a pod tells which operator manages it, so triad exports the names of its pods.
+        # The last known pods are kept while the operator is down, so that their alerts do not depend on it.
+        - record: triad:managed_pod
+          expr: |
+            group by (namespace, pod) (
+              label_join(
+                label_join(last_over_time(triad_managed_pod[1h]), "namespace", "", "pod_namespace"),
+                "pod", "", "pod_name"
+              )
+              or (
+                last_over_time(triad:managed_pod[1d])
+                unless on () controller_runtime_reconcile_total{controller="prometheus-operator"}
+              )
+            )
         # Route this alert to a dead man's switch, which pages you when it stops arriving.
         - alert: Watchdog
           expr: vector(1)
@@ -20,7 +34,9 @@ spec:
             summary: This alert always fires, to test the alerting pipeline
             description: If it stops arriving, check Prometheus, Alertmanager and the connection between them.
         - alert: PrometheusBadConfig
-          expr: max_over_time(prometheus_config_last_reload_successful[5m]) == 0
+          expr: |
+            max_over_time(prometheus_config_last_reload_successful[5m]) == 0
+            and on (namespace, pod) triad:managed_pod
           for: 10m
           labels:
             severity: critical
@@ -28,7 +44,9 @@ spec:
             summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} failed to reload its configuration"
             description: It still uses the previous configuration and would fail to restart. Check its log for the error.
         - alert: ConfigReloaderSidecarErrors
-          expr: max_over_time(reloader_last_reload_successful[5m]) == 0
+          expr: |
+            max_over_time(reloader_last_reload_successful[5m]) == 0
+            and on (namespace, pod) triad:managed_pod
           for: 10m
           labels:
             severity: warning
@@ -36,7 +54,9 @@ spec:
             summary: "The config-reloader of {{ $labels.namespace }}/{{ $labels.pod }} failed to trigger a reload"
             description: Configuration changes are not applied. Check the log of the config-reloader container.
         - alert: PrometheusRuleFailures
-          expr: sum by (namespace, pod, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
+          expr: |
+            sum by (namespace, pod, rule_group) (increase(prometheus_rule_evaluation_failures_total[5m])) > 0
+            and on (namespace, pod) triad:managed_pod
           for: 15m
           labels:
             severity: critical
@@ -44,7 +64,9 @@ spec:
             summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} fails to evaluate rule group {{ $labels.rule_group }}"
             description: Alerts whose rules fail cannot fire. Check the /rules page of Prometheus for the error.
         - alert: PrometheusNotConnectedToAlertmanagers
-          expr: max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < 1
+          expr: |
+            max_over_time(prometheus_notifications_alertmanagers_discovered[5m]) < 1
+            and on (namespace, pod) triad:managed_pod
           for: 10m
           labels:
             severity: warning
@@ -56,6 +78,7 @@ spec:
             min by (namespace, pod) (
               rate(prometheus_notifications_errors_total[5m]) / rate(prometheus_notifications_sent_total[5m])
             ) > 0.03
+            and on (namespace, pod) triad:managed_pod
           for: 15m
           labels:
             severity: critical
@@ -63,7 +86,9 @@ spec:
             summary: "Prometheus {{ $labels.namespace }}/{{ $labels.pod }} fails to send {{ $value | humanizePercentage }} of its alerts"
             description: Sending fails for every Alertmanager. Check the Prometheus log and the Alertmanager pods.
         - alert: PrometheusTSDBCompactionsFailing
-          expr: increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
+          expr: |
+            increase(prometheus_tsdb_compactions_failed_total[3h]) > 0
+            and on (namespace, pod) triad:managed_pod
           for: 4h
           labels:
             severity: warning
@@ -76,6 +101,7 @@ spec:
             - ignoring (remote_name, url) group_right ()
             max_over_time(prometheus_remote_storage_queue_highest_sent_timestamp_seconds[5m])
             > 120
+            and on (namespace, pod) triad:managed_pod
           for: 15m
           labels:
             severity: critical
@@ -85,7 +111,9 @@ spec:
     - name: triad-alertmanager
       rules:
         - alert: AlertmanagerFailedReload
-          expr: max_over_time(alertmanager_config_last_reload_successful[5m]) == 0
+          expr: |
+            max_over_time(alertmanager_config_last_reload_successful[5m]) == 0
+            and on (namespace, pod) triad:managed_pod
           for: 10m
           labels:
             severity: critical
@@ -97,6 +125,7 @@ spec:
             max_over_time(alertmanager_cluster_members[5m])
             < on (namespace, alertmanager) group_left ()
             count by (namespace, alertmanager) (max_over_time(alertmanager_cluster_members[5m]))
+            and on (namespace, pod) triad:managed_pod
           for: 15m
           labels:
             severity: critical
@@ -108,6 +137,7 @@ spec:
             sum by (namespace, pod, integration) (rate(alertmanager_notifications_failed_total[5m]))
             / sum by (namespace, pod, integration) (rate(alertmanager_notifications_total[5m]))
             > 0.01
+            and on (namespace, pod) triad:managed_pod
           for: 5m
           labels:
             severity: critical

@@ -17,6 +17,7 @@ from common.kube.errors import Conflict, Gone, NotFound
 from common.kube.resource import Resource
 from prom_operator.api.alertmanager_config import V1ALPHA1
 from prom_operator.server import names
+from prom_operator.server.observe.managed_pods import MANAGED_PODS
 
 _BY_KIND = {
     names.SERVER.kind.key: "prometheus",
@@ -112,6 +113,7 @@ class OperatorMetrics(Instrumentation, Collector):
         if plan is None:
             self._accepted.pop(key, None)
             self._selections.pop(key, None)
+            MANAGED_PODS.forget(key)
         elif key.kind in _BY_KIND:
             self._accepted[key] = not plan.rejects_spec
             if plan.metrics:

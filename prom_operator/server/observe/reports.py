@@ -1,4 +1,4 @@
-"""Add what only the status needs to the observation of any kind of server."""
+"""Add what only the status and the metrics need to the observation of any kind of server."""
 
 from __future__ import annotations
 
@@ -13,6 +13,7 @@ from common.control.operator import World
 from common.resources.kind import CustomResource, Kind
 from prom_operator.api.ignored import ignored_fields
 from prom_operator.server.observation.workload import Workload
+from prom_operator.server.observe.managed_pods import MANAGED_PODS
 from prom_operator.server.observe.reloads import ReloadChecks
 from prom_operator.server.observe.workload import Observe
 
@@ -24,6 +25,7 @@ def with_reports(observe: Observe) -> Observe:
     checks = ReloadChecks()
 
     async def observe_all(key: Key, resource: CustomResource, world: World) -> Workload:
+        MANAGED_PODS.record(key, world)
         observed = await observe(key, resource, world)
         always = _ignored_fields(accepted_spec.json_in_effect(resource), resource.kind)
         explained = {text.partition(" (")[0] for text in observed.ignored_fields}

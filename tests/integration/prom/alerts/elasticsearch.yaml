@@ -8,6 +8,9 @@ tests:
       - {series: 'elasticsearch_cluster_health_status{kind="k", namespace="a", cluster="e", color="red"}', values: 0x10 1x120}
       - {series: 'elasticsearch_cluster_health_status{kind="k", namespace="a", cluster="f", color="yellow"}', values: 1x130}
       - {series: 'elasticsearch_cluster_health_status{kind="k", namespace="a", cluster="f", color="green"}', values: 0x130}
+      # elasticsearch_exporter, for clusters that triad does not manage.
+      - {series: 'elasticsearch_cluster_health_status{namespace="a", cluster="x", color="red"}', values: 1x130}
+      - {series: 'elasticsearch_cluster_health_status{namespace="a", cluster="y", color="yellow"}', values: 1x130}
     alert_rule_test:
       - {eval_time: 10m, alertname: ElasticsearchDown}
       - {eval_time: 10m, alertname: ElasticsearchRed}

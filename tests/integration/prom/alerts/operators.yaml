@@ -63,6 +63,30 @@ tests:
             exp_annotations:
               summary: The work queue of es-operator holds 30 resources
               description: Reconciliation is delayed. Check the operator's CPU usage and the latency of the API server.
+  - name: other controllers that export the same metrics do not fire
+    interval: 5m
+    input_series:
+      - {series: 'controller_runtime_reconcile_total{controller="certificates", namespace="default"}', values: 1+1x42 stale}
+      - {series: 'leader_election_master_status{name="cert-manager", namespace="default"}', values: 0x50}
+      - {series: 'controller_runtime_reconcile_errors_total{controller="certificates"}', values: 0+1x50}
+      - {series: 'workqueue_depth{name="deployment"}', values: 30x50}
+    alert_rule_test:
+      - {eval_time: 4h, alertname: OperatorGone}
+      - {eval_time: 4h, alertname: OperatorWithoutLeader}
+      - {eval_time: 4h, alertname: OperatorKeepsFailing}
+      - {eval_time: 4h, alertname: OperatorLagsBehind}
+  - name: the Prometheus operator fires under the job and namespace of kube-prometheus
+    interval: 1m
+    input_series:
+      - {series: 'leader_election_master_status{name="prometheus-operator", job="prometheus-operator", namespace="monitoring"}', values: 0x10}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: OperatorWithoutLeader
+        exp_alerts:
+          - exp_labels: {severity: warning, name: prometheus-operator, namespace: monitoring}
+            exp_annotations:
+              summary: Operator prometheus-operator has no leader
+              description: No replica holds the Lease, so nothing is reconciled. Check the logs and the RBAC rule for Leases.
   - name: a blocked cluster fires after an hour, a paused one after a day
     interval: 5m
     input_series:

@@ -1,3 +1,4 @@
+# The servers in the namespace `unmanaged` have the same faults, and fire nothing.
 rule_files: [prometheus.yaml]
 evaluation_interval: 1m
 tests:
@@ -18,6 +19,11 @@ tests:
       - {series: 'prometheus_config_last_reload_successful{namespace="a", pod="p-0"}', values: 1x10 0x30}
       - {series: 'reloader_last_reload_successful{namespace="a", pod="p-0"}', values: 1x10 0x30}
       - {series: 'alertmanager_config_last_reload_successful{namespace="a", pod="a-0"}', values: 1x10 0x30}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-0"}', values: 1x40}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="a-0"}', values: 1x40}
+      - {series: 'prometheus_config_last_reload_successful{namespace="unmanaged", pod="p-0"}', values: 1x10 0x30}
+      - {series: 'reloader_last_reload_successful{namespace="unmanaged", pod="p-0"}', values: 1x10 0x30}
+      - {series: 'alertmanager_config_last_reload_successful{namespace="unmanaged", pod="a-0"}', values: 1x10 0x30}
     alert_rule_test:
       - {eval_time: 20m, alertname: PrometheusBadConfig}
       - {eval_time: 20m, alertname: ConfigReloaderSidecarErrors}
@@ -54,6 +60,12 @@ tests:
       - {series: 'prometheus_notifications_sent_total{namespace="a", pod="p-1", alertmanager="x"}', values: 0+10x35}
       - {series: 'prometheus_notifications_errors_total{namespace="a", pod="p-1", alertmanager="y"}', values: 0x35}
       - {series: 'prometheus_notifications_sent_total{namespace="a", pod="p-1", alertmanager="y"}', values: 0+10x35}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-0"}', values: 1x40}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-1"}', values: 1x40}
+      - {series: 'prometheus_rule_evaluation_failures_total{namespace="unmanaged", pod="p-0", rule_group="g"}', values: 0x5 0+1x30}
+      - {series: 'prometheus_notifications_alertmanagers_discovered{namespace="unmanaged", pod="p-0"}', values: 0x35}
+      - {series: 'prometheus_notifications_errors_total{namespace="unmanaged", pod="p-0", alertmanager="x"}', values: 0+1x35}
+      - {series: 'prometheus_notifications_sent_total{namespace="unmanaged", pod="p-0", alertmanager="x"}', values: 0+10x35}
     alert_rule_test:
       - {eval_time: 5m, alertname: PrometheusRuleFailures}
       - eval_time: 30m
@@ -84,6 +96,10 @@ tests:
       - {series: 'prometheus_remote_storage_highest_timestamp_in_seconds{namespace="a", pod="p-0"}', values: 1000x100}
       - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{namespace="a", pod="p-0", remote_name="r", url="u"}', values: 400x100}
       - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{namespace="a", pod="p-0", remote_name="s", url="u"}', values: 990x100}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-0"}', values: 1x100}
+      - {series: 'prometheus_tsdb_compactions_failed_total{namespace="unmanaged", pod="p-0"}', values: 0+1x100}
+      - {series: 'prometheus_remote_storage_highest_timestamp_in_seconds{namespace="unmanaged", pod="p-0"}', values: 1000x100}
+      - {series: 'prometheus_remote_storage_queue_highest_sent_timestamp_seconds{namespace="unmanaged", pod="p-0", remote_name="r", url="u"}', values: 400x100}
     alert_rule_test:
       - eval_time: 6h
         alertname: PrometheusTSDBCompactionsFailing
@@ -109,6 +125,13 @@ tests:
       - {series: 'alertmanager_notifications_total{namespace="a", pod="a-0", integration="slack"}', values: 0+2x40}
       - {series: 'alertmanager_notifications_failed_total{namespace="a", pod="a-0", integration="email", reason="x"}', values: 0x40}
       - {series: 'alertmanager_notifications_total{namespace="a", pod="a-0", integration="email"}', values: 0+2x40}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="a-0"}', values: 1x40}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="a-1"}', values: 1x40}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="b-0"}', values: 1x40}
+      - {series: 'alertmanager_cluster_members{namespace="unmanaged", pod="a-0", alertmanager="a"}', values: 2x40}
+      - {series: 'alertmanager_cluster_members{namespace="unmanaged", pod="a-1", alertmanager="a"}', values: 1x40}
+      - {series: 'alertmanager_notifications_failed_total{namespace="unmanaged", pod="a-0", integration="slack", reason="x"}', values: 0+1x40}
+      - {series: 'alertmanager_notifications_total{namespace="unmanaged", pod="a-0", integration="slack"}', values: 0+2x40}
     alert_rule_test:
       - eval_time: 30m
         alertname: AlertmanagerMembersInconsistent
@@ -124,3 +147,24 @@ tests:
             exp_annotations:
               summary: Alertmanager a/a-0 fails to send 50% of its slack notifications
               description: Notifications may be lost. Check the Alertmanager log for the response of the receiver.
+  - name: a server still fires after two days without its operator
+    interval: 1m
+    input_series:
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-0"}', values: 1 stale}
+      - {series: 'prometheus_config_last_reload_successful{namespace="a", pod="p-0"}', values: 0x2900}
+    alert_rule_test:
+      - eval_time: 48h14m
+        alertname: PrometheusBadConfig
+        exp_alerts:
+          - exp_labels: {severity: critical, namespace: a, pod: p-0}
+            exp_annotations:
+              summary: Prometheus a/p-0 failed to reload its configuration
+              description: It still uses the previous configuration and would fail to restart. Check its log for the error.
+  - name: a server stops firing once the running operator no longer manages it
+    interval: 1m
+    input_series:
+      - {series: 'controller_runtime_reconcile_total{controller="prometheus-operator"}', values: 1x80}
+      - {series: 'triad_managed_pod{pod_namespace="a", pod_name="p-0"}', values: 1 stale}
+      - {series: 'prometheus_config_last_reload_successful{namespace="a", pod="p-0"}', values: 0x80}
+    alert_rule_test:
+      - {eval_time: 70m, alertname: PrometheusBadConfig}

@@ -81,7 +81,7 @@ def test_an_upgrade_leaves_the_workloads_unchanged(path, case, manifests, tmp_pa
             assert new == old, key
 
 
-def test_the_digest_of_secure_settings_is_that_of_0_1_0():
+def test_the_digest_of_secure_settings_is_the_released_one():
     """It goes into the pod template, but `plan` does not compute it."""
     secret = SimpleNamespace(metadata=ObjectMeta(name="settings"), data={"b": b"2", "a": b"1"})
     assert secure_settings_entries([secret], "seed")[1].digest == "26cf9bada050a759"

@@ -1,7 +1,7 @@
 """Frozen CRDs, workloads and Python names of each release, which the unit tests compare the working tree with.
 
-To record a release, copy the previous release's tests/golden/pods/<version>/*.yaml, add cases for new features, and
-run `python -m tests.upgrade.baseline VERSION COMMIT`. The files of a released version never change.
+Releases are named by commit. To record one, write tests/golden/pods/<commit>/<operator>.yaml with cases for its
+defaults and its new features, and run `python -m tests.upgrade.baseline COMMIT`. Recorded files never change.
 """
 
 import argparse
@@ -41,7 +41,10 @@ def workloads(plan):
         key = f"{kind}/{metadata['name']}"
         annotations = metadata["annotations"]
         applied_hash = annotations.pop("triad.dev/applied-hash")
-        if kind in ("StatefulSet", "Deployment", "DaemonSet"):
+        if kind == "Deployment" and metadata["labels"]["app.kubernetes.io/name"] == "etcd-stream":
+            # A streamer runs the operator image, as Jobs do. Its selector is immutable, so it is compared as a string.
+            found[key] = {"job": manifest["spec"], "selector": json.dumps(manifest["spec"]["selector"], sort_keys=True)}
+        elif kind in ("StatefulSet", "Deployment", "DaemonSet"):
             own = {name: value for name, value in annotations.items() if name.startswith(ANNOTATION_PREFIX)}
             found[key] = {"annotations": own, "spec": manifest["spec"]}
         elif kind in ("Job", "CronJob"):
@@ -65,28 +68,38 @@ def _write_lines(path, items):
         file.writelines(json.dumps(item, separators=(",", ":"), sort_keys=True) + "\n" for item in items)
 
 
-def record(version, tree):
-    def run(*arguments, stdin=""):
-        environment = {"PATH": os.environ["PATH"], "TRIAD_IMAGE": RELEASED_IMAGE}
-        command = [sys.executable, "-m", *arguments]
-        return subprocess.check_output(command, cwd=tree, env=environment, input=stdin, text=True)
+def _run(tree, *arguments, stdin=""):
+    environment = {"PATH": os.environ["PATH"], "TRIAD_IMAGE": RELEASED_IMAGE}
+    return subprocess.check_output([sys.executable, *arguments], cwd=tree, env=environment, input=stdin, text=True)
 
+
+def record_pods(commit, tree):
     for operator in OPERATORS:
         lines = []
-        for case, manifests in read_cases(PODS / version / f"{operator}.yaml").items():
-            plan = json.loads(run(operator, "plan", "-f", "-", "-o", "json", stdin=yaml.safe_dump_all(manifests)))
-            lines += [[case, key, value] for key, value in workloads(plan).items()]
-        _write_lines(PODS / version / f"{operator}.jsonl", lines)
-        crds = yaml.load_all(run(operator, "crds"), yaml.CSafeLoader)
-        _write_lines(CRDS / version / f"{operator}.jsonl", map(_without_descriptions, crds))
-    names = subprocess.check_output([sys.executable, ROOT / "tests/upgrade/surface.py"], cwd=tree, text=True)
-    _write_lines(PYTHON / f"{version}.jsonl", map(json.loads, names.splitlines()))
+        for case, manifests in read_cases(PODS / commit / f"{operator}.yaml").items():
+            plan = _run(tree, "-m", operator, "plan", "-f", "-", "-o", "json", stdin=yaml.safe_dump_all(manifests))
+            lines += [[case, key, value] for key, value in workloads(json.loads(plan)).items()]
+        _write_lines(PODS / commit / f"{operator}.jsonl", lines)
+
+
+def record_crds(commit, tree):
+    for operator in OPERATORS:
+        crds = yaml.load_all(_run(tree, "-m", operator, "crds"), yaml.CSafeLoader)
+        _write_lines(CRDS / commit / f"{operator}.jsonl", map(_without_descriptions, crds))
+
+
+def record_python(commit, tree):
+    names = _run(tree, ROOT / "tests/upgrade/surface.py")
+    _write_lines(PYTHON / f"{commit}.jsonl", map(json.loads, names.splitlines()))
 
 
 if __name__ == "__main__":
+    recorders = {"pods": record_pods, "crds": record_crds, "python": record_python}
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("version")
     parser.add_argument("commit")
+    parser.add_argument("--only", nargs="+", choices=recorders, default=recorders)
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder:
-        record(options.version, extract(options.commit, folder))
+        extract(options.commit, folder)
+        for part in options.only:
+            recorders[part](options.commit, folder)

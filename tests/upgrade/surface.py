@@ -12,10 +12,10 @@ from typing import TypeVar
 
 import msgspec
 
-# The modules of docs/reference/python.md, and where 0.1.0 had them.
+# The modules of docs/reference/python.md.
 PUBLIC = re.compile(
-    r"common/.*|\w+/(api/.*|operator|server/act"
-    r"|(controllers/prometheus/)?(observation|observe|analyze|act|client)(/cluster)?)"
+    r"common/(?!cli/).*|\w+/(api/.*|operator|analyze|server/act(/.*)?|(observation|observe|act|client)/cluster"
+    r"|controllers/prometheus/(observation|observe|analyze)(/.*)?)"
 )
 
 

@@ -46,7 +46,7 @@ OPERATOR = Operator(
         Watch(kinds.STORAGE_CLASS, StorageClass, fallback=informer.fallback_unknown),
         Watch(CSI_DRIVER, Object, only_metadata=True, fallback=informer.fallback_unknown),
         Watch(kinds.NODE, Object, only_metadata=True, fallback=informer.fallback_unknown),
-        Watch(kinds.SECRET, Object, key_of=owner_key, only_metadata=True),
+        informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
     ),
     observe=ROLES.observe,
     analyze=ROLES.analyze,

@@ -70,7 +70,7 @@ OPERATOR = Operator(
         Watch(kinds.JOB, Job, MANAGED_SELECTOR, owner_key),
         Watch(kinds.CRON_JOB, RawObject, MANAGED_SELECTOR, owner_key),
         Watch(kinds.DEPLOYMENT, Deployment, MANAGED_SELECTOR, owner_key, optional=True),  # not in the RBAC of 0.1.0
-        Watch(kinds.SECRET, Object, key_of=owner_key, only_metadata=True),
+        informer.identities(kinds.SECRET, own=NAME, key_of=owner_key),
         Watch(kinds.CRD, Object, only_metadata=True, fallback=partial(informer.fallback_crds, _OPTIONAL_KINDS)),
     ),
     observe=ROLES.observe,

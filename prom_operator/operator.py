@@ -75,8 +75,8 @@ WATCHES: tuple[Watch[Any], ...] = (
     Watch(PROMETHEUS_RULE, views.PrometheusRuleView, key_of=_namespace),
     Watch(V1ALPHA1.resource, views.AlertmanagerConfigView, key_of=_namespace),
     Watch(kinds.NAMESPACE, Object, only_metadata=True, fallback=informer.fallback_namespaces),
-    Watch(views.REFERENCED_SECRET, views.ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
-    Watch(views.REFERENCED_CONFIG_MAP, views.ReferencedView, label_selector=_UNMANAGED, only_metadata=True),
+    informer.identities(views.REFERENCED_SECRET, _UNMANAGED),
+    informer.identities(views.REFERENCED_CONFIG_MAP, _UNMANAGED),
 )
 
 

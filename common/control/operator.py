@@ -30,7 +30,7 @@ class World:
     ) -> None:
         self.custom: dict[str, Store[CustomResource]] = {k.key: Store(_namespace) for k in kinds}
         """Custom resources by kind, indexed by namespace."""
-        self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of) for w in watches}
+        self.stores: dict[Resource, Store[Any]] = {w.resource: Store(w.key_of, compact=w.compact) for w in watches}
         self.offline = offline
         """True under `plan`, where the application cannot be queried."""
         self.secrets: SecretCache | None = None

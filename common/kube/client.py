@@ -9,7 +9,7 @@ from __future__ import annotations
 import random
 import re
 import time
-from collections.abc import AsyncGenerator, Callable, Mapping
+from collections.abc import AsyncGenerator, AsyncIterator, Callable, Mapping
 from contextlib import aclosing
 from types import TracebackType
 from typing import Any, Literal, Self, TypeVar
@@ -116,28 +116,26 @@ class Client:
         (kubernetes/kubernetes#59848).
         """
         try:
-            return await self._pages(resource, namespace, codec, label_selector, only_metadata, PAGE_SIZE)
+            return await _joined(self.pages(resource, namespace, codec, label_selector, only_metadata, PAGE_SIZE))
         except Gone:
-            return await self._pages(resource, namespace, codec, label_selector, only_metadata, 0)
+            return await _joined(self.pages(resource, namespace, codec, label_selector, only_metadata, 0))
 
-    async def _pages(
+    async def pages(
         self, resource: Resource, namespace: str | None, codec: Codec[T], label_selector: str, only_metadata: bool,
         limit: int,
-    ) -> Listing:  # fmt: skip
-        listing = Listing([], "", set())
+    ) -> AsyncIterator[Listing]:  # fmt: skip
+        """Yield a consistent list page by page, or whole if `limit` is 0. Raises Gone if the continue token expires."""
         query = _selector_query(label_selector)
         if limit:
             query["limit"] = str(limit)
+        accept = PARTIAL_METADATA_LIST if only_metadata else None
         while True:
-            body = await self._transport.request(
-                "GET", resource, namespace, query=query, accept=PARTIAL_METADATA_LIST if only_metadata else None
+            items, meta, unread = codec.page(
+                await self._transport.request("GET", resource, namespace, query=query, accept=accept)
             )
-            items, meta, unread = codec.page(body)
-            listing.items += items
-            listing.unread |= unread
-            listing.resource_version = meta.resource_version
+            yield Listing(items, meta.resource_version, unread)
             if not meta.continue_:
-                return listing
+                return
             query["continue"] = meta.continue_
 
     async def watch(
@@ -211,6 +209,15 @@ class Client:
         except NotFound:
             return False
         return True
+
+
+async def _joined(pages: AsyncIterator[Listing]) -> Listing:
+    listing = Listing([], "", set())
+    async for page in pages:
+        listing.items += page.items
+        listing.unread |= page.unread
+        listing.resource_version = page.resource_version
+    return listing
 
 
 _NOT_IN_YAML = re.compile(rb"\x7f|\xc2[\x80-\x9f]|\xe2\x80[\xa8\xa9]|\xef\xbb\xbf|\xef\xbf[\xbe\xbf]")

@@ -5,15 +5,18 @@ from __future__ import annotations
 import asyncio
 import logging
 import random
-from collections.abc import Awaitable, Callable, Hashable, Sequence
+from collections import defaultdict
+from collections.abc import AsyncIterator, Awaitable, Callable, Hashable, Sequence
 from contextlib import AbstractContextManager, aclosing, nullcontext
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, Generic, TypeVar
 
 import msgspec
 
-from common.kube.client import Client
+from common.kube.client import PAGE_SIZE, Client, Listing
 from common.kube.codec import Bookmark, Codec, WatchEvent, codec_for
+from common.kube.compact import decode_identity, decode_own_or_identity
 from common.kube.errors import ApiError, Forbidden, Gone, TooManyRequests, Unreachable
 from common.kube.objects import Object, ObjectMeta
 from common.kube.resource import NAMESPACE, Resource
@@ -26,6 +29,7 @@ T = TypeVar("T", bound=HasMeta)
 INITIAL_BACKOFF_SECONDS = 0.2
 MAX_BACKOFF_SECONDS = 30.0  # as in client-go's reflector
 BACKOFF_RESET_SECONDS = 5.0  # a watch that lasted this long counts as healthy
+METADATA_PAGE_SIZE = 25  # the annotations of one object can have 256 KiB
 
 
 def no_key(observed: Any) -> Hashable | None:
@@ -52,6 +56,16 @@ class Watch(Generic[T]):
     """
     optional: bool = False
     """For a namespaced kind that only one feature needs. Where RBAC forbids the list, `Store.forbids` says so."""
+    compact: bool = False
+    """For a `decode` that reduces most objects to their identity; see `common.kube.compact`."""
+
+
+def identities(
+    resource: Resource, label_selector: str = "", *, own: str = "", key_of: Callable[[Object], Hashable | None] = no_key
+) -> Watch[Object]:
+    """Watch which objects exist and when they change. Those of the operator `own` also keep their metadata."""
+    decode = partial(decode_own_or_identity, own) if own else decode_identity
+    return Watch(resource, Object, label_selector, key_of, only_metadata=True, decode=decode, compact=True)
 
 
 class Informer(Generic[T]):
@@ -64,7 +78,7 @@ class Informer(Generic[T]):
     def __init__(
         self, client: Client, watch: Watch[T], namespaces: Sequence[str | None], store: Store[T] | None = None
     ) -> None:
-        self.store: Store[T] = Store(watch.key_of) if store is None else store
+        self.store: Store[T] = Store(watch.key_of, compact=watch.compact) if store is None else store
         self.synced = asyncio.Event()
         """Set after the initial list of every namespace."""
         self.watch = watch
@@ -78,6 +92,8 @@ class Informer(Generic[T]):
         self._unlisted = set(self._namespaces)
         self._position: dict[str | None, str] = dict.fromkeys(self._namespaces, "")
         self._polling = False
+        self._page_size = METADATA_PAGE_SIZE
+        self._listing = asyncio.Lock()
         self._task: asyncio.Task[None] | None = None
 
     @property
@@ -181,21 +197,38 @@ class Informer(Generic[T]):
                 self.store.put(found)
 
     async def _list(self, namespace: str | None) -> None:
-        watch = self.watch
-        listing = await self._client.listing(
-            watch.resource, namespace, self._codec, watch.label_selector, watch.only_metadata
-        )
-        existing = {(o.metadata.namespace, o.metadata.name) for o in listing.items} | listing.unread
-        for observed in listing.items:
-            self.store.put(observed)
-        for cached in self.store.all():
-            meta = cached.metadata
-            in_scope = namespace is None or meta.namespace == namespace
-            if in_scope and (meta.namespace, meta.name) not in existing:
-                # The store keeps an object that was created after the list, since its version is newer.
-                self.store.discard(meta.namespace, meta.name, listing.resource_version)
+        existing: dict[str, set[str]] = defaultdict(set)
+        version = ""
+        async for page in self._pages(namespace):
+            for observed in page.items:
+                self.store.put(observed)
+                existing[observed.metadata.namespace].add(observed.metadata.name)
+            for within, name in page.unread:
+                existing[within].add(name)
+            version = page.resource_version
+        missing = [(n, name) for n, name in self.store.names() if namespace in (None, n) and name not in existing[n]]
+        for within, name in missing:
+            # The store keeps an object that was created after the list, since its version is newer.
+            self.store.discard(within, name, version)
         self._mark_listed(namespace)
-        self._position[namespace] = listing.resource_version
+        self._position[namespace] = version
+
+    async def _pages(self, namespace: str | None) -> AsyncIterator[Listing]:
+        """Metadata is watched for kinds that mostly belong to others, so only one small page is held at a time."""
+        watch = self.watch
+        if not watch.only_metadata:
+            yield await self._client.listing(watch.resource, namespace, self._codec, watch.label_selector)
+            return
+        try:
+            async with self._listing:
+                size = self._page_size
+                async for page in self._client.pages(
+                    watch.resource, namespace, self._codec, watch.label_selector, True, size
+                ):
+                    yield page
+        except Gone:
+            self._page_size = min(2 * self._page_size, PAGE_SIZE)  # finish before the next token expires
+            raise
 
     async def _watch_changes(self, namespace: str | None) -> None:
         watch = self.watch

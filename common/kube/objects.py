@@ -19,6 +19,8 @@ from msgspec.structs import force_setattr
 INTERN_CACHE_SIZE = 4096  # distinct label sets, and distinct owner lists
 ANNOTATION_CACHE_SIZE = 256  # small, because many sets are unique and the others recur quickly
 MAX_SHARED_ANNOTATION_LENGTH = 1024  # of all values; larger sets are rarely equal
+_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+"""Client-side `kubectl apply` copies the whole object into this annotation, which no operator reads."""
 _POD_NAME_LABEL = "statefulset.kubernetes.io/pod-name"
 """This label is unique to each pod, so a label set that contains it cannot be shared."""
 
@@ -51,6 +53,8 @@ class ObjectMeta(Struct, rename="camel", frozen=True, kw_only=True):
         force_setattr(self, "namespace", intern(self.namespace))
         if self.labels:
             force_setattr(self, "labels", _shared_labels(self.labels))
+        if _LAST_APPLIED in self.annotations:
+            force_setattr(self, "annotations", {k: v for k, v in self.annotations.items() if k != _LAST_APPLIED})
         if self.annotations and sum(map(len, self.annotations.values())) <= MAX_SHARED_ANNOTATION_LENGTH:
             force_setattr(self, "annotations", _shared_annotations(tuple(self.annotations.items())))
         if self.owner_references:

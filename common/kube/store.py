@@ -6,11 +6,12 @@ A Store sends no requests. It is filled by informers, by responses to writes, an
 from __future__ import annotations
 
 import logging
-from collections.abc import Callable, Hashable, Iterable, Iterator
-from typing import Generic, Protocol, TypeVar
+from collections.abc import Callable, Hashable, Iterable, Iterator, MutableMapping
+from typing import Any, Generic, Protocol, TypeVar
 
 import msgspec
 
+from common.kube.compact import CompactObjects
 from common.kube.objects import ObjectMeta
 
 log = logging.getLogger(__name__)
@@ -45,7 +46,7 @@ class Store(Generic[T]):
     change, with the old and the new object.
     """
 
-    def __init__(self, key_of: Callable[[T], Hashable | None] | None = None) -> None:
+    def __init__(self, key_of: Callable[[T], Hashable | None] | None = None, *, compact: bool = False) -> None:
         self.on_change: list[Callable[[T | None, T | None], None]] = []
         self.decode: Callable[[msgspec.Raw | bytes], T] | None = None
         """Decodes an API response into an object of this store. The informer sets it."""
@@ -54,7 +55,8 @@ class Store(Generic[T]):
         self.forbidden: set[str | None] = set()
         """The namespaces in which the operator may not list this optional kind. None stands for all."""
         self._key_of = key_of
-        self._objects: dict[tuple[str, str], T] = {}
+        objects: MutableMapping[tuple[str, str], Any] = CompactObjects() if compact else {}
+        self._objects: MutableMapping[tuple[str, str], T] = objects
         self._index: dict[Hashable, dict[tuple[str, str], T]] = {}
         self._tombstones: dict[tuple[str, str], int] = {}
 
@@ -82,6 +84,10 @@ class Store(Generic[T]):
     def all(self) -> list[T]:
         """Return all objects in a new list, which is safe to iterate while the store changes."""
         return list(self._objects.values())
+
+    def names(self) -> Iterator[tuple[str, str]]:
+        """Yield the namespace and name of each object. The store must not change meanwhile."""
+        return iter(self._objects)
 
     def __len__(self) -> int:
         return len(self._objects)

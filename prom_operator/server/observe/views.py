@@ -29,7 +29,7 @@ from prom_operator.server.observation.bindings import Binding, decode_bindings
 
 Decoded = TypeVar("Decoded")
 
-# Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the metadata of others.
+# Secrets and ConfigMaps under separate names: the operator caches its own in full, and only the identity of others.
 REFERENCED_SECRET = Resource("", "v1", "ReferredSecret", "secrets")
 REFERENCED_CONFIG_MAP = Resource("", "v1", "ReferredConfigMap", "configmaps")
 _STORES = {"Secret": (REFERENCED_SECRET, SECRET), "ConfigMap": (REFERENCED_CONFIG_MAP, CONFIG_MAP)}
@@ -49,21 +49,6 @@ def find_referenced(source: ReferenceKind, namespace: str, name: str, world: Wor
     """Find a referenced Secret or ConfigMap. Both caches are searched because a user's object may have our label."""
     found = (world.store(kept).get(namespace, name) for kept in _STORES[source])
     return next((item for item in found if item is not None), None)
-
-
-class BareMeta(ObjectMeta, frozen=True, kw_only=True):
-    """Metadata without annotations, because `kubectl apply` copies the whole Secret into one."""
-
-    def __post_init__(self) -> None:
-        """Drop the annotations and owner references."""
-        msgspec.structs.force_setattr(self, "annotations", {})
-        msgspec.structs.force_setattr(self, "owner_references", ())
-
-
-class ReferencedView(Object, kw_only=True):
-    """The metadata of a Secret or ConfigMap that a resource may refer to."""
-
-    metadata: BareMeta
 
 
 class SelectableView(Object, kw_only=True, dict=True, eq=False):

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any
 
 from deploy.install.cluster import Cluster
-from tests.bench import baseline, command, continuous, table
+from tests.bench import baseline, command, continuous, table, unrelated
 from tests.bench.account import as_in_a_pod
 from tests.bench.clusters import ELASTICSEARCH, ETCD, Run
 from tests.bench.environment import environment
@@ -61,6 +61,7 @@ def main() -> int:
     parser.add_argument(
         "--rules", type=int, default=10_000, help=("number of PrometheusRules that one Prometheus selects")
     )
+    parser.add_argument("--unrelated", type=int, default=10_000, help="number of unrelated Secrets and ConfigMaps")
     parser.add_argument("--write", action="store_true", help="also write the results to docs/benchmarks.md")
     options = parser.parse_args()
     results = asyncio.run(_measure_all(options))
@@ -104,6 +105,7 @@ def _runs(options: argparse.Namespace) -> dict[str, tuple[type[OperatorProcess],
 async def _measure_all(options: argparse.Namespace) -> dict[str, Any]:
     runs = {name: partial(_measure, name, *run) for name, run in _runs(options).items()}
     runs["status"] = partial(command.measure, options.listed)
+    runs["unrelated"] = partial(unrelated.measure, options.unrelated, LOGS)
     runs["etcd-continuous"] = partial(asyncio.to_thread, continuous.measure)
     results: dict[str, Any] = {}
     for name in options.operators or runs:

@@ -11,7 +11,7 @@ from msgspec import Raw
 
 from common.control.key import Key
 from common.control.operator import World
-from common.kube.objects import Object, ObjectMeta
+from common.kube.objects import Object
 from common.kube.resource import CONFIG_MAP, SECRET, Resource
 from common.resources.decode import decode
 from common.resources.kind import CustomResource, Kind

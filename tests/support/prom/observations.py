@@ -16,11 +16,12 @@ from common.control.key import Key
 from common.control.operator import World
 from common.control.plan import Apply, Plan
 from common.control.planner import compute_plan
+from common.kube.objects import Object
 from common.resources.decode import decode
 from prom_operator.config.references import Reference, ReferenceKind
 from prom_operator.operator import WATCHES, operator
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
-from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET, ReferencedView
+from prom_operator.server.observe.views import REFERENCED_CONFIG_MAP, REFERENCED_SECRET
 
 NAMESPACE = "default"
 API = "monitoring.coreos.com/v1"
@@ -98,7 +99,7 @@ class Cluster:
         """Add a Secret to the metadata informer without caching its data."""
         store = self.world.store(REFERENCED_SECRET if kind == "Secret" else REFERENCED_CONFIG_MAP)
         metadata = {"name": name, "namespace": namespace, "uid": f"uid-{name}", "resourceVersion": str(version)}
-        store.put(msgspec.convert({"metadata": metadata}, ReferencedView))
+        store.put(msgspec.convert({"metadata": metadata}, Object))
 
     def secret(self, name: str, **data: str) -> None:
         """Add a Secret and cache its data. An underscore in a key stands for a dot."""

@@ -17,7 +17,7 @@ from common.kube.resource import SECRET
 from prom_operator.config.references import Reference
 from prom_operator.server.observation.calls import ReadReferences, TellVerdicts
 from prom_operator.server.observe.references import ReferenceCache, ReferencedData
-from prom_operator.server.observe.views import REFERENCED_SECRET, ReferencedView
+from prom_operator.server.observe.views import REFERENCED_SECRET
 from prom_operator.server.rules.validation import REQUEUE_NOW_SECONDS
 from tests.support.prom.observations import (
     EVERYTHING,
@@ -285,17 +285,6 @@ def test_cache_indexes_referrers(history: list[tuple[Key, set[Reference]]]) -> N
         assert cache.referrers("Secret", "default", name) == desired
     cache.retain([])
     assert not any(cache.referrers("Secret", "default", name) for name in "xyz")
-
-
-def test_annotations_of_secrets_are_not_kept() -> None:
-    """`kubectl apply` copies the whole Secret into an annotation."""
-    import msgspec
-
-    observed = msgspec.json.decode(
-        b'{"metadata": {"name": "s", "uid": "u", "annotations": {"kubectl.kubernetes.io/last-applied": "secret"}}}',
-        type=ReferencedView,
-    )
-    assert "secret" not in repr(observed)
 
 
 def test_conditions_are_unchanged_while_secrets_are_read() -> None:

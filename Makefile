@@ -92,7 +92,7 @@ version: ## Copy the version in common/version.py into the chart, the manifests 
 
 .PHONY: unit
 unit: venv ## Run the unit tests, which need no cluster or network
-	$(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)
+	DECLARED_PROGRAMS= $(BIN)/python -m pytest tests/unit tests/world -n auto --dist worksteal $(ARGS)
 
 .PHONY: world
 world: venv ## Test the etcd and Elasticsearch rules in SEEDS random simulations of STEPS steps
@@ -122,9 +122,16 @@ $(1); \
 exit $$worst
 endef
 
+# Downloads and builds the programs of the integration tests, and prints their names. The tests can get no others.
+TEST_PROGRAMS := $(BIN)/python -m tests.integration.programs
+
+.PHONY: test-programs
+test-programs: venv
+	@$(TEST_PROGRAMS) >/dev/null
+
 .PHONY: integration
-integration: venv ## Run the integration tests against a real API server without nodes
-	@$(call on_control_plane,$(INTEGRATION),$(call pytest_runs,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION); run $(COMMAND) -n 2 --dist loadfile))
+integration: test-programs ## Run the integration tests against a real API server without nodes
+	@$(call on_control_plane,$(INTEGRATION),DECLARED_PROGRAMS=$$($(TEST_PROGRAMS)); export DECLARED_PROGRAMS; $(call pytest_runs,run $(LOOP); run $(APPLICATIONS) -n $(WORKERS) --dist loadfile; run $(CORE); run $(INSTALLATION); run $(COMMAND) -n 2 --dist loadfile))
 
 .PHONY: faults
 faults: venv ## Inject API server faults after each write and at random (FAULT_SEEDS, FAULT_SEED)
@@ -139,7 +146,7 @@ parity-record: venv ## Record the output of prometheus-operator for tests/parity
 	@$(call on_control_plane,$(PARITY),$(BIN)/python -m tests.parity record && $(BIN)/python -m tests.parity.alertmanager)
 
 .PHONY: test
-test: unit integration ## Run the unit and integration tests
+test: test-programs unit integration ## Run the unit and integration tests, with all their set-up
 
 .PHONY: push
 push: ## Build the Dockerfile and push it as IMAGE (PLATFORMS, BASE_IMAGE, BUILDER)

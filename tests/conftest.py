@@ -4,11 +4,14 @@ No time limit for examples, since a busy machine is not a failure. The same exam
 change is held up by what another one brought; FUZZ=1 takes new ones."""
 
 import os
+import sys
 from pathlib import Path
 
 import pytest
 from hypothesis import HealthCheck, settings
 
+from deploy.local import declared
+from deploy.local.debian import NODE_PACKAGES
 from tests.stages import report
 
 os.environ["AWS_EC2_METADATA_DISABLED"] = "true"
@@ -23,7 +26,16 @@ settings.register_profile(
 settings.load_profile("triad")
 
 
+def _refuse_node_programs(event: str, arguments: tuple) -> None:
+    """These programs are installed only on a machine that has run a cluster with a node."""
+    if event == "subprocess.Popen":
+        for word in NODE_PACKAGES.keys() & map(str, arguments[1]):
+            declared.check(word)
+
+
 def pytest_configure(config: pytest.Config) -> None:
-    """Record the outcomes for the stage runner."""
+    """Enforce the declared programs, and record the outcomes for the stage runner."""
+    if declared.VARIABLE in os.environ:
+        sys.addaudithook(_refuse_node_programs)
     if file := os.environ.get(report.VARIABLE):
         config.pluginmanager.register(report.Recorder(Path(file)))

@@ -20,8 +20,6 @@ jobs:
       volumes:
         - /var/lib/triad:/var/lib/triad
         - /lib/modules:/lib/modules:ro
-    env:
-      TRIAD_CACHE: /var/cache/triad
     steps:
       - name: Install the prerequisites
         run: |
@@ -34,10 +32,6 @@ jobs:
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none
-      - uses: actions/cache@v4
-        with:
-          path: /var/cache/triad/build
-          key: programs-${{ hashFiles('deploy/local/modules/**', 'deploy/local/builds.py') }}
       # Go reads the commit for its builds, and the checkout belongs to another user.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: bash .ci/run

@@ -12,7 +12,7 @@ from dataclasses import dataclass, replace
 from functools import cache, partial
 from pathlib import Path
 
-from . import conda
+from . import conda, declared
 from .progress import Schedule, say
 from .settings import MODULES, cache_folder, locked
 from .shell import Trouble, run
@@ -167,7 +167,10 @@ def go_version() -> str:
 
 def build_all(requested: Iterable[Build]) -> None:
     """Build everything that is not cached, and print the estimated remaining time."""
-    missing = [build for build in requested if not build.built() and not _download(build)]
+    builds = list(requested)
+    for build in builds:
+        declared.check(build.module)
+    missing = [build for build in builds if not build.built() and not _download(build)]
     schedule = Schedule([(f"building {build.module}", build.seconds) for build in missing])
     for build in missing:
         schedule.run(partial(_build_unless_built, build))

@@ -7,6 +7,7 @@ import tempfile
 from collections.abc import Sequence
 from pathlib import Path
 
+from . import declared
 from .settings import cache_folder, locked
 from .shell import Trouble, run
 
@@ -26,6 +27,8 @@ def bin_folder(packages: Sequence[str]) -> Path:
 
 def fetch(packages: Sequence[str]) -> Path:
     """Download `name=version` packages once, without their dependencies, and return the folder of their programs."""
+    for package in packages:
+        declared.check(package)
     folder = bin_folder(packages)
     with locked("conda", cache_folder() / "locks"):
         if folder.is_dir():

@@ -1,12 +1,15 @@
-"""The programs of a given Prometheus or Alertmanager release, for tests that run them on this machine."""
+"""The programs of a given release, for tests that run them on this machine."""
 
 from __future__ import annotations
 
 import tempfile
+from collections.abc import Mapping
+from dataclasses import dataclass
 from pathlib import Path
 
-from . import debian
+from . import debian, declared
 from .builds import BUILDS, NEWEST_ALERTMANAGER, NEWEST_PROMETHEUS, build_all
+from .images import old_etcd
 from .settings import cache_folder, locked
 from .shell import Trouble, run
 
@@ -14,8 +17,56 @@ OLDEST = {"prometheus": "2.42.0", "alertmanager": "0.25.0"}
 """The oldest tested releases. Debian built them with the Go of their time, which affects the template syntax."""
 NEWEST = {"prometheus": NEWEST_PROMETHEUS, "alertmanager": NEWEST_ALERTMANAGER}
 DEBIAN_RELEASE = "bookworm"
-_DEBIAN_PACKAGES = {"prometheus": "prometheus", "alertmanager": "prometheus-alertmanager"}
-_TOOLS = {"prometheus": "promtool", "alertmanager": "amtool"}
+
+
+@dataclass(frozen=True)
+class DebianPrograms:
+    """Programs that are unpacked from Debian packages into the cache. Nothing is installed."""
+
+    application: str
+    version: str
+    packages: tuple[str, ...]
+    programs: Mapping[str, str]
+    """Debian's name of each program, by its upstream name. The first one reports the version."""
+    version_flag: str = "--version"
+
+    @property
+    def name(self) -> str:
+        """The name of the folder in the cache."""
+        return f"debian-{self.application}-{self.version}"
+
+    def fetch(self) -> Path:
+        """Return the folder of the programs, and download them on first use."""
+        declared.check(self.name)
+        folder = cache_folder() / "prebuilt" / self.name
+        with locked(self.name, cache_folder() / "locks"):
+            if not folder.is_dir():
+                folder.parent.mkdir(parents=True, exist_ok=True)
+                with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
+                    self._unpack(Path(scratch)).rename(folder)
+        return folder
+
+    def _unpack(self, scratch: Path) -> Path:
+        unpacked = debian.unpack(self.packages, scratch, DEBIAN_RELEASE) / "usr" / "bin"
+        folder = scratch / "programs"
+        folder.mkdir()
+        for name, debian_name in self.programs.items():
+            (unpacked / debian_name).rename(folder / name)
+        reported = run([folder / next(iter(self.programs)), self.version_flag]).splitlines()[0]
+        if self.version not in reported:
+            raise Trouble(f"Expected {self.name} in Debian {DEBIAN_RELEASE}, but found: {reported}")
+        return folder
+
+
+BUSYBOX = DebianPrograms("busybox", "1.35.0", ("busybox-static",), {"busybox": "busybox"}, "--help")
+OLD_ETCD = DebianPrograms("etcd", old_etcd.VERSION, old_etcd.PACKAGES, {name: name for name in old_etcd.PROGRAMS})
+_OLDEST_PROGRAMS = {
+    application: DebianPrograms(application, OLDEST[application], (package,), {tool: tool, application: package})
+    for application, package, tool in (
+        ("prometheus", "prometheus", "promtool"),
+        ("alertmanager", "prometheus-alertmanager", "amtool"),
+    )
+}
 
 
 def binaries(application: str, version: str) -> Path:
@@ -25,30 +76,10 @@ def binaries(application: str, version: str) -> Path:
     """
     version = version.removeprefix("v")
     if version == OLDEST.get(application):
-        return _from_debian(application, version)
+        return _OLDEST_PROGRAMS[application].fetch()
     for name in (application, f"{application}-{version}"):
         build = BUILDS.get(name)
         if build is not None and version in dict(build.stamps).values():
             build_all([build])
             return build.output
     raise Trouble(f"There is no build of {application} {version}; add one to deploy/local/builds.py")
-
-
-def _from_debian(application: str, version: str) -> Path:
-    folder = cache_folder() / "prebuilt" / f"debian-{application}-{version}"
-    with locked(folder.name, cache_folder() / "locks"):
-        if folder.is_dir():
-            return folder
-        folder.parent.mkdir(parents=True, exist_ok=True)
-        with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
-            package, tool = _DEBIAN_PACKAGES[application], _TOOLS[application]
-            unpacked = debian.unpack([package], Path(scratch), DEBIAN_RELEASE) / "usr" / "bin"
-            programs = Path(scratch, "programs")
-            programs.mkdir()
-            (unpacked / package).rename(programs / application)
-            (unpacked / tool).rename(programs / tool)
-            reported = run([programs / tool, "--version"])
-            if f"version {version}" not in reported:
-                raise Trouble(f"Expected {application} {version} in Debian {DEBIAN_RELEASE}, but found: {reported}")
-            programs.rename(folder)
-    return folder

@@ -9,7 +9,7 @@ import pytest
 
 from deploy.install.kubeconfig import ROOT
 
-pytestmark = pytest.mark.timeout(1700)
+pytestmark = pytest.mark.timeout(3000)  # the demo builds its own programs and images
 
 
 @pytest.fixture(scope="module")

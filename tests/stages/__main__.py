@@ -54,7 +54,7 @@ def _run_all(stages: Sequence[Stage]) -> int:
     try:
         for stage in stages:
             _remove_clusters()
-            if stage.name != "lint":  # a lint error should not have to wait for a compiler
+            if stage not in CI:  # CI runs its commands as a new user does, with nothing prepared
                 build_all([*EVERYDAY, *(BUILDS[name] for name in stage.builds)])
             print(f"\n=== {stage.name}: {stage.command} ===", flush=True)
             results[stage.name] = run(stage, TREE, environment)

@@ -36,6 +36,8 @@ def _simulations(name: str, seeds: int, *applications: str) -> Stage:
     return Stage(name, f"make world SEEDS={seeds} ARGS='{' '.join(applications)}'", output=output)
 
 
+COLD_TIMEOUT_SECONDS = 3600
+"""For a stage that downloads and builds its own programs."""
 INTEGRATION_FOLDERS = ("chart", "cli", "control", "es", "etcd", "kube", "prom", "resources", "snapshot", "tenancy")
 
 CI = (
@@ -59,9 +61,10 @@ CI = (
             *(f"tests/integration/{folder}" for folder in INTEGRATION_FOLDERS),
             *_files("integration/faults", "core kubelet"),
         ),
+        timeout_seconds=COLD_TIMEOUT_SECONDS,
     ),
     _simulations("simulations", 500, "etcd", "es"),
-    Stage("smoke", "make smoke", ("tests/smoke",)),
+    Stage("smoke", "make smoke", ("tests/smoke",), timeout_seconds=COLD_TIMEOUT_SECONDS),
 )
 
 RELEASE = (

@@ -25,7 +25,7 @@ class Stage:
     output: tuple[str, ...] = ()
     """Regular expressions that the output must contain, for checks that do not use pytest."""
     builds: tuple[str, ...] = ()
-    """Programs to build before the timeout starts."""
+    """Programs to build before the timeout of a release slice starts."""
     timeout_seconds: float = 1800
 
     def test_files(self, root: Path) -> set[str]:

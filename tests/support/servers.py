@@ -6,18 +6,14 @@ import os
 import signal
 import socket
 import subprocess
-import tempfile
 from pathlib import Path
 
 import grpc
 from aetcd import rpc
 
 from deploy.install.waiting import State, eventually
-from deploy.local import debian
 from deploy.local.builds import BUILDS, build_all
-from deploy.local.images import old_etcd
-from deploy.local.releases import DEBIAN_RELEASE
-from deploy.local.settings import cache_folder, locked
+from deploy.local.releases import OLD_ETCD
 from tests.support.ports import free_port
 
 ACCESS, SECRET = "loopback", "loopback-secret"
@@ -26,25 +22,10 @@ READY_TIMEOUT_SECONDS = 30
 
 def program(module: str, name: str) -> Path:
     """Return the path of one of the local cluster's programs, and build it if it is not cached."""
-    if module == f"etcd-{old_etcd.VERSION}":
-        return _debian_etcd() / ("etcd" if name == "server" else "etcdctl")  # 3.4 has no etcdutl
+    if module == f"etcd-{OLD_ETCD.version}":
+        return OLD_ETCD.fetch() / ("etcd" if name == "server" else "etcdctl")  # 3.4 has no etcdutl
     build_all([BUILDS[module]])
     return BUILDS[module].output / name
-
-
-def _debian_etcd() -> Path:
-    folder = cache_folder() / "prebuilt" / f"debian-etcd-{old_etcd.VERSION}"
-    with locked(folder.name, cache_folder() / "locks"):
-        if not folder.is_dir():
-            folder.parent.mkdir(parents=True, exist_ok=True)
-            with tempfile.TemporaryDirectory(prefix=".", dir=folder.parent) as scratch:
-                unpacked = debian.unpack(old_etcd.PACKAGES, Path(scratch), DEBIAN_RELEASE) / "usr" / "bin"
-                programs = Path(scratch, "programs")
-                programs.mkdir()
-                for name in old_etcd.PROGRAMS:
-                    (unpacked / name).rename(programs / name)
-                programs.rename(folder)
-    return folder
 
 
 class Process:

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import yaml
 
-from deploy.local import conda
 from deploy.local.tools import tool
 
 ROOT = Path(__file__).parents[3]
@@ -29,7 +28,7 @@ def run(*command, stdin=""):
 
 
 def helm(*arguments, major=4, **values):
-    program = tool("helm") if major == 4 else conda.fetch(["kubernetes-helm=3.19.0"]) / "helm"
+    program = tool("helm" if major == 4 else "helm3")
     values = {"image": {"repository": REPOSITORY}, "userRoles": {"enabled": False}, **values}
     return run(program, *arguments, "--values=-", stdin=json.dumps(values))
 

@@ -16,8 +16,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
-from deploy.local import debian
-from deploy.local.releases import binaries
+from deploy.local.releases import BUSYBOX, binaries
 from tests.support.servers import program
 from tests.support.waiting import eventually
 
@@ -37,7 +36,7 @@ def image_programs(image: str) -> dict[str, Path]:
     else:
         folder = binaries(name, tag.removeprefix("v").partition("-")[0])
     programs = {name: folder / name} | {path.name: path for path in folder.iterdir()}
-    return programs if "distroless" in tag else {**programs, "wget": debian.installed_program("busybox")}
+    return programs if "distroless" in tag else {**programs, "wget": BUSYBOX.fetch() / "busybox"}
 
 
 class Sandbox:

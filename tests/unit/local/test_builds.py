@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from deploy.local import builds
+from deploy.local import builds, declared
 from deploy.local.builds import BUILDS, Build, build_all
 from deploy.local.images import catalogue
 from deploy.local.progress import PRIOR_SECONDS, Schedule, duration
@@ -14,6 +14,7 @@ from prom_operator.server.objects.reloader import RELOADER_IMAGE
 
 @pytest.fixture
 def modules(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
+    monkeypatch.setenv(declared.VARIABLE, "thing thing=1")
     monkeypatch.setattr(builds, "MODULES", tmp_path)
     monkeypatch.setattr(builds, "go_version", lambda: "go1.0")
     (tmp_path / "thing").mkdir()
@@ -86,7 +87,7 @@ def test_every_build_has_its_pinned_module() -> None:
 
 
 def test_prebuilt_set_covers_default_images_and_skips_optional_builds() -> None:
-    """CI prebuilds the default set. The optional builds would add minutes after every Go update."""
+    """The release check prebuilds the default set. The optional builds would add minutes after every Go update."""
     everyday = {build.module for build in builds.EVERYDAY}
     assert {build.module for build in catalogue.builds(catalogue.named(["default"]))} <= everyday
     assert everyday.isdisjoint({"prometheus-operator", "thanos", "prometheus-2.42.0", "cert-manager"})

@@ -1,4 +1,10 @@
-"""One upgrade on a fresh local cluster, shared by all tests. After a failure, objects and logs are in .out/."""
+"""One upgrade from the commit UPGRADE_FROM on a fresh local cluster, shared by all tests.
+
+After a failure, objects and logs are in .out/.
+"""
+
+import os
+from contextlib import nullcontext
 
 import pytest
 
@@ -7,12 +13,19 @@ from deploy.install.operators import operators
 from tests.e2e.bucket import Bucket
 from tests.e2e.conftest import cluster, kubeconfig, kubectl
 from tests.e2e.dump import dump
-from tests.upgrade.release import PREVIOUS_IMAGES, PREVIOUS_RELEASE, ROOT, extract
+from tests.upgrade.release import RELEASES, ROOT, extract
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, Scenario, install
+from tests.upgrade.stream import Stream
 
 __all__ = ["cluster", "kubeconfig", "kubectl"]
 
 NAMESPACE = "upgrade"
+COMMIT = os.environ.get("UPGRADE_FROM") or list(RELEASES)[-1]
+if COMMIT not in RELEASES:
+    raise pytest.UsageError(f"{COMMIT} is not a release. Choose from {', '.join(RELEASES)}.")
+RELEASE = RELEASES[COMMIT]
+
+collect_ignore = [] if RELEASE.continuous_backup else ["test_stream.py"]
 
 
 @pytest.fixture(scope="session")
@@ -22,17 +35,19 @@ def upgraded(cluster, kubectl, tmp_path_factory, request):
     @request.addfinalizer
     def dump_after_failure():
         if request.session.testsfailed:
-            dump(cluster, operators(), (NAMESPACE,), "upgrade")
+            dump(cluster, operators(), (NAMESPACE,), f"upgrade-{COMMIT}")
 
-    make_images(cluster.kubeconfig, *PREVIOUS_IMAGES)
-    install(cluster, kubectl, extract(PREVIOUS_RELEASE, tmp_path_factory.mktemp("release")), OLD_IMAGE)
+    make_images(cluster.kubeconfig, *RELEASE.images)
+    install(cluster, kubectl, extract(COMMIT, tmp_path_factory.mktemp("release")), OLD_IMAGE)
     kubectl("create", "namespace", NAMESPACE)
     with pytest.MonkeyPatch.context() as patch:
         patch.setenv("AWS_EC2_METADATA_DISABLED", "true")
         bucket = Bucket(cluster, NAMESPACE)
     bucket.create()
     bucket.give_access(cluster, NAMESPACE)
-    scenario = Scenario(cluster, NAMESPACE, bucket)
+    scenario = Scenario(cluster, NAMESPACE, bucket, RELEASE)
     scenario.create()
-    install(cluster, kubectl, ROOT, NEW_IMAGE)
+    scenario.stream = Stream(scenario.applications["etcd"])
+    with scenario.stream.across_upgrade() if RELEASE.continuous_backup else nullcontext():
+        install(cluster, kubectl, ROOT, NEW_IMAGE)
     return scenario

@@ -1,12 +1,28 @@
-"""The source of a released version, from git history."""
+"""The released commits, and their source from git history. Both call themselves 0.1.0."""
 
 import subprocess
+from dataclasses import dataclass
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-PREVIOUS_RELEASE = "41a4e2e"  # 0.1.0
-PREVIOUS_PROMETHEUS = "v3.5.0"
-PREVIOUS_IMAGES = ("prometheus-3.5.0", "alertmanager-0.28.1", "config-reloader-0.85.0")  # its defaults
+
+
+@dataclass(frozen=True)
+class Release:
+    prometheus: str
+    """Its default version."""
+    images: tuple[str, ...]
+    """The local cluster's names of its default images."""
+    continuous_backup: bool
+
+
+# The Makefile's FROM lists them too.
+RELEASES = {
+    "41a4e2e": Release(
+        "v3.5.0", ("prometheus-3.5.0", "alertmanager-0.28.1", "config-reloader-0.85.0"), continuous_backup=False
+    ),
+    "76570d8": Release("v3.14.0", ("prometheus", "alertmanager", "config-reloader"), continuous_backup=True),
+}
 
 
 def extract(commit, folder):

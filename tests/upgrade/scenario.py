@@ -1,9 +1,10 @@
-"""Applications that the previous release creates and the working tree takes over."""
+"""Applications that a release creates and the working tree takes over."""
 
 import json
 import os
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from datetime import UTC, datetime
 from functools import partial
@@ -17,17 +18,19 @@ from deploy.install.cluster import manifests_of
 from deploy.install.operators import operators
 from deploy.install.waiting import State, eventually
 from deploy.local import settings
-from tests.upgrade.release import PREVIOUS_PROMETHEUS, ROOT
+from tests.upgrade.release import ROOT
 
 # Neither is the default tag, under which the cluster already has an image of the working tree.
 OLD_IMAGE, NEW_IMAGE = "localhost/triad:previous-release", "localhost/triad:working-tree"
 NEVER_DUE = f"0 0 1 {(datetime.now(UTC).month + 5) % 12 + 1} *"  # in half a year; the tests start the Jobs
-ALERTMANAGER = {  # without a version, so that it runs the previous release's default
+ALERTMANAGER = {  # without a version, so that it runs the release's default
     "apiVersion": "monitoring.coreos.com/v1",
     "kind": "Alertmanager",
     "metadata": {"name": "alerts"},
     "spec": {"replicas": 2},
 }
+# They outlive the tests, because each keeps connections to pods open, and pytest fails on a leaked socket.
+THREADS = ThreadPoolExecutor()
 
 
 def wait(what, check, *arguments):
@@ -64,8 +67,8 @@ def replace_image(manifest, old, new):
 class Scenario:
     """The three applications in one namespace, and a record of their state before the upgrade."""
 
-    def __init__(self, cluster, namespace, bucket):
-        self.cluster, self.namespace, self.bucket = cluster, namespace, bucket
+    def __init__(self, cluster, namespace, bucket, release):
+        self.cluster, self.namespace, self.bucket, self.release = cluster, namespace, bucket, release
         self.tours = {tour.application.label: tour for tour in tours(cluster, namespace)}
         self.applications = {name: tour.application for name, tour in self.tours.items()}
         # Its pods keep the init containers of the restore, which run the operator's image.
@@ -74,34 +77,52 @@ class Scenario:
 
     def create(self):
         self.cluster.apply(ALERTMANAGER, self.namespace)
-        for name, tour in self.tours.items():
-            self._create_with_schedule(name, tour)
-            tour.write()
-            tour.snapshot(self.bucket.destination(f"on-demand/{name}"))
-            self.run_job(self.cron_job(name))
-        self._restore_ephemeral_etcd()
+        list(THREADS.map(self._create_with_snapshots, self.tours))
         wait("the Alertmanager", self.applications["alertmanager"].state)
         self.old_cron_jobs = {name: self.cron_job(name) for name in (*self.tours, "etcd-drill")}
         self.old_workloads = {name: self.workload(name) for name in self.applications}
+        self.old_owners = self.owners()
+
+    def _create_with_snapshots(self, name):
+        tour = self.tours[name]
+        self._create_with_schedule(name, tour)
+        tour.write()
+        tour.snapshot(self.bucket.destination(f"on-demand/{name}"))
+        self.run_job(self.cron_job(name))
+        if name == "etcd":
+            self.restore_ephemeral_etcd(self.applications["ephemeral-etcd"].name, {"snapshotName": SNAPSHOT}, size=3)
 
     def _create_with_schedule(self, name, tour):
         schedule = {"schedule": NEVER_DUE, "destination": self.bucket.destination(f"scheduled/{name}")}
+        if name == "etcd":
+            schedule |= {"drill": NEVER_DUE} | ({"continuous": True} if self.release.continuous_backup else {})
         if name == "prometheus":
-            tour.create(version=PREVIOUS_PROMETHEUS)
+            tour.create(version=self.release.prometheus)
             on_demand.create(
                 tour.application, "PrometheusSnapshot", "yearly", schedule | {"prometheusName": tour.application.name}
             )
         else:
-            tour.create(snapshots=[schedule | {"name": "yearly"} | ({"drill": NEVER_DUE} if name == "etcd" else {})])
+            tour.create(snapshots=[schedule | {"name": "yearly"}])
 
-    def _restore_ephemeral_etcd(self):
-        etcd = self.applications["ephemeral-etcd"]
+    def restore_ephemeral_etcd(self, name, source, size):
+        """Restore into a new cluster, and return it once it serves the tour's data."""
+        etcd = replace(self.applications["etcd"], name=name)
         version = self.applications["etcd"].resource()["spec"]["version"]
-        template = {"size": 3, "version": version, "storage": {"ephemeral": True}}
-        spec = {"clusterName": etcd.name, "source": {"snapshotName": SNAPSHOT}, "template": template}
-        on_demand.create(etcd, "EtcdRestore", etcd.name, spec)
-        wait("the restore", on_demand.succeeded, etcd, "EtcdRestore", etcd.name)
+        template = {"size": size, "version": version, "storage": {"ephemeral": True}}
+        on_demand.create(etcd, "EtcdRestore", name, {"clusterName": name, "source": source, "template": template})
+        wait(f"the restore of {name}", on_demand.succeeded, etcd, "EtcdRestore", name)
         self.tours["etcd"].verify(etcd)
+        return etcd
+
+    def owners(self):
+        """Each application's Services, ConfigMaps and Secrets, as (kind/name, UID, owner's UID)."""
+        kinds = {one.kind for one in self.applications.values()}
+        found = set()
+        for kind in ("Service", "ConfigMap", "Secret"):
+            for metadata in (one["metadata"] for one in self.cluster.list_("v1", kind, self.namespace)):
+                owners = (one["uid"] for one in metadata.get("ownerReferences", ()) if one["kind"] in kinds)
+                found |= {(f"{kind}/{metadata['name']}", metadata["uid"], owner) for owner in owners}
+        return found
 
     def workload(self, name):
         """Everything that differs if a restart has happened or is pending."""

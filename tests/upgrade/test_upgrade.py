@@ -1,10 +1,9 @@
-"""What is guaranteed after the operators of the previous release are replaced with the working tree's."""
+"""What is guaranteed after the operators of a release are replaced with the working tree's."""
 
 import pytest
 
 from deploy.install.waiting import State
 from prom_operator.server.observation.versions import VERSIONS_ANNOTATION
-from tests.upgrade.release import PREVIOUS_PROMETHEUS
 from tests.upgrade.scenario import NEW_IMAGE, OLD_IMAGE, replace_image, wait
 
 pytestmark = pytest.mark.timeout(1800)  # the first test includes the whole setup
@@ -25,9 +24,12 @@ def test_the_new_operator_reconciles_and_the_data_is_intact(upgraded, name):
 @both_images
 @pytest.mark.parametrize("name", APPLICATIONS)
 def test_a_cron_job_as_the_release_stored_it_takes_a_snapshot(upgraded, name, image):
-    before = set(upgraded.bucket.objects(f"scheduled/{name}"))
+    def stored():
+        return {key for key in upgraded.bucket.objects(f"scheduled/{name}") if "/.stream/" not in key}
+
+    before = stored()
     upgraded.run_job(replace_image(upgraded.old_cron_jobs[name], OLD_IMAGE, image))
-    assert set(upgraded.bucket.objects(f"scheduled/{name}")) - before
+    assert stored() - before
 
 
 @both_images
@@ -61,7 +63,14 @@ def test_a_prometheus_that_is_applied_without_its_version_keeps_it(upgraded):
     upgraded.await_reconcile("prometheus")
     resource = prometheus.resource()
     assert "version" not in resource["spec"]
-    assert resource["metadata"]["annotations"][VERSIONS_ANNOTATION] == f"prometheus={PREVIOUS_PROMETHEUS}"
+    assert resource["metadata"]["annotations"][VERSIONS_ANNOTATION] == f"prometheus={upgraded.release.prometheus}"
+
+
+def test_the_objects_of_the_release_keep_their_owners(upgraded):
+    for name in upgraded.applications:
+        upgraded.await_reconcile(name)
+    assert upgraded.old_owners
+    assert not upgraded.old_owners - upgraded.owners()
 
 
 @pytest.mark.parametrize("name", [*APPLICATIONS, "ephemeral-etcd", "alertmanager"])

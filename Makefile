@@ -17,6 +17,8 @@ PARITY := triad-parity
 # Name of the cluster for tests that install the operators themselves.
 FRESH := triad-fresh
 ARGS ?=
+# The released commits that `make upgrade-test` starts from (tests/upgrade/release.py).
+FROM := 41a4e2e 76570d8
 DURATION ?= 600
 # Number of etcd end-to-end tests that run in parallel. They spend most of their time waiting.
 E2E_WORKERS ?= 3
@@ -186,8 +188,13 @@ openshift-test: venv ## Snapshot and restore each application under assigned UID
 	@$(call on_fresh_cluster,default,tests/openshift)
 
 .PHONY: upgrade-test
-upgrade-test: venv ## Upgrade the operators from release 0.1.0 to the working tree on a new local cluster
-	@$(call on_fresh_cluster,default,tests/upgrade)
+upgrade-test: venv ## Upgrade the operators from each released commit (FROM) to the working tree, on new local clusters
+	@status=0; for commit in $(FROM); do \
+		echo "Upgrading from $$commit" >&2; $(MAKE) --no-print-directory upgrade-from-$$commit || status=1; \
+	done; exit $$status
+
+upgrade-from-%: venv
+	@export UPGRADE_FROM=$*; $(call on_fresh_cluster,default,tests/upgrade)
 
 .PHONY: handover-test
 handover-test: venv ## Hand a running Prometheus over from prometheus-operator and back, on a new local cluster

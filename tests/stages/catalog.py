@@ -13,7 +13,7 @@ OLDER_PROMETHEUS_BUILDS = tuple(f"prometheus-{version}" for version in OLDER_PRO
 NEWEST_BUILDS = (f"prometheus-{NEWEST_PROMETHEUS}", f"alertmanager-{NEWEST_ALERTMANAGER}")
 OLDER_RELOADER = f"config-reloader-{OLDER_PROMETHEUS_OPERATOR}"
 RELEASED_BUILDS = ("prometheus-3.5.0", f"alertmanager-{OLDER_ALERTMANAGER}", OLDER_RELOADER)
-"""The default versions of 0.1.0."""
+"""The default versions of the release 41a4e2e."""
 UPSTREAM_BUILDS = ("prometheus-operator", f"prometheus-operator-{OLDER_PROMETHEUS_OPERATOR}")
 
 

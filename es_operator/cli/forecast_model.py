@@ -31,7 +31,8 @@ ROLE_LETTERS = {
 def joined_node(observed: Observation, pod: Pod) -> Node:
     """Return the node that a pod runs. One whose node set is no longer in the spec is given the default roles."""
     group, workload = observed.layout.group(pod.group), observed.workload(pod.group)
-    roles = "".join(sorted(ROLE_LETTERS[role] for role in (group.node_set.roles if group else ALL_ROLES)))
+    names = {*(group.node_set.roles if group else ALL_ROLES), *(["master"] if pod.master else [])}
+    roles = "".join(sorted(ROLE_LETTERS[role] for role in names))
     fallback = workload.version if workload is not None else observed.version
     version = observed.template_version(pod) or pod.version or fallback
     return Node(pod.name, pod.name, roles, version=str(version), ip=pod.ip)
@@ -84,7 +85,9 @@ def with_pods(observed: Observation) -> Observation:
     new = [(w, w.node(i)) for w in sets for i in range(w.replicas) if w.node(i) not in present]
     pvcs = tuple(_new_pvc(observed, workload, name) for workload, name in new if name not in volumes)
     observed = without_pods(observed, surplus)
-    pods = (Pod(name, name, w.name, w.update_revision, ready=False, version=w.version) for w, name in new)
+    pods = (
+        Pod(name, name, w.name, w.update_revision, ready=False, version=w.version, master=w.master) for w, name in new
+    )
     cluster = observed.cluster or ClusterState(uuid="")
     red = cluster.health is not None and cluster.health.status == "red"  # an empty volume brings no shard back
     recovers = any(cluster.node(name) is None and (name in volumes or not red) for _, name in new)

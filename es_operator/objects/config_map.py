@@ -11,6 +11,7 @@ from es_operator.objects.settings import bootstrap_settings, node_settings, rend
 from es_operator.objects.workloads import group_release, image_for_version, old_template_hash
 from es_operator.observation import state
 from es_operator.observation.cluster import Observation
+from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.upgrade import Release
 
 
@@ -23,7 +24,7 @@ def config_map(
 ) -> dict[str, Any]:
     """Build the ConfigMap with each group's elasticsearch.yml and the cluster record."""
     data = _files_in_use(observed)
-    for group in observed.layout.groups:
+    for group in (with_retained_master_role(observed, desired) for desired in observed.layout.groups):
         effective = group_release(observed, group, release)
         old_defaults = bool(old_template_hash(observed, group, effective))
         static = node_settings(observed, group, effective.version, old_defaults=old_defaults)

@@ -28,6 +28,7 @@ from es_operator.objects.storage import storage_class_for
 from es_operator.objects.tls import tls_mounts, tls_volumes
 from es_operator.observation.cluster import Observation
 from es_operator.observation.layout import NodeGroup
+from es_operator.observation.master_handover import with_retained_master_role
 from es_operator.observation.state import TLS_ANNOTATION, encode_tls_config
 from es_operator.observation.upgrade import Release
 from es_operator.observation.workloads import Workload
@@ -45,6 +46,7 @@ TEMPLATE_HASH_ANNOTATION = "triad.dev/template-hash"
 
 def workload_manifest(observed: Observation, group: NodeGroup, release: Release, replicas: int) -> dict[str, Any]:
     """The StatefulSet or Deployment of a node group."""
+    group = with_retained_master_role(observed, group)
     labels, effective = _pod_labels(observed, group), group_release(observed, group, release)
     annotations = {VERSION_ANNOTATION: str(effective.version), **encode_tls_config(observed.tls.config, TLS_ANNOTATION)}
     if observed.around.registry.image(effective.image) != effective.image:

@@ -39,3 +39,5 @@ class Release(Struct, frozen=True, kw_only=True):
     """Why this is not the requested version yet."""
     prerequisite: UpgradePrerequisite | None = None
     """A step that has to run before the upgrade, once nothing else is pending."""
+    imminent: bool = False
+    """Whether the upgrade only waits for preparations that are going well, so that other restarts can wait for it."""

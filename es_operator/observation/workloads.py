@@ -43,6 +43,8 @@ class Workload(Struct, frozen=True):
     """The recorded hash of a template with the old defaults."""
     s3_access: str = ""
     """The annotation that says what its template has for S3."""
+    master: bool = False
+    """Whether its template has the master role."""
 
     def node(self, ordinal: int) -> str:
         """Return the name of the node and its pod."""
@@ -80,6 +82,8 @@ class Pod(Struct, frozen=True):
     """Whether it has the pod defaults of 0.1.0."""
     s3_access: str = ""
     """The annotation that says what it has for S3."""
+    master: bool = False
+    """Whether it was created with the master role."""
 
     @property
     def ordinal(self) -> int:

@@ -13,7 +13,7 @@ from common.kube import objects as kube
 from common.workload import volume_refresh
 from es_operator.api.versions import image_tag, parse_version
 from es_operator.objects import workloads
-from es_operator.objects.names import CONTAINER, FILES_ANNOTATION, GROUP_LABEL
+from es_operator.objects.names import CONTAINER, FILES_ANNOTATION, GROUP_LABEL, MASTER_LABEL
 from es_operator.observation.s3 import ACCESS_ANNOTATION
 from es_operator.observation.state import TLS_ANNOTATION, decode_tls_config
 from es_operator.observation.workloads import Pod, Workload
@@ -47,6 +47,7 @@ class _ClaimTemplate(msgspec.Struct):
 
 
 class _TemplateMeta(msgspec.Struct):
+    labels: dict[str, str] = msgspec.field(default_factory=dict)
     annotations: dict[str, str] = msgspec.field(default_factory=dict)
 
 
@@ -111,6 +112,7 @@ def _template_fields(meta: kube.ObjectMeta, template: _PodTemplate) -> dict[str,
         "old_defaults": workloads.DEFAULTS_ANNOTATION not in template.metadata.annotations,
         "template_hash": meta.annotations.get(workloads.TEMPLATE_HASH_ANNOTATION, ""),
         "s3_access": template.metadata.annotations.get(ACCESS_ANNOTATION, ""),
+        "master": template.metadata.labels.get(MASTER_LABEL) == "true",
     }
 
 
@@ -141,6 +143,7 @@ def parse_pod(found: kube.Pod) -> Pod:
         told=volume_refresh.parse_refresh(meta.annotations.get(FILES_ANNOTATION, "")),
         old_defaults=workloads.DEFAULTS_ANNOTATION not in meta.annotations,
         s3_access=meta.annotations.get(ACCESS_ANNOTATION, ""),
+        master=meta.labels.get(MASTER_LABEL) == "true",
     )
 
 

@@ -116,10 +116,15 @@ def pre_upgrade_snapshot(observed: Observation, desired: Version) -> PendingSnap
     """
     if default_destination(observed.hub.snapshots) is None:
         return None
-    before = f"{observed.key.name}-before-{desired.major}-{desired.minor}-{desired.patch}"
     return require_snapshot(
         observed.snapshots,
         observed.now,
-        lambda attempt: job_name(before, f"{observed.meta.generation}-{attempt}"),
+        lambda attempt: pre_upgrade_job_name(observed, desired, attempt),
         lambda name: snapshot_job(observed, name),
     )
+
+
+def pre_upgrade_job_name(observed: Observation, desired: Version, attempt: int) -> str:
+    """Return the name of the Job for an attempt, counted from 1."""
+    before = f"{observed.key.name}-before-{desired.major}-{desired.minor}-{desired.patch}"
+    return job_name(before, f"{observed.meta.generation}-{attempt}")

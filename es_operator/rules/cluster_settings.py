@@ -13,6 +13,7 @@ from es_operator.observation.elasticsearch import RESTART_TIMEOUT_SECONDS, Clust
 from es_operator.observation.settings import AWARENESS_SETTING, MINIMUM_MASTERS_SETTING, flatten_settings
 from es_operator.observation.workloads import Pod
 from es_operator.rules.drain import nodes_to_drain, terminating_drained_nodes
+from es_operator.rules.master_handover import is_handing_over
 from es_operator.rules.remediation import ALLOCATION_FAILED
 from es_operator.rules.rollout import next_to_restart
 
@@ -84,6 +85,8 @@ def reconcile_allocation_exclusions(observed: Observation) -> Plan | None:
 def clear_voting_exclusions(observed: Observation) -> Plan | None:
     """Clear voting exclusions once their nodes are gone or back in the spec. Elasticsearch allows only ten."""
     if observed.cluster is None or not observed.cluster.votes.excluded:
+        return None
+    if is_handing_over(observed, observed.cluster.votes.names):
         return None
     leaving = set(observed.leaving)
     desired = set(observed.layout.nodes)

@@ -57,7 +57,7 @@ def startup_failure(observed: Observation) -> Condition | None:
 
     The rolling restart stops, and the next edit replaces the pod unless its node set was removed from the spec.
     """
-    pod = next((p for p in observed.pods if p.said and p.name not in observed.joined), None)
+    pod = next((p for p in observed.pods if p.said and not p.leaving and p.name not in observed.joined), None)
     if pod is None:
         return None
     reason = "SettingRefused" if "setting" in pod.said else "EndsAtStart"

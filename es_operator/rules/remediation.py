@@ -35,11 +35,15 @@ def await_ready_pod(observed: Observation) -> Plan | None:
     """Wait while no pod is ready. There is nothing to poll, and a watch reports every relevant change."""
     if observed.cluster is not None or any(p.ready for p in observed.pods):
         return None
-    troubled = next((p for p in observed.pods if p.said or p.trouble), None)
+    troubled = next((p for p in observed.pods if (p.said or p.trouble) and not p.leaving), None)
     if troubled is not None:
         return wait("PodsDoNotStart", f"{troubled.name}: {troubled.said or troubled.trouble}", None)
-    # No watch reports that a pod has been pending for too long (`is_stuck_pending`).
-    return wait("WaitingForPods", "No pod is ready yet", STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None)
+    if (stuck := stuck_terminating_reason(observed)) is not None:
+        return wait(stuck.code, stuck.message, None)
+    # No watch reports that a pod has been terminating or pending (`is_stuck_pending`) for too long.
+    delay = STARTUP_TIMEOUT_SECONDS if observed.stale_pods else None
+    terminating = any(p.leaving for p in observed.pods)
+    return wait("WaitingForPods", "No pod is ready yet", TERMINATION_TIMEOUT_SECONDS if terminating else delay)
 
 
 def replace_broken_pods(observed: Observation) -> Plan | None:
@@ -192,15 +196,14 @@ def stuck_terminating_reason(observed: Observation) -> Reason | None:
 
 def not_joined_reason(observed: Observation, names: tuple[str, ...]) -> Reason:
     """Return why the nodes have not joined: they are still starting, or something prevents it."""
-    pods = [observed.pod(name) for name in names]
+    pods = [p for name in names if (p := observed.pod(name)) is not None]
     stuck = stuck_terminating_reason(observed)
-    if stuck is not None and any(p is not None and p.leaving for p in pods):
+    if stuck is not None and any(p.leaving for p in pods):
         return stuck
-    if all(
-        p is None or (not (p.said or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS) for p in pods
-    ):
+    pods = [p for p in pods if not p.leaving]  # a process that exits on SIGTERM leaves its pod in phase Failed
+    if all(not (p.said or p.trouble) and observed.now - p.created < STARTUP_TIMEOUT_SECONDS for p in pods):
         return Reason("NodesStart", f"Waiting for {format_names(names)} to start")
-    why = next((f" ({p.said or p.trouble})" for p in pods if p is not None and (p.said or p.trouble)), "")
+    why = next((f" ({p.said or p.trouble})" for p in pods if p.said or p.trouble), "")
     return Reason("NodesMissing", f"Node {format_names(names)} has not joined{why}")
 
 

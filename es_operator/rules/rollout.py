@@ -10,11 +10,13 @@ from es_operator.observation.elasticsearch import ClusterState, Node
 from es_operator.observation.workloads import Pod
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order
 from es_operator.rules.shutdown_readiness import missing_restart_record, restart_not_prepared, restarts_by_record
+from es_operator.rules.upgrade import UPGRADE_POLL_SECONDS, prepare_upgrade
+from es_operator.rules.upgrade_checks import UPGRADE_WAITS
 
 ROLLOUT_POLL_SECONDS = 2.0  # no watch reports that a node has rejoined
 POLL_SECONDS_BY_REASON = {
     "Recovering": 4.0, "Red": 10.0, "LastShardCopy": 10.0, "SnapshotRuns": 10.0, "NodesMissing": 10.0,
-    "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0,
+    "ExcludedByHand": 10.0, "PodCannotEnd": 10.0, "PVCTerminating": 10.0, UPGRADE_WAITS: UPGRADE_POLL_SECONDS,
 }  # fmt: skip
 """Requeue delays by the reason that blocks the restart."""
 
@@ -30,7 +32,8 @@ def rolling_restart(observed: Observation) -> Plan | None:
         return None
     free = next_to_restart(observed)
     if isinstance(free, Reason):
-        return wait(free.code, free.message, POLL_SECONDS_BY_REASON.get(free.code, ROLLOUT_POLL_SECONDS))
+        prepare = prepare_upgrade(observed) if free.code == UPGRADE_WAITS else None
+        return prepare or wait(free.code, free.message, POLL_SECONDS_BY_REASON.get(free.code, ROLLOUT_POLL_SECONDS))
     batch = (free, *restart_batch(observed, free.name))
     if records := [call for pod in batch if (call := missing_restart_record(observed, pod)) is not None]:
         return step(*records, why=f"Preparing {format_names([call.pod for call in records])} for a restart")

@@ -168,6 +168,12 @@ def pods_not_ready(observed: Observation) -> Reason | None:
     return unless_skipped(observed, Reason("PodsNotReady", message)) if behind else None
 
 
+def upgrade_imminent(observed: Observation) -> Reason | None:
+    """Wait for an upgrade that is about to start, so that each node restarts once for it and for other edits."""
+    release = target_release(observed)
+    return release.blocker if release.imminent else None
+
+
 def _recently_unready(observed: Observation, pod: Pod) -> bool:
     return observed.now - pod.ready_since < FAULT_DETECTION_SECONDS
 
@@ -313,7 +319,7 @@ def _missing_former_masters(observed: Observation) -> list[str]:
 
 CLUSTER_PREDICATES: tuple[Callable[[Observation], Reason | None], ...] = (
     terminating_pvc_blocker, restart_in_progress, node_missing, health_red, shards_recovering,
-    allocation_disabled, snapshot_running, pods_not_ready, stateful_set_pending,
+    allocation_disabled, snapshot_running, pods_not_ready, stateful_set_pending, upgrade_imminent,
 )  # fmt: skip
 POD_PREDICATES: tuple[Callable[[Observation, Pod], Reason | None], ...] = (
     node_draining, node_registered_for_removal, data_role_not_drained, upgrade_reverted, masters_go_last,

@@ -18,7 +18,7 @@ from es_operator.observation.settings import ALLOCATION_SETTING
 from es_operator.observation.workloads import Pod
 from es_operator.rules import remediation
 from es_operator.rules.backup import schedules_condition
-from es_operator.rules.conditions import advisory_conditions
+from es_operator.rules.conditions import advisory_conditions, flood_stage
 from es_operator.rules.drain import await_termination, terminating_drained_nodes
 from es_operator.rules.overrides import skipped_rules_condition
 from es_operator.rules.rollout_predicates import restart_blockers, restart_order, stateful_set_pending
@@ -195,6 +195,8 @@ def _degraded(observed: Observation, plan: Plan) -> Condition:
         return Condition("Degraded", "True", available.reason, available.message)
     if (down := _nodes_down(observed)) is not None:
         return Condition("Degraded", "True", down.code, down.message)
+    if observed.cluster is not None and observed.cluster.full and (full := flood_stage(observed)) is not None:
+        return Condition("Degraded", "True", full.reason, full.message)
     if cluster_health(observed) == "yellow":
         return Condition("Degraded", "True", "Yellow", "Some replicas are not allocated")
     return Condition("Degraded", "False", "AsExpected")

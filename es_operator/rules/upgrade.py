@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from common.control.outcome import step
 from common.control.plan import Plan, Reason
 from es_operator.api.distribution import DISTRIBUTIONS
@@ -11,7 +13,7 @@ from es_operator.api.v1 import ElasticsearchClusterSpec
 from es_operator.api.versions import Version, can_share_cluster, upgrade_error
 from es_operator.objects.workloads import image_for_version
 from es_operator.observation.cluster import Observation
-from es_operator.observation.upgrade import Release, UpgradePrerequisite
+from es_operator.observation.upgrade import Release
 from es_operator.rules.overrides import is_skipped, unless_skipped, with_hint
 from es_operator.rules.remediation import is_stuck_pending
 from es_operator.rules.upgrade_checks import UPGRADE_CHECKS, UpgradeBlocker
@@ -41,7 +43,10 @@ def target_release(observed: Observation) -> Release:
         return requested  # a patch upgrade does not wait, because it may be what fixes the cluster
     blockers = (blocker for check in UPGRADE_CHECKS if (blocker := check(observed, desired)) is not None)
     found = next((blocker for blocker in blockers if not _is_skipped(observed, blocker)), None)
-    return requested if found is None else _blocked_release(observed, newest, *_describe_blocker(found, desired))
+    if found is None:
+        return requested
+    blocked = _blocked_release(observed, newest, _describe_blocker(found, desired))
+    return replace(blocked, prerequisite=found.prerequisite, imminent=found.imminent)
 
 
 def _refusal(observed: Observation, newest: Version, desired: Version) -> Reason | None:
@@ -97,16 +102,14 @@ def _upgrade_started(observed: Observation, desired: Version) -> bool:
     return any(w.version == desired for w in observed.workloads if w.kind == "StatefulSet")
 
 
-def _blocked_release(
-    observed: Observation, version: Version, why: Reason, prerequisite: UpgradePrerequisite | None = None
-) -> Release:
+def _blocked_release(observed: Observation, version: Version, why: Reason) -> Release:
     """Stay on the newest version that a node has started on."""
-    return Release(version=version, image=image_for_version(observed, version), blocker=why, prerequisite=prerequisite)
+    return Release(version=version, image=image_for_version(observed, version), blocker=why)
 
 
-def _describe_blocker(found: UpgradeBlocker, desired: Version) -> tuple[Reason, UpgradePrerequisite | None]:
+def _describe_blocker(found: UpgradeBlocker, desired: Version) -> Reason:
     message = f"The upgrade to {desired} is waiting: {found.message}"
-    return Reason(found.code, with_hint(message, found.rule) if found.rule else message), found.prerequisite
+    return Reason(found.code, with_hint(message, found.rule) if found.rule else message)
 
 
 def _downgrade_message(observed: Observation, newest: Version) -> str:

@@ -13,7 +13,7 @@ from es_operator.observation.calls import MigrateFeatures
 from es_operator.observation.cluster import Observation
 from es_operator.observation.settings import flatten_settings
 from es_operator.observation.upgrade import UpgradePrerequisite
-from es_operator.rules.backup import pre_upgrade_snapshot
+from es_operator.rules.backup import pre_upgrade_job_name, pre_upgrade_snapshot
 
 UPGRADE_WAITS, MIGRATION_CHECKS = "UpgradeWaits", "MigrationChecks"
 BACKING_INDEX_PREFIX = ".ds-"
@@ -32,6 +32,8 @@ class UpgradeBlocker(Struct, frozen=True):
     """The action that removes the blocker."""
     rule: str = ""
     """The name under which a user can skip the check; empty if it cannot be skipped."""
+    imminent: bool = False
+    """Whether the blocker is expected to go away without a restart or a manual action."""
 
 
 UpgradeCheck = Callable[[Observation, Version], UpgradeBlocker | None]
@@ -83,12 +85,10 @@ def check_readiness_known(observed: Observation, desired: Version) -> UpgradeBlo
 def check_system_features(observed: Observation, desired: Version) -> UpgradeBlocker | None:
     """Migrate the system indices before a major upgrade. Source: Elasticsearch, "Feature migration APIs"."""
     match observed.cluster.survey.features if observed.cluster and observed.cluster.survey else "":
-        case "MIGRATION_NEEDED":
-            return UpgradeBlocker(
-                UPGRADE_WAITS, "the system indices are being migrated", MigrateFeatures(), MIGRATION_CHECKS
-            )
-        case "IN_PROGRESS":
-            return UpgradeBlocker(UPGRADE_WAITS, "the system indices are being migrated", rule=MIGRATION_CHECKS)
+        case "MIGRATION_NEEDED" | "IN_PROGRESS" as status:
+            start = MigrateFeatures() if status == "MIGRATION_NEEDED" else None
+            message = "the system indices are being migrated"
+            return UpgradeBlocker(UPGRADE_WAITS, message, start, MIGRATION_CHECKS, imminent=True)
         case "ERROR":
             return UpgradeBlocker(
                 "FeatureMigrationFailed",
@@ -142,9 +142,13 @@ def check_pre_upgrade_snapshot(observed: Observation, desired: Version) -> Upgra
     missing = pre_upgrade_snapshot(observed, desired)
     if missing is None:
         return None
-    return UpgradeBlocker(
-        UPGRADE_WAITS, missing.why, None if missing.job is None else Apply(missing.job), "PreUpgradeSnapshot"
+    start = None if missing.job is None else Apply(missing.job)
+    first = observed.snapshots.run(pre_upgrade_job_name(observed, desired, attempt=1))
+    going_well = start is not None if first is None else first.running and not first.complaint
+    lacks_access = any(
+        pod.s3_access != w.s3_access for w in observed.workloads for pod in observed.outdated if pod.group == w.name
     )
+    return UpgradeBlocker(UPGRADE_WAITS, missing.why, start, "PreUpgradeSnapshot", going_well and not lacks_access)
 
 
 UPGRADE_CHECKS: tuple[UpgradeCheck, ...] = (

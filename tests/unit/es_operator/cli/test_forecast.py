@@ -147,10 +147,10 @@ def test_restart_loses_data_in_an_empty_dir(holders, replicated):
     assert losses == {"c-es-d-1": ("Pod", True), "c-es-d-0": ("Pod", replicated)}
 
 
-def test_other_edits_roll_out_while_an_upgrade_waits_for_its_snapshot():
+def test_other_edits_roll_out_together_with_an_upgrade_that_waits_for_its_snapshot():
     spec = spec_of(MASTER, DATA, version="8.18.8", snapshots=[SCHEDULE])
     predicted = after(cluster(spec), spec | SETTING | {"version": "8.19.5"})
-    assert [r.why for r in predicted.restarts] == ["changed settings"] * 3 + ["upgrade from 8.18.8 to 8.19.5"] * 3
+    assert [r.why for r in predicted.restarts] == ["upgrade from 8.18.8 to 8.19.5"] * 3
     assert predicted.blocked is None
 
 

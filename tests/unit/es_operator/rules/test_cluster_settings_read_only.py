@@ -29,3 +29,8 @@ async def test_blocked_indices_are_read_from_the_cluster_state() -> None:
     full = await Client(Transport({"cluster_uuid": "u", "blocks": blocks})).state()
     assert full == ClusterMetadata("u", full=("logs-1", "logs-2"))
     assert await Client(Transport({"cluster_uuid": "u"})).state() == ClusterMetadata("u")
+
+
+def test_cluster_that_rejects_writes_is_degraded() -> None:
+    plan = analyze(with_cluster(running(), full=("logs",)))
+    assert [(c.status, c.reason) for c in plan.conditions if c.type == "Degraded"] == [("True", "FloodStage")]

@@ -256,3 +256,27 @@ def test_removed_node_set_that_cannot_start_must_be_added_back() -> None:
     stuck = replaced(observed, pods=(*observed.pods[:2], broken), cluster=None)
     shown = next(c for c in analyze(stuck).conditions if c.type == "ElasticsearchStarts")
     assert "Add its node set back" in shown.message
+
+
+def stopping(observed: Observation, ends: float = NOW + 100) -> Observation:
+    """The kubelet reports a pod whose process exited on SIGTERM as Failed, with the end of its log."""
+    first, *others = observed.pods
+    exited = {"trouble": "the pod is in phase Failed", "said": "node closed", "ready": False}
+    return replaced(observed, pods=(msgspec.structs.replace(first, leaving=True, ends=ends, **exited), *others))
+
+
+def test_terminating_pod_is_not_reported_as_failing_to_start() -> None:
+    only = replaced(stopping(running(spec_of(node_set(count=1)))), cluster=None)
+    assert waits_for(only) == "WaitingForPods"
+    assert "ElasticsearchStarts" not in {c.type for c in analyze(only).conditions}
+
+
+def test_terminating_pod_is_not_reported_as_a_node_that_cannot_join() -> None:
+    observed = stopping(running())
+    assert waits_for(with_cluster(observed, nodes=observed.cluster.nodes[1:])) == "NodesStart"
+
+
+def test_only_pod_is_reported_when_it_is_stuck_in_terminating() -> None:
+    only = replaced(running(spec_of(node_set(count=1))), cluster=None)
+    assert analyze(stopping(only)).requeue_after is not None, "no watch reports that the deadline has passed"
+    assert waits_for(stopping(only, ends=NOW - 100)) == "PodCannotEnd"

@@ -13,7 +13,7 @@ from es_operator.analyze import analyze
 from es_operator.api.snapshots import SnapshotSummary
 from es_operator.api.versions import Version, parse_version
 from es_operator.observation.backup import BackupObservation
-from es_operator.observation.calls import MigrateFeatures, SetMinimumMasters
+from es_operator.observation.calls import MigrateFeatures, RestartNode, SetMinimumMasters
 from es_operator.observation.cluster import Observation
 from es_operator.observation.elasticsearch import ClusterState
 from es_operator.observation.settings import MINIMUM_MASTERS_SETTING
@@ -287,3 +287,36 @@ def test_pods_prevent_a_downgrade_without_a_record_or_a_master() -> None:
     pods = tuple(msgspec.structs.replace(p, version=Version(9, 2, 4)) for p in observed.pods)
     observed = replaced(observed, pods=pods, record=None, cluster=None, reported_uuid="u")
     assert target_release(observed).version == Version(9, 2, 4)
+
+
+def upgrade_with_edit(**run: Any) -> Observation:
+    """An upgrade with a schedule, whose pods are outdated by the same edit. `run` describes the snapshot Job."""
+    nightly = {"name": "nightly", "schedule": "@daily", "destination": {"bucket": "backups"}}
+    before, after = (spec_of(version=version, snapshots=[nightly]) for version in ("8.18.8", "8.19.5"))
+    runs = (ObservedRun(name="c-before-8-19-5-1-1", started=1.0, **run),) if run else ()
+    return outdated(asks_for(running(before, snapshots=BackupObservation(runs=runs)), after))
+
+
+def test_restarts_wait_for_the_snapshot_before_an_upgrade() -> None:
+    plan = analyze(upgrade_with_edit())
+    assert {node["heldBy"] for node in plan.status["pendingNodes"]} == {"UpgradeWaits"}
+    assert "c-before-8-19-5-1-1" in [
+        a.object["metadata"]["name"] for s in plan.steps if isinstance(a := s.action, Apply)
+    ]
+    assert next_calls(upgrade_with_edit(complaint="")) == []
+
+
+def test_restarts_wait_for_the_migration_of_system_indices() -> None:
+    assert next_calls(outdated(upgrade("7.17.29", "8.19.0", features="MIGRATION_NEEDED"))) == [MigrateFeatures()]
+    assert next_calls(outdated(upgrade("7.17.29", "8.19.0", features="IN_PROGRESS"))) == []
+
+
+def test_restarts_do_not_wait_for_a_snapshot_that_may_need_them() -> None:
+    pending = upgrade_with_edit()
+    with_ca = tuple(msgspec.structs.replace(w, s3_access='{"cas":{"s3":"1"}}') for w in pending.workloads)
+    for observed in (
+        upgrade_with_edit(ended=2.0, reason="SnapshotFailed"),
+        upgrade_with_edit(complaint="Unschedulable"),
+        replaced(pending, workloads=with_ca),
+    ):
+        assert isinstance(next_calls(observed)[-1], RestartNode)

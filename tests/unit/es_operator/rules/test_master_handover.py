@@ -1,0 +1,53 @@
+"""A node set keeps the master role until its nodes have no vote."""
+
+from msgspec.structs import replace
+
+from es_operator.observation.calls import ClearVotingExclusions, ExcludeFromVoting
+from es_operator.observation.elasticsearch import VotingConfiguration
+from es_operator.rules.scaling import desired_workloads
+from es_operator.rules.upgrade import target_release
+from tests.support.es.observations import asks_for, next_calls, node_set, replaced, running, spec_of, with_cluster
+
+MASTERS = node_set("m", 3, roles=["master"])
+
+
+def demoted(count=3, excluded=0, version="8.19.0"):
+    """Node set `a` is to lose the master role, and its first nodes have given up their votes."""
+    before, after = (node_set("a", count, roles=roles) for roles in (["master", "data"], ["data"]))
+    observed = asks_for(running(spec_of(MASTERS, before, version=version)), spec_of(MASTERS, after, version=version))
+    gone = tuple((f"c-es-a-{i}", f"id-c-es-a-{i}") for i in range(excluded))
+    voters = frozenset(node.node_id for node in observed.cluster.nodes) - {node_id for _, node_id in gone}
+    observed = replaced(observed, workloads=tuple(replace(w, master=True) for w in observed.workloads))
+    return with_cluster(observed, votes=VotingConfiguration(gone, voters))
+
+
+def has_role(observed):
+    _, manifest = desired_workloads(observed, target_release(observed))
+    return "triad.dev/master-eligible" in manifest["spec"]["template"]["metadata"]["labels"]
+
+
+def test_role_is_removed_once_every_vote_is_gone():
+    assert next_calls(demoted(excluded=2)) == [ExcludeFromVoting("c-es-a-2")]
+    assert has_role(demoted(excluded=2))
+    assert has_role(replaced(demoted(excluded=3), cluster=None))
+    assert not has_role(demoted(excluded=3))
+    assert next_calls(demoted(excluded=3)) == []
+
+
+def test_votes_stay_while_a_new_master_is_missing():
+    observed = demoted()
+    assert next_calls(with_cluster(observed, nodes=observed.cluster.nodes[1:])) == []
+
+
+def test_reverting_the_edit_returns_the_votes():
+    reverted = asks_for(demoted(excluded=3), spec_of(MASTERS, node_set("a", 3, roles=["master", "data"])))
+    assert next_calls(reverted) == [ClearVotingExclusions()]
+
+
+def test_large_node_set_stays_within_the_limit_of_exclusions():
+    assert next_calls(demoted(count=12, excluded=8)) == []
+    assert not has_role(demoted(count=12, excluded=8))
+
+
+def test_role_is_not_kept_without_a_voting_configuration():
+    assert not has_role(demoted(version="6.8.23"))

@@ -1,0 +1,40 @@
+"""A node set loses the master role while its pods are deleted before their turn."""
+
+import pytest
+
+from common.kube.resource import POD
+from tests.support.simulation.cluster import NAME
+from tests.support.simulation.es.scenario import ES
+from tests.support.simulation.es.world import node_set
+from tests.support.simulation.scenario import converge
+from tests.world.es.test_cases import DATA, MASTERS, converged, run_reconciles
+from tests.world.es.test_forecast import carried_out
+
+OLD, DEMOTED = node_set("old", 3), node_set("old", 3, "data")
+MOVES = {
+    "to a new node set": ([OLD], [DEMOTED, MASTERS]),
+    "to an existing node set": ([OLD, DATA], [DEMOTED, node_set("d", 3)]),
+    "to the only other master": ([OLD, node_set("m", 1, "master")], [DEMOTED, node_set("m", 1, "master")]),
+}
+
+
+@pytest.mark.parametrize("move", MOVES)
+@pytest.mark.parametrize("reconciles", [1, 4, 8, 12, 16, 24])
+async def test_a_master_is_elected_whenever_the_pods_are_deleted(move, reconciles):
+    before, after = MOVES[move]
+    world = await converged(reconciles, *before)
+    world.edit_spec(nodeSets=after)
+    with world.connected():
+        await run_reconciles(world, reconciles)
+        for ordinal in range(3):
+            if (pod := world.api.get(POD, f"{NAME}-es-old-{ordinal}")) is not None:
+                world.kubernetes.end(pod)
+        await converge(ES, world)
+
+
+@pytest.mark.parametrize("move", MOVES)
+async def test_each_former_master_restarts_once_as_forecast(move):
+    before, after = MOVES[move]
+    world = await converged(0, *before)
+    predicted = await carried_out(world, lambda: world.edit_spec(nodeSets=after))
+    assert sorted(r.pod for r in predicted.restarts if "-old-" in r.pod) == [f"{NAME}-es-old-{i}" for i in range(3)]

@@ -9,12 +9,14 @@ from common.version import VERSION
 
 ROOT = Path(__file__).resolve().parents[1]
 COPIES = (
+    "README.md",
     "deploy/demo/manifests/buckets.yaml",
     "deploy/elasticsearch/deployment.yaml",
     "deploy/etcd/deployment.yaml",
     "deploy/helm/triad/Chart.yaml",
     "deploy/prometheus/deployment.yaml",
     "deploy/push.sh",
+    "docs/helm.md",
     "docs/installation.md",
 )
 _COPY = re.compile(r'(/triad:|image\.tag=|newTag: |^version: |^appVersion: ")\d+\.\d+\.\d+[\w.-]*', re.MULTILINE)

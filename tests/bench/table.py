@@ -36,6 +36,10 @@ CONTINUOUS = (
     "lost_p50_s", "lost_max_s", "alone_writes_per_s", "streamed_writes_per_s", "cost_percent", "memory_mb",
     "memory_tenfold_mb", "idle_uploads", "restore_s", "replay_ratio",
 )  # fmt: skip
+UNRELATED = (
+    "etcd_alone_mb", "etcd_ratio", "elasticsearch_alone_mb", "elasticsearch_ratio", "prometheus_alone_mb",
+    "prometheus_ratio",
+)  # fmt: skip
 ASKED = ("requests_per_minute", "largest_kb")
 
 
@@ -53,6 +57,7 @@ ROWS = {
     "elasticsearch": Row("## etcd and Elasticsearch", "**triad: Elasticsearch**", CLUSTERS),
     "etcd-many": Row("## Many clusters", "**triad: 1,000 etcd clusters**", MANY),
     "elasticsearch-many": Row("## Many clusters", "**triad: 500 Elasticsearch clusters**", MANY),
+    "unrelated": Row("## Unrelated objects", "**triad: 10,000 objects**", UNRELATED),
     "status": Row("## The status command", "**triad: 1,000 clusters**", STATUS),
     "prometheus": Row("## Prometheus", "**triad: Prometheus**", MONITORS),
     "prometheus-operator": Row("## Prometheus", "**prometheus-operator v0.95.2**", MONITORS),

@@ -41,6 +41,7 @@ from etcd_operator.rules import (
     tls_switch,
     upgrade,
     validation,
+    volume_space,
 )
 from etcd_operator.rules.bootstrap import await_garbage_collection, bootstrap, delete_stuck_pods
 from etcd_operator.rules.import_checks import validate_import
@@ -52,7 +53,7 @@ from etcd_operator.rules.stream_status import with_stream_status
 WARNING_RULES = (
     auth.warn_operator_denied,
     maintenance.warn_no_space,
-    remediation.warn_volume_full,
+    volume_space.warn_volume_full,
     storage.warn_expansion_unsupported,
     remediation.warn_unmanaged_members,
     tls.warn_certificates_pending,

@@ -29,7 +29,7 @@
     Healthy: No member is down.
     Creating: The cluster is starting for the first time.
     Starting: Pods that cannot start from an outdated template are being recreated.
-    MembersStarting: Some members have not responded since their first start.
+    MembersStarting: Some members have not responded since their first start, or a scale-up has yet to add them.
     WaitingForFormer: Objects of a deleted cluster with the same name are still being removed.
     WaitingForCertificates: cert-manager has not issued the certificates yet.
     Resizing: A member is being added or removed to reach `spec.size`.
@@ -83,7 +83,7 @@
       [Maintenance](../etcd/maintenance.md).
     NoSpace: The database has reached its quota, and automatic remediation is off or did not help. | Raise
       `spec.etcd.quotaBackend` or delete keys. If `healNoSpace` is off, also run `etcdctl alarm disarm`.
-    VolumeFull: The volume of a member is full. | Raise `spec.storage.size`.
+    VolumeFull: A member exits because its volume is full. Its data is kept. | Raise `spec.storage.size`.
     CorruptionUnclear: The data of the members differs, and no majority agrees. | Compare them with `etcdctl endpoint
       hashkv`, or restore a snapshot.
     ForeignData: A pod serves the data of another cluster. | If you restored that data manually, delete the ConfigMap

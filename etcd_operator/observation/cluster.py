@@ -57,7 +57,7 @@ class Observation(Struct, frozen=True, kw_only=True):
     unsettled_since: float = 0.0
     """The Unix time at which Progressing or Degraded became True; 0 if neither is."""
     was_short_of_members: bool = False
-    """True if the previous status reported members as down or lost."""
+    """True if the previous status was Degraded, so that a missing voter is not taken for a scale-up."""
     stateful_set: ObservedStatefulSet | None = None
     record: ClusterRecord | None = None
     """The contents of the members ConfigMap; None if it does not exist."""

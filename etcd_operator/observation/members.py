@@ -123,12 +123,19 @@ class ObservedPod(Struct, frozen=True, kw_only=True):
     """The data or volume fault that the crash-looping member reports."""
     found_no_data: bool = False
     """The last exit of its member reported an empty volume. The member may have joined and written data since."""
+    found_no_space: bool = False
+    """The last exit of its member reported a full volume."""
     tidied: bool = False
     """True if its init container has deleted the data from before a restore."""
     needs: MinorVersion | None = None
     """The lowest minor that can read the member's data, if the member exited because it is older."""
     trust: str = ""
     """Identifies the CAs that the pod was started with."""
+
+    @property
+    def volume_is_full(self) -> bool:
+        """Whether its member exited on a full volume and has not recovered."""
+        return self.sign is DataFault.FULL or (self.found_no_space and not self.ready)
 
 
 class ObservedPvc(ObservedPVC, frozen=True, kw_only=True):

@@ -210,8 +210,7 @@ def _unsettled_since(status: dict[str, Any]) -> float:
 
 
 def _was_short_of_members(status: dict[str, Any]) -> bool:
-    degraded = (c.get("reason") for c in status.get("conditions") or () if c.get("type") == "Degraded")
-    return next(degraded, "") in ("MembersDown", "QuorumLost", "LearnerStuck")
+    return any(c.get("type") == "Degraded" and c.get("status") == "True" for c in status.get("conditions") or ())
 
 
 def _is_pre_restore_cluster(restoring: ActiveRestore | None, cluster_id: int) -> bool:

@@ -1,7 +1,8 @@
 """Diagnoses member pods from their container statuses and termination messages.
 
 The patterns match the output of 3.5.35, 3.6.16 and 3.7.3 on damaged files. The kubelet keeps only the last 2 KiB of the
-log, which after a panic is mostly the stack trace, so bbolt frames also count as corruption.
+log, which after a panic is mostly the stack trace, so the frames of bbolt's page checks also count as corruption.
+Its other frames do not: they also appear when the volume or the memory is full.
 """
 
 from __future__ import annotations
@@ -38,7 +39,7 @@ _VERSION_TOO_OLD = re.compile(
     r"determined[- ]cluster[- ]version\"?: ?\"?(\d+)\.(\d+)"  # from the Raft log: 3.5 on data of 3.6
     r"|version \\?\"(\d+)\.(\d+)\.0\\?\" is not supported"  # from the storage version: 3.6 on data of 3.7
 )
-_BBOLT_FRAME = re.compile(r"go\.etcd\.io/bbolt\.")
+_BBOLT_CHECK_FRAME = re.compile(r"go\.etcd\.io/bbolt\S*\.(?:freepages|recursivelyCheck|[fF]astCheck)")
 
 
 def pod_problem(pod: Pod, now: float) -> str:
@@ -116,15 +117,24 @@ def data_fault(pod: Pod) -> DataFault:
         return DataFault.EMPTY
     if _DATA_CORRUPT.search(text):
         return DataFault.BROKEN
-    crashed = exit_code == PANIC_EXIT_CODE and _BBOLT_FRAME.search(text) is not None
+    crashed = exit_code == PANIC_EXIT_CODE and _BBOLT_CHECK_FRAME.search(text) is not None
     return DataFault.BROKEN if crashed else DataFault.NONE
 
 
 def last_start_found_no_data(pod: Pod) -> bool:
     """Whether the member's last exit reported an empty volume, also if the kubelet is starting it again right now."""
+    return _VOLUME_EMPTY.search(_last_termination_message(pod)) is not None
+
+
+def last_start_found_no_space(pod: Pod) -> bool:
+    """Whether the member's last exit reported a full volume, also if the kubelet is starting it again right now."""
+    return _VOLUME_FULL.search(_last_termination_message(pod)) is not None
+
+
+def _last_termination_message(pod: Pod) -> str:
     container = _etcd_container(pod)
     ended = container.state.terminated or container.last_state.terminated
-    return ended is not None and _VOLUME_EMPTY.search(ended.message) is not None
+    return "" if ended is None else ended.message
 
 
 def required_minor(pod: Pod) -> MinorVersion | None:

@@ -82,6 +82,7 @@ def observe_pod(pod: Pod, stateful_set: StatefulSet | None, now: float) -> Obser
         resource_version=pod.metadata.resource_version,
         sign=pods.data_fault(pod),
         found_no_data=pods.last_start_found_no_data(pod),
+        found_no_space=pods.last_start_found_no_space(pod),
         tidied=cleanup_succeeded(pod),
         needs=pods.required_minor(pod),
         trust=pod.metadata.annotations.get(TRUST_ANNOTATION, ""),

@@ -7,15 +7,14 @@ from collections.abc import Mapping
 import msgspec
 
 from common.control.condition import timestamp
-from common.control.outcome import join_names, proceed, wait
+from common.control.outcome import proceed, wait
 from common.control.plan import Plan, Reason
 from etcd_operator.observation.calls import Disarm, MoveLeader, RemoveMember
 from etcd_operator.observation.cluster import Observation
 from etcd_operator.observation.members import CORRUPT, NO_MEMBER_ID, DataFault, Member, VolumeState
 from etcd_operator.rules.state import save_state_after
+from etcd_operator.rules.volume_space import is_out_of_space
 
-MIN_VOLUME_TO_DB_RATIO = 2
-"""A full volume is cleared only if it is this many times the database size, so that data is not what fills it."""
 UNSTARTED_TIMEOUT_SECONDS = 900.0
 """How long an unmanaged member may stay unstarted before it is removed."""
 
@@ -56,9 +55,7 @@ def corrupt_members(observed: Observation) -> Mapping[int, str]:
         pod = observed.pod(member.pod)
         if pod is None or member.alive or pod.terminating:
             continue
-        if pod.sign in (DataFault.BROKEN, DataFault.UNUSABLE) or (
-            pod.sign is DataFault.FULL and _volume_fits_database(observed, member)
-        ):
+        if pod.sign in (DataFault.BROKEN, DataFault.UNUSABLE):
             found[member.id] = pod.sign.value
     return found
 
@@ -70,20 +67,6 @@ def has_healthy_quorum_without(observed: Observation, member: Member) -> bool:
     corrupt = corrupt_members(observed)
     rest = [m for m in observed.voters if m.id != member.id]
     return sum(m.alive and m.id not in corrupt for m in rest) >= len(rest) // 2 + 1
-
-
-def warn_volume_full(observed: Observation) -> Reason | None:
-    """Report full volumes."""
-    full = [p.name for p in observed.pods if p.sign is DataFault.FULL]
-    if not full:
-        return None
-    return Reason("VolumeFull", f"The volume of {join_names(full)} is full; increase spec.storage.size")
-
-
-def _volume_fits_database(observed: Observation, member: Member) -> bool:
-    pvc = observed.pvc_of(member.pod)
-    largest = max((m.db_size for m in observed.members), default=0)
-    return pvc is not None and 0 < largest * MIN_VOLUME_TO_DB_RATIO <= pvc.requested
 
 
 def _disarm_corrupt_alarms(observed: Observation) -> Plan | None:
@@ -112,7 +95,7 @@ def replace_lost_member(observed: Observation) -> Plan | None:
     It must not restart under its old ID, because it has forgotten its votes. Source: etcd, "Runtime reconfiguration:
     replace a failed machine"; coreos/etcd-operator #1972.
     """
-    lost = next((m for m in observed.members if is_lost(m)), None)
+    lost = next((m for m in observed.members if is_lost(m) and not is_out_of_space(observed, m)), None)
     if lost is None:
         return None
     message = f"{lost.pod} lost its volume" + "; its node no longer exists" * (lost.volume is VolumeState.STRANDED)

@@ -13,6 +13,7 @@ from etcd_operator.observation.evidence import voters_at_risk
 from etcd_operator.observation.members import Member
 from etcd_operator.rules.bootstrap import delete_pod
 from etcd_operator.rules.state import holds_removed_member_data, save_state_after
+from etcd_operator.rules.volume_space import is_out_of_space
 
 CATCH_UP_BASE_SECONDS = 900.0
 MIN_SYNC_BYTES_PER_SECOND = 2 << 20
@@ -60,6 +61,8 @@ def promote_learner(observed: Observation) -> Plan | None:
         return None
     if learner.ordinal >= observed.spec.size:
         return proceed("Resizing", f"Removing surplus learner {learner.pod}", RemoveMember(learner.pod, learner.id))
+    if is_out_of_space(observed, learner):  # an empty volume of the same size would fill up again
+        return wait("Joining", f"Waiting for space on the volume of {learner.pod}")
     if not learner.alive:
         if learner.unresponsive:
             return _remove_learner_for_retry(observed, learner, f"{learner.pod} did not start{observed.pod_problems}")

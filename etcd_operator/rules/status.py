@@ -25,6 +25,7 @@ from etcd_operator.rules.import_status import ignored_import_fields, import_stat
 from etcd_operator.rules.restore_report import recovery_status
 from etcd_operator.rules.tls import handshake_failure
 from etcd_operator.rules.tls_switch import ignored_tls_change, plaintext_risks
+from etcd_operator.rules.volume_space import warn_volume_full
 
 NEWEST_KNOWN_MINOR = (3, 7)
 _FAILED_REASONS = frozenset({"QuorumLost", "DataLost"})
@@ -83,7 +84,9 @@ def _progressing(plan: Plan) -> Condition:
 
 
 def _degraded(observed: Observation, plan: Plan) -> Condition:
-    """The reason is Healthy only if the cluster has a quorum and no member is down."""
+    """The reason is Healthy only if the cluster has a quorum and every desired member votes and responds."""
+    if (full := warn_volume_full(observed)) is not None and not any(r.code in _FAILED_REASONS for r in plan.reasons):
+        return Condition("Degraded", "True", full.code, full.message)  # the cause of whatever else is blocked
     for reason in plan.reasons:
         if reason.code in {"QuorumAtRisk", "RestartWouldLoseData", *_BLOCKED_REASONS, *_FAILED_REASONS}:
             return Condition("Degraded", "True", reason.code, reason.message)
@@ -103,13 +106,25 @@ def _member_health(observed: Observation) -> Condition:
     sources = [m.label for m in observed.source_members if not m.alive] if observed.importing else []
     if down := [*(m.pod for m in observed.own_members if _is_down(m)), *sources]:
         return Condition("Degraded", "True", "MembersDown", f"No response from {', '.join(down)}")
-    if observed.was_short_of_members and not observed.importing and len(observed.voters) < observed.spec.size:
-        return Condition(
-            "Degraded", "True", "MembersDown", f"Only {len(observed.voters)} of {observed.spec.size} members vote"
-        )
+    voters = len(observed.voters if observed.importing else observed.own_voters)
+    short = f"Only {voters} of {observed.spec.size} members vote" if voters < observed.spec.size else ""
+    if short and not observed.importing and _has_lost_voter(observed):
+        return Condition("Degraded", "True", "MembersDown", short)
     if starting := [m.pod for m in observed.voters if m.pod and not m.alive]:
         return Condition("Degraded", "Unknown", "MembersStarting", f"No response yet from {', '.join(starting)}")
+    if short:
+        return Condition("Degraded", "Unknown", "MembersStarting", short)
     return Condition("Degraded", "False", "Healthy", "No member is down")
+
+
+def _has_lost_voter(observed: Observation) -> bool:
+    """Whether a missing voter is being replaced, rather than added by a scale-up."""
+    recorded = observed.record.volumes if observed.record is not None else {}
+    voting = {m.pod for m in observed.own_voters}
+    desired = [observed.pod_name(i) for i in range(observed.spec.size)]
+    removed = any(pod in recorded and recorded[pod].voter for pod in desired if pod not in voting)
+    gap = not voting.issuperset(desired[: len(voting)])
+    return observed.was_short_of_members or removed or gap
 
 
 def _outage(observed: Observation) -> Condition:

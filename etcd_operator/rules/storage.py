@@ -25,13 +25,15 @@ _RECREATE_PVCS_MESSAGE = "Recreating the PVCs from the current spec: none was ev
 
 
 def expand_pvcs(observed: Observation) -> Plan | None:
-    """Expand the PVCs one at a time, even without a quorum: a full volume may be the reason for losing it."""
+    """Expand the PVCs one at a time, full ones first. This needs no quorum, which full volumes may have taken."""
     desired = requested_bytes(observed)
     if desired is None or observed.ephemeral:
         return None
     if growing := [c for c in observed.claims if c.is_expanding_within(desired)]:
         return await_expansion(growing, REQUEUE_WAIT_SECONDS)
-    small = min((c for c in observed.claims if c.may_grow(desired)), key=lambda c: c.ordinal, default=None)
+    full = {pod.name for pod in observed.pods if pod.volume_is_full}
+    candidates = (c for c in observed.claims if c.may_grow(desired))
+    small = min(candidates, key=lambda c: (c.pod not in full, c.ordinal), default=None)
     if small is None or observed.expandable is False:
         return None
     size = pvc_spec(observed.spec.storage)["resources"]["requests"]["storage"]

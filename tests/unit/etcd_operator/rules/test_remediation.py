@@ -23,7 +23,6 @@ from etcd_operator.rules.state import volume_state
 from tests.support.etcd.observations import cluster, next_actions, non_apply_steps, reasons
 
 NOW = 1_000_000.0
-MIB = 1 << 20
 
 
 def corrupt(*named: int, outvoted: tuple[int, ...] | None = None, members: str = "abc", **rest: Any) -> Observation:
@@ -32,13 +31,12 @@ def corrupt(*named: int, outvoted: tuple[int, ...] | None = None, members: str =
     return msgspec.structs.replace(cluster(members, **rest), alarms=alarms, outvoted=outvoted, now=NOW)
 
 
-def ending(signs: dict[str, DataFault], members: str = "abc", db_size: int = 0, **rest: Any) -> Observation:
+def ending(signs: dict[str, DataFault], members: str = "abc", **rest: Any) -> Observation:
     """A cluster with crash-looping members."""
     observed = cluster(members, down="".join(signs), **rest)
     by_pod = {f"db-{ord(m) - ord('a')}": sign for m, sign in signs.items()}
     pods = tuple(msgspec.structs.replace(p, sign=by_pod.get(p.name, DataFault.NONE)) for p in observed.pods)
-    sized = tuple(msgspec.structs.replace(m, db_size=db_size) for m in observed.members)
-    return msgspec.structs.replace(observed, pods=pods, members=sized, now=NOW)
+    return msgspec.structs.replace(observed, pods=pods, now=NOW)
 
 
 def test_member_named_by_the_alarm_is_replaced() -> None:
@@ -97,13 +95,6 @@ def test_alarm_without_a_member_is_disarmed_only_if_the_hashes_agree() -> None:
 @pytest.mark.parametrize("sign", [DataFault.BROKEN, DataFault.UNUSABLE])
 def test_member_that_crashes_on_its_data_is_replaced(sign: DataFault) -> None:
     assert next_actions(ending({"b": sign})) == ["RemoveMember db-1"]
-
-
-def test_full_volume_is_cleared_unless_the_database_fills_it() -> None:
-    assert next_actions(ending({"b": DataFault.FULL}, db_size=100 * MIB)) == ["RemoveMember db-1"]
-    data = ending({"b": DataFault.FULL}, db_size=5000 * MIB)
-    assert next_actions(data) == []
-    assert "VolumeFull" in reasons(data)
 
 
 def test_responding_member_is_not_replaced_for_an_earlier_crash() -> None:
@@ -178,6 +169,7 @@ def ended(message: str, exit_code: int = 1, restarts: int = 2, *, running: bool 
         ("14, but self identifies as 15365826056672773284\n\ngoroutine 129 [running]:", 2, DataFault.BROKEN),
         ("created by go.etcd.io/bbolt.(*DB).freepages in goroutine 138\n\tgo.etcd.io/bbolt@v1.3.12/db.go:1202", 2,
          DataFault.BROKEN),
+        ("go.etcd.io/bbolt.(*Tx).Commit(0xc0001)\n\tgo.etcd.io/bbolt@v1.3.12/tx.go:200", 2, DataFault.NONE),
         ("go.etcd.io/bbolt.Open({0x77b9d295bc0, 0x29}, 0x180)", 137, DataFault.NONE),
         ('"msg":"failed to open database","error":"permission denied"}\npanic: failed to open database', 2,
          DataFault.NONE),

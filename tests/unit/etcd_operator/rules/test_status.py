@@ -39,9 +39,14 @@ def test_new_cluster_is_neither_healthy_nor_degraded():
     assert degraded(under_way(DOWN, "Restoring", asked_by="spec.restoreFrom")) == ("False", "Creating")
 
 
+@pytest.mark.parametrize("observed", [cluster("ac", size=3), cluster("ab", dirty="c", size=3), cluster(learner="b")])
+def test_replacement_is_degraded_whatever_the_previous_status_was(observed):
+    assert degraded(observed) == ("True", "MembersDown")
+
+
 def test_cluster_is_degraded_until_a_lost_member_votes_again():
     joining = cluster("abc", learner="c")
-    assert degraded(joining) == ("False", "Healthy")
+    assert degraded(joining) == ("Unknown", "MembersStarting")
     assert degraded(replace(joining, was_short_of_members=True)) == ("True", "MembersDown")
     assert degraded(replace(cluster("abc"), was_short_of_members=True)) == ("False", "Healthy")
 
